@@ -43,10 +43,14 @@
     <module>client-core</module>
     <module>node-core</module>
     <module>simulation</module>
+    <module>netty/resp</module>
+    <module>netty/client</module>
+    <module>netty/node</module>
+    <module>testkit</module>
     <module>bom</module>
     <module>cli</module>
-    <module>examples</module>
     <module>benchmarks</module>
+    <module>examples</module>
   </modules>
 
   <properties>
@@ -76,8 +80,10 @@
     <!-- JSpecify mode needs a newer javac than 17 has: see the profile jspecify-mode. -->
     <nullaway.jspecify>false</nullaway.jspecify>
 
-    <!-- Library modules set this to false: see the enforcer rule "library-dependencies". -->
+    <!-- Published libraries set this to false. -->
     <library.rules.skip>true</library.rules.skip>
+    <!-- Libraries that do I/O set this to true: see the enforcer rule "library-dependencies". -->
+    <library.dependencies.skip>${library.rules.skip}</library.dependencies.skip>
     <!-- The least percentage of killed mutants: see the profile mutation. -->
     <mutation.threshold>90</mutation.threshold>
     <mutation.classes>io.clusterwire.*</mutation.classes>
@@ -137,6 +143,26 @@
       <dependency>
         <groupId>io.clusterwire</groupId>
         <artifactId>clusterwire-simulation</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.clusterwire</groupId>
+        <artifactId>clusterwire-netty-resp</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.clusterwire</groupId>
+        <artifactId>clusterwire-netty-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.clusterwire</groupId>
+        <artifactId>clusterwire-netty-node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.clusterwire</groupId>
+        <artifactId>clusterwire-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -447,7 +473,7 @@
               <goal>enforce</goal>
             </goals>
             <configuration>
-              <skip>${library.rules.skip}</skip>
+              <skip>${library.dependencies.skip}</skip>
               <rules>
                 <bannedDependencies>
                   <excludes>

@@ -44,6 +44,14 @@
       <artifactId>clusterwire-client-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.clusterwire</groupId>
+      <artifactId>clusterwire-netty-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
       <version>${jmh.version}</version>

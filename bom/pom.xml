@@ -50,6 +50,26 @@
         <artifactId>clusterwire-simulation</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.clusterwire</groupId>
+        <artifactId>clusterwire-netty-resp</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.clusterwire</groupId>
+        <artifactId>clusterwire-netty-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.clusterwire</groupId>
+        <artifactId>clusterwire-netty-node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.clusterwire</groupId>
+        <artifactId>clusterwire-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

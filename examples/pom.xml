@@ -46,12 +46,24 @@
       <artifactId>clusterwire-node-core</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport</artifactId>
+      <groupId>io.clusterwire</groupId>
+      <artifactId>clusterwire-netty-resp</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.clusterwire</groupId>
+      <artifactId>clusterwire-netty-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.clusterwire</groupId>
+      <artifactId>clusterwire-netty-node</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.clusterwire</groupId>
+      <artifactId>clusterwire-testkit</artifactId>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
-      <artifactId>netty-codec-base</artifactId>
+      <artifactId>netty-transport</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -60,6 +72,18 @@
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.clusterwire</groupId>
+      <artifactId>clusterwire-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Live tests run its jar. -->
+    <dependency>
+      <groupId>io.clusterwire</groupId>
+      <artifactId>clusterwire-cli</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
     </dependency>
     <!-- Carries a redis-server for the usual machines; its classes are not used. -->
     <dependency>
