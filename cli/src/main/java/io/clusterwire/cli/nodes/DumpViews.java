@@ -8,6 +8,7 @@ import io.clusterwire.cli.console.Terminal;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.dump.Dump;
+import io.clusterwire.nodes.dump.Observation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -88,6 +89,18 @@ final class DumpViews {
             candidate = name + "#" + i;
         }
         return candidate;
+    }
+
+    /** The listings with the other replies of their nodes, in the order given. */
+    Map<String, Observation> observations() {
+        Map<String, Observation> all = new LinkedHashMap<>();
+        dumps.forEach((name, dump) -> all.put(name, Observation.of(dump)));
+        return all;
+    }
+
+    /** Whether an input has a problem that changes the exit status. */
+    boolean isFlawed() {
+        return flaws.stream().anyMatch(flaw -> !flaw.problem().code().equals(Problem.CARRIAGE_RETURN));
     }
 
     /** The listings in the order given. */

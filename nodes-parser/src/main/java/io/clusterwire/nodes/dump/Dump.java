@@ -191,6 +191,11 @@ public record Dump(Content content, String form, Context context, List<Problem> 
         return problems.stream().map(Problem::code).anyMatch(LOSING::contains);
     }
 
+    /** {@return whether the line of a node, its flags or its slots could not be read, so that the listing can hide a failure} */
+    public boolean hasUnreadText() {
+        return lacksParts();
+    }
+
     /** A listing as a value. A closed set. */
     public sealed interface Content permits Nodes, Slots, Shards, Links, Info, Empty {
         /** {@return the word for the command or file: {@code nodes}, {@code nodes.conf}, {@code slots} …} */

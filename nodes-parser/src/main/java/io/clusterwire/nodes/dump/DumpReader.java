@@ -11,6 +11,8 @@ import io.clusterwire.nodes.internal.notation.TextBlock;
 import io.clusterwire.resp.RespException;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.internal.Escaped;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -128,6 +130,21 @@ public final class DumpReader {
             dumps.set(0, dumps.get(0).with(List.of(), List.of(mark)));
         }
         return requireCommand(dumps, command, input);
+    }
+
+    /**
+     * Reads every listing of an input, each with the other replies of its node.
+     *
+     * @param input read to its end, not closed
+     * @param command as for {@link #readAll}
+     * @return the observations in their order, at least one
+     * @throws IOException if {@code input} throws it
+     * @throws TopologyException as {@link #readAll}
+     */
+    public static List<Observation> observe(InputStream input, @Nullable String command) throws IOException {
+        return readAll(input.readAllBytes(), command).stream()
+                .map(Observation::of)
+                .toList();
     }
 
     private void read(Listing listing) {

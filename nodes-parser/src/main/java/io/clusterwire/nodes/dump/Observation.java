@@ -1,0 +1,78 @@
+package io.clusterwire.nodes.dump;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * A listing together with what the same input shows about the node that printed it: its replication, its number of keys, and how it was
+ * reached. {@link DumpReader#observe} reads them. Immutable and safe to share.
+ */
+public final class Observation {
+    private final Dump dump;
+    private final Map<String, String> replication;
+    private final OptionalLong keys;
+    private final ClientOptions client;
+    private final boolean outdated;
+
+    Observation(Dump dump, Map<String, String> replication, OptionalLong keys, ClientOptions client, boolean outdated) {
+        this.dump = Objects.requireNonNull(dump, "dump");
+        this.replication = Collections.unmodifiableMap(new LinkedHashMap<>(replication));
+        this.keys = keys;
+        this.client = client;
+        this.outdated = outdated;
+    }
+
+    /**
+     * {@return a listing of a node about which nothing else is known}
+     *
+     * @param dump the listing
+     */
+    public static Observation of(Dump dump) {
+        return new Observation(dump, Map.of(), OptionalLong.empty(), ClientOptions.NONE, false);
+    }
+
+    /** {@return the listing; its content is {@link Dump.Empty} if the input has only other replies of this node} */
+    public Dump dump() {
+        return dump;
+    }
+
+    /**
+     * Returns the fields of INFO replication. The reply of ROLE is converted to {@code role}, {@code master_host}, {@code master_port}, {@code
+     * master_link_status} and {@code slave_repl_offset}, or to {@code role} and {@code master_repl_offset}.
+     *
+     * @return keys and values in the order printed; unmodifiable, empty if the input has neither reply
+     */
+    public Map<String, String> replication() {
+        return replication;
+    }
+
+    /** {@return the reply of DBSIZE; empty if the input has none} */
+    public OptionalLong keys() {
+        return keys;
+    }
+
+    /** {@return the command line client that the text names, such as {@code valkey-cli}, without its folder} */
+    public Optional<String> program() {
+        return client.program().isEmpty() ? Optional.empty() : Optional.of(client.program());
+    }
+
+    /**
+     * Returns the TLS options of that client, such as {@code --tls}, {@code --cacert}, {@code ca.pem}. They never include a password. They are text
+     * from the input: quote them before they become part of a command.
+     *
+     * @return the words; unmodifiable, empty without TLS
+     */
+    public List<String> tlsOptions() {
+        return client.tls();
+    }
+
+    /** {@return whether the listing is followed by a command that changed the cluster, and then by a newer view} */
+    public boolean isOutdated() {
+        return outdated;
+    }
+}
