@@ -1,0 +1,110 @@
+package io.clusterwire.netty.resp;
+
+import io.clusterwire.resp.RespAggregate;
+import io.clusterwire.resp.RespText;
+import io.clusterwire.resp.RespValue;
+import io.clusterwire.resp.RespWriter;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
+import java.util.ArrayDeque;
+import java.util.Queue;
+
+/**
+ * Encodes {@link RespValue}s and {@link RespRequest}s. Other messages, such as buffers, pass unchanged. Under RESP2, values are converted as servers
+ * convert them: see {@link RespWriter}.
+ *
+ * <p>If a value cannot be encoded, none of it is written. Its promise fails, and the same exception goes to {@code exceptionCaught}, because the peer
+ * would take the next reply for the missing one.
+ *
+ * <p>Not thread-safe: once it is in a pipeline, call it on the event loop of the channel.
+ */
+public final class RespEncoder extends ChannelOutboundHandlerAdapter {
+    /** Bytes for the header and line ends of a string or an aggregate. */
+    private static final int FRAMING = 16;
+
+    private final RespWriter writer = new RespWriter();
+
+    /** Creates an encoder for RESP2, with which every connection starts. */
+    public RespEncoder() {}
+
+    /**
+     * Sets the protocol of the values that are written from now on. A server calls this before it writes the reply to HELLO.
+     *
+     * @param version 2 or 3
+     * @return this encoder
+     * @throws IllegalArgumentException for any other version
+     */
+    public RespEncoder protocol(int version) {
+        writer.protocol(version);
+        return this;
+    }
+
+    /** {@return the protocol of values, 2 or 3} */
+    public int protocol() {
+        return writer.protocol();
+    }
+
+    @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // It is the promise of the caller.
+    public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+        ByteBuf out = Unpooled.EMPTY_BUFFER;
+        Object encoded = message;
+        try {
+            if (message instanceof RespValue value) {
+                out = allocate(context, estimate(value));
+                writer.wrap(out).value(value);
+                encoded = out;
+            } else if (message instanceof RespRequest request) {
+                out = allocate(context, estimate(request));
+                writer.wrap(out).command(request.arguments());
+                encoded = out;
+            }
+        } catch (RuntimeException | OutOfMemoryError e) {
+            out.release();
+            writer.reset();
+            promise.tryFailure(e);
+            // A void promise reports its failure to the pipeline itself.
+            if (!promise.isVoid()) {
+                context.fireExceptionCaught(e);
+            }
+            return;
+        }
+        context.write(encoded, promise);
+    }
+
+    /** Allocates once, because a growing buffer is copied for every 4 MiB. */
+    private static ByteBuf allocate(ChannelHandlerContext context, long length) {
+        return context.alloc().ioBuffer((int) Math.min(length, Integer.MAX_VALUE - 8));
+    }
+
+    private static long estimate(RespRequest request) {
+        long length = FRAMING;
+        for (byte[] argument : request.arguments()) {
+            length += (long) FRAMING + argument.length;
+        }
+        return length;
+    }
+
+    private static long estimate(RespValue value) {
+        long length = ownLength(value);
+        if (value.bare() instanceof RespAggregate outermost) {
+            Queue<RespAggregate> nested = new ArrayDeque<>();
+            for (RespAggregate next = outermost; next != null; next = nested.poll()) {
+                for (RespValue child : next.children()) {
+                    length += ownLength(child);
+                    if (child.bare() instanceof RespAggregate aggregate) {
+                        nested.add(aggregate);
+                    }
+                }
+            }
+        }
+        return length;
+    }
+
+    private static long ownLength(RespValue value) {
+        return (long) FRAMING + (value.bare() instanceof RespText text ? text.length() : FRAMING);
+    }
+}

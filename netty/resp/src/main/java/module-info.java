@@ -1,0 +1,12 @@
+/** RESP2 and RESP3 handlers for Netty pipelines. */
+@SuppressWarnings({
+    "requires-automatic", // Netty 4.1 jars are automatic modules
+    "requires-transitive-automatic"
+})
+module io.clusterwire.netty.resp {
+    requires transitive io.clusterwire.resp;
+    requires transitive io.netty.transport;
+    requires static transitive org.jspecify;
+
+    exports io.clusterwire.netty.resp;
+}

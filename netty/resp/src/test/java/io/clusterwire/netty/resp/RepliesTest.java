@@ -1,0 +1,71 @@
+package io.clusterwire.netty.resp;
+
+import static io.clusterwire.netty.resp.RespRequestDecoderTest.assertError;
+import static io.clusterwire.resp.RespValue.parse;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.resp.RespAggregate;
+import io.clusterwire.resp.RespException.Kind;
+import io.clusterwire.resp.RespLimits;
+import io.clusterwire.resp.RespValue;
+import io.netty.buffer.Unpooled;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RepliesTest {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 7, 1000})
+    void shouldDecodeRepliesAndPushesUpToTheFirstError(int piece) {
+        try (Pipeline pipeline = new Pipeline(new RespReplyDecoder())) {
+            String valid = ">1\r\n+a\r\n%1\r\n$1\r\nk\r\n,1.5\r\n$-1\r\n>1\r\n+b\r\n";
+            pipeline.receive(valid + "?\r\n+OK\r\n?\r\n", piece);
+            assertThat(pipeline.seen)
+                    .hasSize(5)
+                    .startsWith(parse(">[+\"a\"]"), parse("%{$\"k\" => ,1.5}"), parse("$nil"), parse(">[+\"b\"]"));
+            assertError(pipeline.seen.get(4), Kind.TYPE, valid.length());
+        }
+    }
+
+    @Test
+    void shouldSwitchTheProtocolBetweenTwoRepliesOfOneRead() {
+        RespReplyDecoder decoder = new RespReplyDecoder();
+        try (Pipeline pipeline = new Pipeline(decoder)) {
+            pipeline.onMessage = message -> decoder.protocol(2);
+            pipeline.receive("#t\r\n#t\r\n");
+            assertError(pipeline.seen.get(1), Kind.TYPE, 4);
+        }
+    }
+
+    @Test
+    void shouldEnforceLimits() {
+        try (Pipeline pipeline = new Pipeline(new RespReplyDecoder(RespLimits.DEFAULT.withBulk(1)))) {
+            pipeline.receive("$1\r\na\r\n$2\r\n");
+            assertError(pipeline.seen.get(1), Kind.LIMIT_BULK, 7);
+        }
+    }
+
+    @Test
+    void shouldEncodeInTheCurrentProtocol() {
+        RespEncoder encoder = new RespEncoder();
+        try (Pipeline pipeline = new Pipeline(encoder)) {
+            RespValue value = parse("%{+\"k\" => ~[#t, nil]}");
+            assertThat(pipeline.encode(value)).isEqualTo("*2\r\n+k\r\n*2\r\n:1\r\n$-1\r\n");
+            assertThat(encoder.protocol(3).protocol()).isEqualTo(3);
+            assertThat(pipeline.encode(value)).isEqualTo("%1\r\n+k\r\n~2\r\n#t\r\n_\r\n");
+            assertThat(pipeline.encode(RespRequest.of("GET", ""))).isEqualTo("*2\r\n$3\r\nGET\r\n$0\r\n\r\n");
+            assertThat(pipeline.encode(Unpooled.buffer().writeByte('x'))).isEqualTo("x");
+        }
+    }
+
+    @Test
+    void shouldReportAValueThatCannotBeEncodedAndWriteNoneOfIt() {
+        try (Pipeline pipeline = new Pipeline(new RespEncoder())) {
+            Throwable cause =
+                    pipeline.channel.writeAndFlush(RespAggregate.attribute()).cause();
+            assertThat(cause).isInstanceOf(IllegalArgumentException.class);
+            assertThat(pipeline.seen).containsExactly(cause);
+            assertThat(pipeline.encode(parse(":1"))).isEqualTo(":1\r\n");
+        }
+    }
+}
