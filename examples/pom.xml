@@ -85,12 +85,12 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- Carries a redis-server for the usual machines; its classes are not used. -->
+    <!-- Redis 7.0 for live tests on machines without a server; its classes are not used. -->
     <dependency>
       <groupId>org.signal</groupId>
       <artifactId>embedded-redis</artifactId>
       <version>0.9.1</version>
-      <scope>runtime</scope>
+      <scope>test</scope>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -165,6 +165,29 @@
           <!-- Tests against real servers mostly wait. -->
           <forkCount>2</forkCount>
         </configuration>
+      </plugin>
+      <plugin>
+        <!-- This module is built last. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <version>3.5.0</version>
+        <executions>
+          <execution>
+            <id>skipped-tests</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <skip>${maven.test.skip}</skip>
+              <mainClass>io.clusterwire.testing.SkippedTests</mainClass>
+              <classpathScope>test</classpathScope>
+              <arguments>
+                <argument>${maven.multiModuleProjectDirectory}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

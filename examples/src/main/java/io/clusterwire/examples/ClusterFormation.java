@@ -34,7 +34,11 @@ final class ClusterFormation {
         }
         ServerNode first = servers.get(0);
         for (ServerNode server : servers.subList(1, servers.size())) {
-            first.ask(out -> commands.meet(out, server.host(), server.port()));
+            if (server.tlsPort() == 0) {
+                first.ask(out -> commands.meet(out, server.host(), server.port()));
+            } else {
+                first.ask(out -> commands.meet(out, server.host(), server.tlsPort(), server.busPort()));
+            }
         }
         Await.until("the servers to know each other", EmbeddedCluster.AGREE_LIMIT, () -> knowEachOther(servers));
         for (int i = primaries; i < servers.size(); i++) {
@@ -43,7 +47,13 @@ final class ClusterFormation {
         }
         awaitAgreement(servers);
         int replicas = servers.size() / primaries - 1;
-        Await.until("the replicas to be known", EmbeddedCluster.AGREE_LIMIT, () -> listReplicas(servers, replicas));
+        Await.until("the replicas to be known", EmbeddedCluster.AGREE_LIMIT, () -> {
+            // A replica is listed once its offset is not 0. Without a write, that takes up to ten seconds.
+            for (ServerNode primary : servers.subList(0, primaries)) {
+                primary.text("FLUSHALL");
+            }
+            return listReplicas(servers, replicas);
+        });
     }
 
     static void awaitAgreement(List<ServerNode> servers) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * Real servers in cluster mode, on free ports of the loopback address, with their files in a temporary
  * folder. They end when this JVM ends, even if it is killed, and the folder is removed.
  *
- * <p>The servers come from the class path or from the system property {@code live.server}. They write a log and
+ * <p>The servers come from the system property {@code live.server} or from the path; without any, Java nodes run. They write a log and
  * {@code nodes.conf} but no data. Linux and macOS. Thread-safe.
  */
 public final class EmbeddedCluster implements AutoCloseable {
@@ -183,7 +183,7 @@ public final class EmbeddedCluster implements AutoCloseable {
         }
     }
 
-    private Map<String, String> configuration(int port) {
+    private Map<String, String> configuration(int port) throws IOException {
         Map<String, String> all = new LinkedHashMap<>();
         all.put("port", String.valueOf(port));
         all.put("bind", HOST);
@@ -193,6 +193,13 @@ public final class EmbeddedCluster implements AutoCloseable {
         all.put("save", "\"\"");
         all.put("repl-diskless-sync", "yes");
         all.put("repl-diskless-sync-delay", "0");
+        if (settings.containsKey("tls-cert-file")) {
+            all.put("tls-port", String.valueOf(freePort()));
+            all.put("cluster-port", String.valueOf(port + BUS_PORT_OFFSET));
+        }
+        if (settings.containsKey("requirepass")) {
+            all.put("masterauth", settings.get("requirepass"));
+        }
         all.putAll(settings);
         return all;
     }

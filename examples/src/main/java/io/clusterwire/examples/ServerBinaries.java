@@ -1,17 +1,18 @@
 package io.clusterwire.examples;
 
+import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The server programs that an {@link EmbeddedCluster} runs: those that the system property {@value #PROPERTY} names, separated
- * by commas, or the one that the artifact {@code org.signal:embedded-redis} contains for this platform. {@code java} means the Java node of this
- * project, {@code redis} the program from the artifact.
+ * by commas; otherwise a server from the path; otherwise Java nodes. In the property, {@code java} means the Java node of this
+ * project, and {@code redis} the default.
  *
  * <p>Several programs are used in turn, which creates a cluster of mixed versions.
  */
@@ -19,8 +20,6 @@ final class ServerBinaries {
 
     /** The system property that names the paths of {@code redis-server} or {@code valkey-server} programs. */
     static final String PROPERTY = "live.server";
-
-    private static final String CARRIED = "redis-server-7.0.15-";
 
     /** Starts a Java node with the settings of redis.conf that it supports. */
     @SuppressWarnings("InlineFormatString") // Read like a file.
@@ -39,19 +38,19 @@ final class ServerBinaries {
     }
 
     /**
-     * Finds the programs. The one from the artifact is unpacked into {@code directory}.
+     * Finds the programs. The script that starts Java nodes is written into {@code directory}.
      *
-     * @throws IOException if it cannot be unpacked, if the artifact has none for this platform, or if a named file is not executable
+     * @throws IOException if it cannot be written, or if a named file is not executable
      */
     static ServerBinaries find(Path directory) throws IOException {
         String named = System.getProperty(PROPERTY, "");
         if (named.isBlank()) {
-            return new ServerBinaries(List.of(unpack(directory)));
+            return new ServerBinaries(List.of(installed(directory)));
         }
         List<Path> programs = new ArrayList<>();
         for (String name : named.split(",", -1)) {
             Path program = switch (name.strip()) {
-                case "redis" -> unpack(directory);
+                case "redis" -> installed(directory);
                 case "java" -> javaNode(directory);
                 default -> Path.of(name.strip()).toAbsolutePath();
             };
@@ -72,37 +71,28 @@ final class ServerBinaries {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         // Surefire passes the class path of tests in a property of its own.
         String classes = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+        // A node runs in its own folder.
+        classes = Stream.of(classes.split(File.pathSeparator, -1))
+                .map(entry -> new File(entry).getAbsolutePath())
+                .collect(Collectors.joining(File.pathSeparator));
         Path program = Files.writeString(
-                directory.resolve("java-node"), JAVA_NODE.replace("JAVA", java).replace("CLASSES", classes));
+                directory.resolve("java-node"),
+                JAVA_NODE.replace("JAVA", java).replace("CLASSES", classes.replace("'", "'\\''")));
         if (!program.toFile().setExecutable(true)) {
             throw new IOException(program + " cannot be made executable");
         }
         return program;
     }
 
-    private static Path unpack(Path directory) throws IOException {
-        String resource = CARRIED + system() + "-" + architecture();
-        try (InputStream in = ServerBinaries.class.getClassLoader().getResourceAsStream(resource)) {
-            if (in == null) {
-                throw new IOException(
-                        "no " + resource + " on the class path: name a server program with -D" + PROPERTY);
+    private static Path installed(Path directory) throws IOException {
+        for (String name : List.of("valkey-server", "redis-server")) {
+            for (String folder : System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
+                File program = new File(folder, name);
+                if (program.isFile() && program.canExecute()) {
+                    return program.toPath().toAbsolutePath();
+                }
             }
-            Path program = directory.resolve("redis-server");
-            Files.copy(in, program);
-            if (!program.toFile().setExecutable(true)) {
-                throw new IOException(program + " cannot be made executable");
-            }
-            return program;
         }
-    }
-
-    private static String system() {
-        String name = System.getProperty("os.name").toLowerCase(Locale.ROOT);
-        return name.startsWith("mac") ? "darwin" : name;
-    }
-
-    private static String architecture() {
-        String name = System.getProperty("os.arch");
-        return name.equals("aarch64") ? "arm64" : name.equals("x86_64") ? "amd64" : name;
+        return javaNode(directory);
     }
 }

@@ -53,6 +53,11 @@ public final class ServerNode {
         return port;
     }
 
+    /** The port for clients with TLS; 0 unless the settings contain {@code tls-cert-file}. */
+    public int tlsPort() {
+        return Integer.parseInt(settings.getOrDefault("tls-port", "0"));
+    }
+
     /** The port of the cluster bus. */
     public int busPort() {
         return port + EmbeddedCluster.BUS_PORT_OFFSET;
@@ -93,9 +98,19 @@ public final class ServerNode {
         return new Address(host(), port);
     }
 
-    /** Opens a connection, which the caller closes. */
+    /** Opens an authenticated connection without TLS, which the caller closes. */
     public Connection connect() throws IOException {
-        return new Connection(address(), CALL_LIMIT);
+        Connection connection = new Connection(address(), CALL_LIMIT);
+        String password = settings.get("requirepass");
+        try {
+            if (password != null) {
+                connection.text("AUTH", password);
+            }
+        } catch (IOException e) {
+            connection.close();
+            throw e;
+        }
+        return connection;
     }
 
     /**

@@ -13,12 +13,13 @@ import picocli.CommandLine.Spec;
 @CommandLine.Command(
         name = "tour",
         description = {
-            "Starts six real servers on this machine and shows a client, redirections, resharding and a failover.",
+            "Starts six servers on this machine and shows a client, redirections, resharding and a failover.",
             "Takes less than a minute. All files are removed afterwards."
         },
         footer = {
             "",
-            "The jar contains the servers. To use others: java -Dlive.server=PATH -jar ... tour",
+            "Uses valkey-server or redis-server from the path, otherwise Java nodes.",
+            "To name a server: java -Dlive.server=PATH -jar ... tour",
             "",
             "Example: java -jar clusterwire-examples.jar tour"
         },

@@ -3,6 +3,7 @@ package io.clusterwire.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterwire.testing.Certificates;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -11,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -23,6 +25,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EmbeddedClusterIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    @Test
+    void formsWithTlsAndAPassword(@TempDir Path folder) throws Exception {
+        Map<String, String> settings = new HashMap<>(Certificates.create(folder).serverSettings());
+        settings.put("requirepass", "secret");
+        try (EmbeddedCluster cluster = EmbeddedCluster.start(1, 1, settings)) {
+            assertThat(cluster.node(1).info("master_port"))
+                    .isEqualTo("" + cluster.node(0).tlsPort());
+        }
+    }
 
     @Test
     void formsAClusterOfPrimariesAndReplicas() throws IOException {

@@ -1,0 +1,23 @@
+package io.clusterwire.examples;
+
+import io.clusterwire.testing.Programs;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.opentest4j.TestAbortedException;
+
+/** Chooses the servers for every integration test of this module, and skips the test if there are none. Registered as a service. */
+public final class ServerCondition implements ExecutionCondition {
+    @Override
+    public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+        if (context.getTestClass().filter(test -> test.getName().endsWith("IT")).isEmpty()) {
+            return ConditionEvaluationResult.enabled("needs no server");
+        }
+        try {
+            System.setProperty(Programs.SERVERS, String.join(",", Programs.servers()));
+            return ConditionEvaluationResult.enabled("has a server");
+        } catch (TestAbortedException e) {
+            return ConditionEvaluationResult.disabled(e.getMessage());
+        }
+    }
+}

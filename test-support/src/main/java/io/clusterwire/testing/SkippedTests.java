@@ -1,0 +1,53 @@
+package io.clusterwire.testing;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+import org.xml.sax.SAXException;
+
+/** The last step of {@code mvn verify}: lists the skipped tests of all modules by reason. */
+public final class SkippedTests {
+    private SkippedTests() {}
+
+    /** Prints the list for the test reports below the folder that the argument names. */
+    public static void main(String[] arguments) throws IOException, ParserConfigurationException, SAXException {
+        Map<String, Set<String>> classes = new TreeMap<>();
+        try (Stream<Path> files = Files.find(
+                Path.of(arguments[0]), 5, (file, attributes) -> file.toString().matches(".*-reports.TEST-.*[.]xml"))) {
+            for (Path file : files.toList()) {
+                NodeList skipped = DocumentBuilderFactory.newDefaultInstance()
+                        .newDocumentBuilder()
+                        .parse(file.toFile())
+                        .getElementsByTagName("skipped");
+                for (int i = 0; i < skipped.getLength(); i++) {
+                    classes.computeIfAbsent(reason((Element) skipped.item(i)), reason -> new TreeSet<>())
+                            .add(file.toString().replaceAll(".*[.](.+)[.]xml", "$1"));
+                }
+            }
+        }
+        classes.forEach(
+                (reason, names) -> System.out.println("Skipped in " + String.join(", ", names) + ": " + reason));
+        if (classes.isEmpty()) {
+            System.out.println("No test was skipped.");
+        }
+    }
+
+    /** A disabled test has its reason in an attribute, an aborted one in its stack trace. */
+    private static String reason(Element skipped) {
+        String text = skipped.hasAttribute("message") ? skipped.getAttribute("message") : skipped.getTextContent();
+        return text.strip()
+                .lines()
+                .findFirst()
+                .orElse("no reason given")
+                .replaceAll("^(\\S+Exception: )?(Assumption failed: )?(.* ==> )?", "");
+    }
+}
