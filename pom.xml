@@ -79,6 +79,8 @@
     <nullaway.version>0.14.3</nullaway.version>
     <!-- JSpecify mode needs a newer javac than 17 has: see the profile jspecify-mode. -->
     <nullaway.jspecify>false</nullaway.jspecify>
+    <lint.options/>
+    <errorprone.options/>
 
     <!-- Published libraries set this to false. -->
     <library.rules.skip>true</library.rules.skip>
@@ -87,6 +89,8 @@
     <!-- The least percentage of killed mutants: see the profile mutation. -->
     <mutation.threshold>90</mutation.threshold>
     <mutation.classes>io.clusterwire.*</mutation.classes>
+    <!-- Live tests with this tag run with -Dlive.excluded=none. -->
+    <live.excluded>long</live.excluded>
     <leak.detection>paranoid</leak.detection>
     <!-- True only where the dependencies are other people's clients that do not converge (benchmarks). -->
     <convergence.skip>false</convergence.skip>
@@ -325,6 +329,13 @@
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
+          <configuration>
+            <excludedGroups>${live.excluded}</excludedGroups>
+            <systemPropertyVariables>
+              <io.netty.leakDetection.level>${leak.detection}</io.netty.leakDetection.level>
+              <io.netty.leakDetection.acquireAndReleaseOnly>true</io.netty.leakDetection.acquireAndReleaseOnly>
+            </systemPropertyVariables>
+          </configuration>
           <executions>
             <execution>
               <goals>
@@ -524,11 +535,11 @@ Import-Package: org.jspecify.*;resolution:=optional, io.netty.*;resolution:=opti
               <configuration>
                 <compilerArgs>
                   <!-- Netty 4.1 jars are automatic modules: that is known and stated in module-info. -->
-                  <arg>-Xlint:all,-processing,-requires-automatic,-requires-transitive-automatic</arg>
+                  <arg>-Xlint:all,-processing,-requires-automatic,-requires-transitive-automatic${lint.options}</arg>
                   <arg>-Werror</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -Xep:StringConcatToTextBlock:OFF -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand -XepOpt:NullAway:JSpecifyMode=${nullaway.jspecify}</arg>
+                  <arg>-Xplugin:ErrorProne ${errorprone.options} -Xep:StringConcatToTextBlock:OFF -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand -XepOpt:NullAway:JSpecifyMode=${nullaway.jspecify}</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>
@@ -548,12 +559,12 @@ Import-Package: org.jspecify.*;resolution:=optional, io.netty.*;resolution:=opti
                   <id>default-testCompile</id>
                   <configuration>
                     <compilerArgs combine.self="override">
-                      <arg>-Xlint:all,-processing,-requires-automatic,-requires-transitive-automatic,-exports</arg>
+                      <arg>-Xlint:all,-processing,-requires-automatic,-requires-transitive-automatic,-exports${lint.options}</arg>
                       <arg>-Werror</arg>
                       <arg>-XDcompilePolicy=simple</arg>
                       <arg>--should-stop=ifError=FLOW</arg>
                       <!-- Tests hand over nulls on purpose. -->
-                      <arg>-Xplugin:ErrorProne -Xep:StringConcatToTextBlock:OFF -Xep:NullAway:OFF</arg>
+                      <arg>-Xplugin:ErrorProne ${errorprone.options} -Xep:StringConcatToTextBlock:OFF -Xep:NullAway:OFF</arg>
                     </compilerArgs>
                   </configuration>
                 </execution>

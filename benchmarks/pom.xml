@@ -20,6 +20,10 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <netty.version>${netty.newest}</netty.version>
+    <!-- The peers have deprecated entry points, and annotations that are not on the class path. -->
+    <lint.options>,-classfile,-deprecation</lint.options>
+    <!-- Generated code, and files that were not written for Error Prone. Add none. -->
+    <errorprone.options>-XepExcludedPaths:.*(jmh_generated.*|benchmarks.(BusReadBenchmark|BusState|BusWriteBenchmark|ClientCoreBenchmark|Contestants|HashedKeys|NettyEncoder|NodesTextBenchmark|ReadPiecesBenchmark|ReadRequestsBenchmark|ReadTokensBenchmark|ReadValuesBenchmark|ReplyStreams|SampleCluster|SlotOfByteBufBenchmark|SlotOfByteBufferBenchmark|SlotOfBytesBenchmark|SlotOfStringBenchmark|SlotState|SlotTableBenchmark|SlotsReplyBenchmark|VertxReplies|WriteCommandBenchmark|WriteReplyBenchmark|package-info|BusBenchmarksTest|ClientCoreBenchmarkTest|ReadBenchmarksTest|SlotContestantsTest|TopologyAgreementTest|WriteBenchmarksTest)[.]java)</errorprone.options>
   </properties>
 
   <dependencies>
@@ -99,10 +103,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <proc>full</proc>
-          <compilerArgs combine.self="override">
-            <arg>-Xlint:all,-processing,-classfile,-exports</arg>
-          </compilerArgs>
-          <annotationProcessorPaths combine.self="override">
+          <annotationProcessorPaths combine.children="append">
             <path>
               <groupId>org.openjdk.jmh</groupId>
               <artifactId>jmh-generator-annprocess</artifactId>
@@ -110,16 +111,6 @@
             </path>
           </annotationProcessorPaths>
         </configuration>
-        <executions>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compilerArgs combine.self="override">
-                <arg>-Xlint:all,-processing,-classfile,-exports</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>

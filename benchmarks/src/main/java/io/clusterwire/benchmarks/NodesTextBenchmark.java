@@ -9,18 +9,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.Warmup;
 import org.redisson.client.protocol.decoder.ClusterNodesDecoder;
 import org.redisson.cluster.ClusterNodeInfo;
 import org.springframework.data.redis.connection.RedisClusterNode;
@@ -28,12 +21,7 @@ import org.springframework.data.redis.connection.convert.Converters;
 
 /** Parses a CLUSTER NODES text into values. Libraries that take a String get one that exists already. */
 @State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Warmup(iterations = 4, time = 500, timeUnit = TimeUnit.MILLISECONDS)
-@Measurement(iterations = 4, time = 500, timeUnit = TimeUnit.MILLISECONDS)
-@Fork(3)
-public class NodesTextBenchmark {
+public class NodesTextBenchmark extends Timing {
     /** Nodes of the cluster. */
     @Param({"6", "100", "1000"})
     public int nodes;

@@ -15,11 +15,7 @@ import io.netty.handler.codec.redis.RedisBulkStringAggregator;
 import io.netty.handler.codec.redis.RedisDecoder;
 import java.io.InputStream;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
@@ -32,9 +28,7 @@ import redis.clients.jedis.util.RedisInputStream;
  * blocking socket may. Vert.x gets each piece in a separate buffer, as from Netty.
  */
 @State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
-public class ReadPiecesBenchmark {
+public class ReadPiecesBenchmark extends Timing {
     private static final int PIECE = 64;
 
     @Param({"heap", "direct"})
@@ -47,11 +41,26 @@ public class ReadPiecesBenchmark {
     private final RedisStateMachine lettuce = new RedisStateMachine();
     private final EmbeddedChannel netty =
             new EmbeddedChannel(new RedisDecoder(), new RedisBulkStringAggregator(), new RedisArrayAggregator());
+    private final VertxReplies vertx = new VertxReplies();
+    private RedisInputStream jedis;
 
     @Setup
     public void prepare() {
         in = ReplyStreams.buffer(buffer, ReplyStreams.of("shards300"));
         end = in.writerIndex();
+        jedis = new RedisInputStream(new InputStream() {
+            @Override
+            public int read() {
+                return in.isReadable() ? in.readByte() & 0xff : -1;
+            }
+
+            @Override
+            public int read(byte[] bytes, int from, int length) {
+                int count = Math.min(Math.min(PIECE, length), in.readableBytes());
+                in.readBytes(bytes, from, count);
+                return count == 0 ? -1 : count;
+            }
+        });
     }
 
     /** The number of tokens. */
@@ -92,25 +101,13 @@ public class ReadPiecesBenchmark {
     @Benchmark
     public Object jedis() {
         in.setIndex(0, end);
-        return Protocol.read(new RedisInputStream(new InputStream() {
-            @Override
-            public int read() {
-                return in.isReadable() ? in.readByte() & 0xff : -1;
-            }
-
-            @Override
-            public int read(byte[] bytes, int from, int length) {
-                int count = Math.min(Math.min(PIECE, length), in.readableBytes());
-                in.readBytes(bytes, from, count);
-                return count == 0 ? -1 : count;
-            }
-        }));
+        return Protocol.read(jedis);
     }
 
     @Benchmark
     public Object vertx() {
         in.setIndex(0, end);
-        VertxReplies vertx = new VertxReplies(1);
+        vertx.expect(1);
         while (in.isReadable()) {
             byte[] piece = new byte[Math.min(PIECE, in.readableBytes())];
             in.readBytes(piece);

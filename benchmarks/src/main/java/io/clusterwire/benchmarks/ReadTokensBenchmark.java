@@ -3,11 +3,7 @@ package io.clusterwire.benchmarks;
 import io.clusterwire.resp.RespReader;
 import io.clusterwire.resp.RespType;
 import io.netty.buffer.ByteBuf;
-import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
@@ -18,9 +14,7 @@ import org.openjdk.jmh.annotations.State;
  * checks of line ends, and it cannot resume.
  */
 @State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
-public class ReadTokensBenchmark {
+public class ReadTokensBenchmark extends Timing {
     @Param({"bulks100", "integers100", "array100", "map50", "bulk4k", "bulk1m", "shards300"})
     public String replies;
 

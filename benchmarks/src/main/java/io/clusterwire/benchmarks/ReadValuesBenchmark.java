@@ -3,7 +3,11 @@ package io.clusterwire.benchmarks;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespValueReader;
 import io.lettuce.core.codec.ByteArrayCodec;
+import io.lettuce.core.output.CommandOutput;
+import io.lettuce.core.output.IntegerOutput;
 import io.lettuce.core.output.NestedMultiOutput;
+import io.lettuce.core.output.ValueListOutput;
+import io.lettuce.core.output.ValueOutput;
 import io.lettuce.core.protocol.RedisStateMachine;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufInputStream;
@@ -13,15 +17,10 @@ import io.netty.handler.codec.redis.RedisBulkStringAggregator;
 import io.netty.handler.codec.redis.RedisDecoder;
 import io.netty.util.ReferenceCountUtil;
 import io.vertx.redis.client.Response;
-import java.io.ByteArrayInputStream;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
@@ -34,16 +33,14 @@ import redis.clients.jedis.util.RedisInputStream;
  * an array.
  */
 @State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
-public class ReadValuesBenchmark {
+public class ReadValuesBenchmark extends Timing {
     @Param({"bulks100", "integers100", "array100", "map50", "bulk4k", "bulk1m", "shards300"})
     public String replies;
 
     @Param({"heap", "direct"})
     public String buffer;
 
-    private byte[] bytes;
+    private Supplier<CommandOutput<byte[], byte[], ?>> outputs;
     private ByteBuf in;
     private ByteBuf inOfNetty;
     private int items;
@@ -51,12 +48,22 @@ public class ReadValuesBenchmark {
     private final RedisStateMachine lettuce = new RedisStateMachine();
     private final EmbeddedChannel netty =
             new EmbeddedChannel(new RedisDecoder(), new RedisBulkStringAggregator(), new RedisArrayAggregator());
+    private final VertxReplies vertx = new VertxReplies();
+    private RedisInputStream jedis;
 
     @Setup
     public void prepare() {
-        bytes = ReplyStreams.of(replies);
+        byte[] bytes = ReplyStreams.of(replies);
         in = ReplyStreams.buffer(buffer, bytes);
         inOfNetty = replies.equals("map50") ? ReplyStreams.buffer(buffer, ReplyStreams.of("array100")) : in;
+        jedis = new RedisInputStream(new ByteBufInputStream(in));
+        // The outputs of Lettuce's own commands for such replies.
+        outputs = switch (replies) {
+            case "bulks100", "bulk4k", "bulk1m" -> () -> new ValueOutput<>(ByteArrayCodec.INSTANCE);
+            case "integers100" -> () -> new IntegerOutput<>(ByteArrayCodec.INSTANCE);
+            case "array100" -> () -> new ValueListOutput<>(ByteArrayCodec.INSTANCE);
+            default -> () -> new NestedMultiOutput<>(ByteArrayCodec.INSTANCE);
+        };
         items = ours().size();
     }
 
@@ -73,11 +80,9 @@ public class ReadValuesBenchmark {
     @Benchmark
     public List<Object> jedis() {
         in.readerIndex(0);
-        InputStream source = in.hasArray() ? new ByteArrayInputStream(bytes) : new ByteBufInputStream(in);
-        RedisInputStream stream = new RedisInputStream(source);
         List<Object> values = new ArrayList<>(items);
         for (int i = 0; i < items; i++) {
-            values.add(Protocol.read(stream));
+            values.add(Protocol.read(jedis));
         }
         return values;
     }
@@ -87,7 +92,7 @@ public class ReadValuesBenchmark {
         in.readerIndex(0);
         List<Object> values = new ArrayList<>(items);
         for (int i = 0; i < items; i++) {
-            NestedMultiOutput<byte[], byte[]> output = new NestedMultiOutput<>(ByteArrayCodec.INSTANCE);
+            CommandOutput<byte[], byte[], ?> output = outputs.get();
             if (!lettuce.decode(in, output)) {
                 throw new IllegalStateException("incomplete");
             }
@@ -99,7 +104,7 @@ public class ReadValuesBenchmark {
     @Benchmark
     public List<Response> vertx() {
         in.readerIndex(0);
-        VertxReplies vertx = new VertxReplies(items);
+        vertx.expect(items);
         byte[] copy = new byte[in.readableBytes()];
         in.readBytes(copy);
         vertx.read(copy);

@@ -14,18 +14,11 @@ import io.vertx.redis.client.Response;
 import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.Warmup;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.util.RedisInputStream;
@@ -33,12 +26,7 @@ import redis.clients.jedis.util.SafeEncoder;
 
 /** Reads a CLUSTER SLOTS reply into a table of 16384 owners with their replicas. */
 @State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Warmup(iterations = 4, time = 500, timeUnit = TimeUnit.MILLISECONDS)
-@Measurement(iterations = 4, time = 500, timeUnit = TimeUnit.MILLISECONDS)
-@Fork(3)
-public class SlotsReplyBenchmark {
+public class SlotsReplyBenchmark extends Timing {
     private static final int SLOTS = 16384;
 
     /** Primaries of the cluster, each with a replica and six slot ranges. */
@@ -48,10 +36,16 @@ public class SlotsReplyBenchmark {
     byte[] reply;
     private final SlotTable<List<SlotEntry.Node>> table = new SlotTable<>();
     private final SlotTableReader<List<SlotEntry.Node>> reader = new SlotTableReader<>(nodes -> nodes);
+    private final VertxReplies vertx = new VertxReplies();
+    private final RedisStateMachine lettuce = new RedisStateMachine();
+    private ByteArrayInputStream source;
+    private RedisInputStream jedis;
 
     @Setup
     public void prepare() {
         reply = SampleCluster.slotsReply(2 * primaries, 6);
+        source = new ByteArrayInputStream(reply);
+        jedis = new RedisInputStream(source);
     }
 
     /** A refresh: the same table and reader have read the reply before. */
@@ -81,7 +75,8 @@ public class SlotsReplyBenchmark {
     @Benchmark
     @SuppressWarnings({"unchecked", "rawtypes"})
     public Object[] jedis() {
-        List<Object> entries = (List<Object>) Protocol.read(new RedisInputStream(new ByteArrayInputStream(reply)));
+        source.reset();
+        List<Object> entries = (List<Object>) Protocol.read(jedis);
         HostAndPort[] owners = new HostAndPort[SLOTS];
         List<HostAndPort>[] replicas = new List[SLOTS];
         for (Object each : entries) {
@@ -109,7 +104,7 @@ public class SlotsReplyBenchmark {
     @Benchmark
     @SuppressWarnings({"unchecked", "rawtypes"})
     public Object[] vertx() {
-        VertxReplies vertx = new VertxReplies(1);
+        vertx.expect(1);
         vertx.read(reply);
         String[] owners = new String[SLOTS];
         List<String>[] replicas = new List[SLOTS];
@@ -137,7 +132,7 @@ public class SlotsReplyBenchmark {
     @SuppressWarnings({"unchecked", "rawtypes"})
     public Object[] lettuce() {
         NestedMultiOutput<String, String> output = new NestedMultiOutput<>(StringCodec.UTF8);
-        if (!new RedisStateMachine().decode(Unpooled.wrappedBuffer(reply), output)) {
+        if (!lettuce.decode(Unpooled.wrappedBuffer(reply), output)) {
             throw new IllegalStateException("the reply is not complete");
         }
         RedisClusterNode[] owners = new RedisClusterNode[SLOTS];

@@ -7,14 +7,15 @@ import io.vertx.redis.client.impl.RESPParser;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Parses bytes with a new parser of Vert.x. */
+/** Parses bytes with one parser of Vert.x, as a connection does. */
 final class VertxReplies implements ParserHandler {
     private static final int DEEPEST = 16;
 
     private final RESPParser parser = new RESPParser(this, DEEPEST);
-    private final List<Response> replies;
+    private List<Response> replies = List.of();
 
-    VertxReplies(int expected) {
+    /** Starts a new list of replies. */
+    void expect(int expected) {
         replies = new ArrayList<>(expected);
     }
 

@@ -11,6 +11,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.redis.ArrayRedisMessage;
 import io.netty.handler.codec.redis.FullBulkStringRedisMessage;
 import io.netty.handler.codec.redis.RedisMessage;
+import io.vertx.core.internal.buffer.BufferInternal;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.impl.RequestImpl;
@@ -19,11 +20,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
@@ -37,9 +34,7 @@ import redis.clients.jedis.util.RedisOutputStream;
  * {@code writeBytes} of the finished bytes.
  */
 @State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
-public class WriteCommandBenchmark {
+public class WriteCommandBenchmark extends Timing {
     /** What is written: {@code integers} and {@code doubles} are an RPUSH of 100 numbers. */
     @Param({"ping", "get", "set16", "set1024", "mset100", "integers", "doubles"})
     public String command;
@@ -186,7 +181,7 @@ public class WriteCommandBenchmark {
             request.arg(number);
         }
         out.clear();
-        out.writeBytes(((RequestImpl) request).encode().getBytes());
+        out.writeBytes(((BufferInternal) ((RequestImpl) request).encode()).getByteBuf());
         return out;
     }
 

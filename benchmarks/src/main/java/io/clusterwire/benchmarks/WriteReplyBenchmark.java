@@ -12,11 +12,7 @@ import io.netty.handler.codec.redis.SimpleStringRedisMessage;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
@@ -24,9 +20,7 @@ import org.openjdk.jmh.annotations.State;
 
 /** Writes replies to a RESP2 client into a buffer that is large enough. */
 @State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
-public class WriteReplyBenchmark {
+public class WriteReplyBenchmark extends Timing {
     /** {@code mixed}: OK, an integer, a bulk string of 16 bytes, a null, and an array of ten bulk strings; the others, arrays of 100. */
     @Param({"mixed", "bulks", "integers"})
     public String reply;

@@ -64,7 +64,7 @@ class ReadBenchmarksTest {
         Object ours = plain(benchmark.ours());
         assertThat(plain(benchmark.jedis())).isEqualTo(ours);
         assertThat(plain(benchmark.vertx())).isEqualTo(ours);
-        assertThat(plain(unwrapped(benchmark.lettuce()))).isEqualTo(ours);
+        assertThat(plain(benchmark.lettuce())).isEqualTo(ours);
         List<Object> netty = benchmark.nettyValues();
         assertThat(plain(netty)).isEqualTo(ours);
         netty.forEach(ReferenceCountUtil::release);
@@ -96,16 +96,6 @@ class ReadBenchmarksTest {
                 .isEqualTo(100 * (3 + 16 + 16))
                 .isEqualTo(benchmark.nettyCodecRedis())
                 .isEqualTo(benchmark.floorNaiveLoop());
-    }
-
-    /** Lettuce's nested output of a reply that is no array is a list of one. */
-    private static List<Object> unwrapped(List<Object> replies) {
-        List<Object> all = new ArrayList<>();
-        for (Object reply : replies) {
-            List<?> list = (List<?>) reply;
-            all.add(list.size() == 1 && !(list.get(0) instanceof List) ? list.get(0) : reply);
-        }
-        return all;
     }
 
     /** A map is told as its keys and values by turns, as it is on the wire. */

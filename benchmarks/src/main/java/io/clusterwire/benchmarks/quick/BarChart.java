@@ -43,7 +43,7 @@ final class BarChart {
             }
         }
         return """
-            <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %d %d" width="%d" role="img" aria-label="%s: processor time by library">
+            <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %d %d" width="%d" role="img" aria-label="%s: time by library">
             <style>
             text { font: 12px sans-serif; fill: #24292f }
             .operation { font-weight: bold }

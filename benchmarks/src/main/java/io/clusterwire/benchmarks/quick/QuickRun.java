@@ -1,190 +1,126 @@
 package io.clusterwire.benchmarks.quick;
 
+import io.clusterwire.benchmarks.KeyList;
+import io.clusterwire.benchmarks.MixState;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
-import org.openjdk.jmh.runner.BenchmarkList;
-import org.openjdk.jmh.runner.BenchmarkListEntry;
-import org.openjdk.jmh.runner.CompilerHints;
-import org.openjdk.jmh.runner.format.OutputFormatFactory;
-import org.openjdk.jmh.runner.options.VerboseMode;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.openjdk.jmh.runner.RunnerException;
 
-/**
- * Compares benchmarks in less than three minutes; {@code quick.sh} runs it. Each round runs every group of benchmarks in a new JVM, so that a disturbance of
- * the machine affects all compared libraries. A group contains the methods of one class with one combination of parameters, or the whole class if there
- * would be too many groups.
- */
+/** The program of {@code quick.sh}: runs the selected benchmarks with JMH and compares them. */
 public final class QuickRun {
-    private static final int BUDGET_SECONDS = 140;
+    private static final String USAGE =
+            "usage: quick.sh [REGEX] [PARAMETER=VALUE,...] [--keys FILE] [--main] [--json FILE] [--charts FOLDER]";
 
-    /** No JVM is started after this time: on a busy machine there are fewer forks. */
-    private static final int LAST_START_SECONDS = 165;
+    private final List<Comparison> comparisons = new ArrayList<>();
+    private final List<String> jvmArguments = new ArrayList<>();
+    private final List<Score> scores = new CopyOnWriteArrayList<>();
+    private final Map<String, Path> files = new TreeMap<>();
 
-    private static final double SECONDS_TO_START = 0.9;
-    private static final int MOST_ROUNDS = 5;
-    private static final int FEWEST_ROUNDS = 3;
-    private static final int SHORTEST_SLICE = 40;
-    private static final int GOOD_SLICE = 150;
-    private static final int LONGEST_SLICE = 1000;
-
-    /** The benchmarks that one JVM measures. */
-    private record Group(String methods, List<String> pinned, int lines) {}
-
-    private QuickRun() {}
-
-    public static void main(String[] args) throws IOException, InterruptedException {
-        String regex = ".*";
-        Path json = null;
-        Path charts = null;
-        Map<String, List<String>> pinned = new TreeMap<>();
-        for (int i = 0; i < args.length; i++) {
-            if (args[i].equals("--json") && i + 1 < args.length) {
-                json = Path.of(args[++i]);
-            } else if (args[i].equals("--charts") && i + 1 < args.length) {
-                charts = Path.of(args[++i]);
-            } else if (args[i].startsWith("--")) {
-                throw usage();
-            } else if (args[i].contains("=")) {
-                int equals = args[i].indexOf('=');
-                String values = args[i].substring(equals + 1);
-                pinned.put(args[i].substring(0, equals), List.of(values.split(",")));
+    QuickRun(String... arguments) throws IOException {
+        String regex = "";
+        List<String> parameters = new ArrayList<>();
+        for (int i = 0; i < arguments.length; i++) {
+            String argument = arguments[i];
+            if (List.of("--json", "--charts", "--keys").contains(argument) && i + 1 < arguments.length) {
+                files.put(argument, Path.of(arguments[++i]));
+            } else if (argument.equals("--main")) {
+                comparisons.addAll(MainResults.comparisons());
+            } else if (argument.startsWith("-")) {
+                throw new IllegalArgumentException(
+                        "unknown option, or one without its value: " + argument + "\n" + USAGE);
+            } else if (argument.contains("=")) {
+                parameters.add(argument);
             } else {
-                regex = args[i];
+                regex = argument;
             }
         }
-        Map<String, List<BenchmarkListEntry>> classes = classes(regex);
-        List<Group> groups = groups(classes, true, pinned);
-        if (pinned.isEmpty() && slice(groups, FEWEST_ROUNDS) < GOOD_SLICE) {
-            groups = groups(classes, false, pinned);
+        Path keys = files.get("--keys");
+        if (keys != null) {
+            jvmArguments.add("-D" + MixState.FILE + "=" + copyKeys(keys));
+            parameters.add("keys=file");
+            regex = regex.isEmpty() ? "MixOf" : regex;
         }
-        int rounds = MOST_ROUNDS;
-        while (rounds > FEWEST_ROUNDS && slice(groups, rounds) < 2 * GOOD_SLICE) {
-            rounds--;
+        if (!regex.isEmpty() || !parameters.isEmpty()) {
+            comparisons.addAll(Comparison.select(regex, parameters));
+        } else if (comparisons.isEmpty()) {
+            comparisons.addAll(Comparison.select(
+                    "MixOf|SlotOfBytesBenchmark\\.(?!floor)", List.of("length=16", "tag=none,front")));
         }
-        int slice = Math.max(SHORTEST_SLICE, Math.min(LONGEST_SLICE, slice(groups, rounds)));
-        System.out.printf("%d forks of each line, %d ms a fork, %s%n", rounds, slice, QuickReport.machine());
-        QuickReport report = new QuickReport();
-        long lastStart = System.nanoTime() + TimeUnit.SECONDS.toNanos(LAST_START_SECONDS);
-        int runs = 0;
-        while (runs < rounds * groups.size() && System.nanoTime() < lastStart) {
-            report.add(run(groups.get(runs++ % groups.size()), slice));
+    }
+
+    /** Exits with 1 if an argument is invalid or a benchmark fails. */
+    public static void main(String[] args) throws IOException, InterruptedException {
+        if (List.of(args).contains("--help")) {
+            System.out.println(USAGE);
+            return;
         }
-        if (runs < rounds * groups.size()) {
-            System.out.printf("The machine is busy: %d of %d JVMs were run%n", runs, rounds * groups.size());
-            if (runs < FEWEST_ROUNDS * groups.size()) {
-                System.out.println("That is too few to compare anything. Choose fewer benchmarks, or wait.");
-                System.exit(1);
-            }
+        try {
+            new QuickRun(args).run();
+        } catch (IllegalArgumentException | IOException | RunnerException e) {
+            System.err.println("quick.sh: " + e.getMessage());
+            System.exit(1);
         }
-        System.out.print(report.text());
+    }
+
+    List<Comparison> comparisons() {
+        return comparisons;
+    }
+
+    /** The file is read once, because it may be large or a pipe. */
+    private static Path copyKeys(Path file) throws IOException {
+        List<byte[]> keys = KeyList.read(file);
+        ByteArrayOutputStream lines = new ByteArrayOutputStream();
+        for (byte[] key : keys) {
+            lines.write('\n');
+            lines.writeBytes(key);
+        }
+        System.err.printf(
+                "Measuring %d keys of %s, %d bytes on average.%n", keys.size(), file, lines.size() / keys.size() - 1);
+        return Files.write(Comparison.temporaryFile(), lines.toByteArray());
+    }
+
+    private void run() throws IOException, RunnerException {
+        PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+        out.println(QuickReport.machine());
+        QuickReport report = new QuickReport(scores);
+        Thread interrupted = new Thread(() -> out.print(report.text()));
+        Runtime.getRuntime().addShutdownHook(interrupted);
+        int methods = 0;
+        for (int i = 0; i < comparisons.size(); i++) {
+            long left = Math.round(comparisons.stream()
+                    .skip(i)
+                    .mapToDouble(Comparison::seconds)
+                    .sum());
+            System.err.printf(
+                    "[%d/%d, about %d min %02d s left] %s%n",
+                    i + 1, comparisons.size(), left / 60, left % 60, comparisons.get(i));
+            scores.addAll(comparisons.get(i).run(jvmArguments));
+            methods += comparisons.get(i).methods().size();
+        }
+        Runtime.getRuntime().removeShutdownHook(interrupted);
+        out.print(report.text());
+        Path charts = files.get("--charts");
         if (charts != null) {
             MainResults results = new MainResults(report);
+            out.print("\n" + results.markdown());
             results.writeCharts(charts);
-            System.out.printf(
-                    "%nMeasured %s, %s.%n%n%s",
-                    LocalDate.now(ZoneOffset.UTC), QuickReport.machine(), results.markdown());
         }
+        Path json = files.get("--json");
         if (json != null) {
             Files.writeString(json, report.json());
         }
-    }
-
-    private static IllegalArgumentException usage() {
-        return new IllegalArgumentException(
-                "usage: quick.sh [REGEX] [PARAMETER=VALUE,...] [--json FILE] [--charts FOLDER]");
-    }
-
-    private static Map<String, List<BenchmarkListEntry>> classes(String regex) {
-        Map<String, List<BenchmarkListEntry>> classes = new TreeMap<>();
-        for (BenchmarkListEntry entry : BenchmarkList.defaultList()
-                .find(
-                        OutputFormatFactory.createFormatInstance(System.err, VerboseMode.SILENT),
-                        List.of(regex),
-                        List.of())) {
-            classes.computeIfAbsent(entry.getUserClassQName(), name -> new ArrayList<>())
-                    .add(entry);
-        }
-        if (classes.isEmpty()) {
-            throw new IllegalArgumentException("No benchmark matches " + regex);
-        }
-        return classes;
-    }
-
-    private static List<Group> groups(
-            Map<String, List<BenchmarkListEntry>> classes, boolean each, Map<String, List<String>> pinned) {
-        List<Group> groups = new ArrayList<>();
-        for (List<BenchmarkListEntry> entries : classes.values()) {
-            StringBuilder methods = new StringBuilder("^(");
-            entries.forEach(
-                    e -> methods.append(methods.length() > 2 ? "|" : "").append(Pattern.quote(e.getUsername())));
-            methods.append(")$");
-            List<List<String>> choices = choices(entries.get(0).getParams().orElse(Map.of()), pinned);
-            if (each) {
-                choices.forEach(c -> groups.add(new Group(methods.toString(), c, entries.size())));
-            } else {
-                groups.add(new Group(methods.toString(), List.of(), entries.size() * choices.size()));
-            }
-        }
-        return groups;
-    }
-
-    /** All combinations of parameter values, restricted to the requested ones. */
-    private static List<List<String>> choices(Map<String, String[]> params, Map<String, List<String>> pinned) {
-        List<List<String>> choices = new ArrayList<>(List.of(List.of()));
-        for (Map.Entry<String, String[]> param : new LinkedHashMap<>(params).entrySet()) {
-            List<List<String>> longer = new ArrayList<>();
-            for (List<String> choice : choices) {
-                for (String value : pinned.getOrDefault(param.getKey(), List.of(param.getValue()))) {
-                    List<String> more = new ArrayList<>(choice);
-                    more.add(param.getKey() + "=" + value);
-                    longer.add(more);
-                }
-            }
-            choices = longer;
-        }
-        return choices;
-    }
-
-    /** Milliseconds for a line in each fork. */
-    private static int slice(List<Group> groups, int rounds) {
-        double starting = groups.size() * rounds * SECONDS_TO_START;
-        int lines = groups.stream().mapToInt(Group::lines).sum();
-        return (int) ((BUDGET_SECONDS - starting) * 1000 / (lines * rounds));
-    }
-
-    private static List<String> run(Group group, int slice) throws IOException, InterruptedException {
-        Path results = Files.createTempFile("quick", ".tsv");
-        Path log = Files.createTempFile("quick", ".log");
-        try {
-            List<String> command = new ArrayList<>();
-            command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-            CompilerHints.addCompilerHints(command);
-            // Without -Xbatch, a busy machine would still compile when the measurement starts.
-            command.addAll(List.of(
-                    "-Xbatch", "-XX:+UseSerialGC", "-Xms256m", "-Xmx1g", "-cp", System.getProperty("java.class.path")));
-            command.addAll(List.of(QuickFork.class.getName(), results.toString(), "" + slice, group.methods()));
-            command.addAll(group.pinned());
-            int status = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(log.toFile())
-                    .start()
-                    .waitFor();
-            if (status != 0) {
-                throw new IllegalStateException(group + " failed:\n" + Files.readString(log));
-            }
-            return Files.readAllLines(results);
-        } finally {
-            Files.delete(results);
-            Files.delete(log);
+        if (scores.size() < methods) {
+            throw new RunnerException(
+                    (methods - scores.size()) + " of " + methods + " benchmarks failed: see the log above");
         }
     }
 }

@@ -1,2 +1,5 @@
-/** Runs benchmarks in less than three minutes, and prints them side by side. */
+/** Starts JMH, and turns its results into ratios and charts. */
+@NullMarked
 package io.clusterwire.benchmarks.quick;
+
+import org.jspecify.annotations.NullMarked;

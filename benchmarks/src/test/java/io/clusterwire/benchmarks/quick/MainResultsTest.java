@@ -7,20 +7,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.openjdk.jmh.runner.BenchmarkList;
-import org.openjdk.jmh.runner.BenchmarkListEntry;
-import org.openjdk.jmh.runner.format.OutputFormatFactory;
-import org.openjdk.jmh.runner.options.VerboseMode;
 
 class MainResultsTest {
-    private final QuickReport report = new QuickReport();
+    private final QuickReport report = new QuickReport(new ArrayList<>());
 
     private void measured(String method, String parameters, double nanoseconds) {
-        report.add(List.of(String.join(
-                "\t", "io.clusterwire.benchmarks." + method, parameters, "" + nanoseconds, "" + nanoseconds, "0")));
+        String[] names = method.split("\\.", -1);
+        report.scores()
+                .add(new Score(
+                        names[names.length - 2],
+                        names[names.length - 1],
+                        List.of(parameters.split(",", -1)),
+                        nanoseconds,
+                        nanoseconds / 10,
+                        List.of(),
+                        0));
     }
 
     @Test
@@ -30,13 +33,14 @@ class MainResultsTest {
         measured("WriteCommandBenchmark.lettuce", "buffer=heap,command=get", 25);
         measured("WriteCommandBenchmark.floorWriteBytes", "buffer=heap,command=get", 5);
 
-        assertThat(new MainResults(report).markdown()).endsWith("|\n| write GET | 13 ns | 2.0 | Lettuce |\n");
+        assertThat(new MainResults(report).markdown())
+                .endsWith("|\n| write GET | 13 ns ± 10 % | 2.00 ± 0.40 | Lettuce | 0 | 0 |\n");
     }
 
     @Test
     void drawsTheLongestBarForTheSlowestLibrary(@TempDir Path folder) throws IOException {
-        measured("NodesTextBenchmark.ours", "nodes=1000", 250_000);
-        measured("NodesTextBenchmark.spring", "nodes=1000", 1_000_000);
+        measured("NodesTextBenchmark.ours", "nodes=1000,runs=8", 250_000);
+        measured("NodesTextBenchmark.spring", "nodes=1000,runs=8", 1_000_000);
 
         new MainResults(report).writeCharts(folder);
 
@@ -48,17 +52,9 @@ class MainResultsTest {
 
     @Test
     void namesBenchmarksAndParametersThatExist(@TempDir Path folder) throws IOException {
-        for (BenchmarkListEntry entry : BenchmarkList.defaultList()
-                .find(
-                        OutputFormatFactory.createFormatInstance(System.err, VerboseMode.SILENT),
-                        List.of(".*"),
-                        List.of())) {
-            List<String> all = new ArrayList<>();
-            entry.getParams()
-                    .orElse(Map.of())
-                    .forEach((name, values) -> List.of(values).forEach(value -> all.add(name + "=" + value)));
-            String name = entry.getUsername();
-            measured(name.substring(name.lastIndexOf('.', name.lastIndexOf('.') - 1) + 1), String.join(",", all), 1);
+        for (Comparison comparison : MainResults.comparisons()) {
+            String parameters = comparison.parameters().toString().replaceAll("[{} ]", "");
+            comparison.methods().forEach(method -> measured(method.getUsername(), parameters, 1));
         }
 
         new MainResults(report).writeCharts(folder);

@@ -1,0 +1,122 @@
+package io.clusterwire.benchmarks.quick;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.openjdk.jmh.profile.GCProfiler;
+import org.openjdk.jmh.results.format.ResultFormatType;
+import org.openjdk.jmh.runner.BenchmarkList;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
+import org.openjdk.jmh.runner.Runner;
+import org.openjdk.jmh.runner.RunnerException;
+import org.openjdk.jmh.runner.format.OutputFormatFactory;
+import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
+import org.openjdk.jmh.runner.options.OptionsBuilder;
+import org.openjdk.jmh.runner.options.VerboseMode;
+
+/** Methods of one benchmark class with one choice of parameters. JMH runs them one after the other, so that they meet the same state of the machine. */
+record Comparison(List<BenchmarkListEntry> methods, Map<String, String> parameters) {
+    private static final double SECONDS_TO_START = 0.4;
+
+    /** Returns the comparisons of the methods that match, for the given values of parameters and all values of the others. */
+    static List<Comparison> select(String regex, List<String> assignments) {
+        Map<String, List<String>> chosen = new TreeMap<>();
+        for (String assignment : assignments) {
+            String[] parts = assignment.split("=", 2);
+            chosen.put(parts[0], List.of(parts[1].split(",", -1)));
+        }
+        Map<String, List<BenchmarkListEntry>> classes = find(regex)
+                .collect(Collectors.groupingBy(
+                        BenchmarkListEntry::getUserClassQName, TreeMap::new, Collectors.toList()));
+        if (classes.isEmpty()) {
+            throw new IllegalArgumentException("no benchmark matches " + regex + " (expected: a part of one of "
+                    + find("").map(Comparison::className).distinct().toList() + ")");
+        }
+        List<Comparison> all = new ArrayList<>();
+        for (List<BenchmarkListEntry> methods : classes.values()) {
+            Stream<Comparison> choices = Stream.of(new Comparison(methods, Map.of()));
+            for (Map.Entry<String, String[]> parameter :
+                    methods.get(0).getParams().orElse(Map.of()).entrySet()) {
+                List<String> values = chosen.getOrDefault(parameter.getKey(), List.of(parameter.getValue()));
+                choices =
+                        choices.flatMap(choice -> values.stream().map(value -> choice.with(parameter.getKey(), value)));
+            }
+            choices.forEach(all::add);
+        }
+        all.forEach(comparison -> chosen.keySet().removeAll(comparison.parameters.keySet()));
+        chosen.keySet()
+                .forEach(name -> System.err.println("quick.sh: no selected benchmark has the parameter " + name));
+        return all;
+    }
+
+    private static Stream<BenchmarkListEntry> find(String regex) {
+        return BenchmarkList.defaultList()
+                .find(
+                        OutputFormatFactory.createFormatInstance(System.err, VerboseMode.SILENT),
+                        List.of(regex),
+                        List.of())
+                .stream();
+    }
+
+    private static String className(BenchmarkListEntry method) {
+        return method.getUserClassQName().replaceAll(".*\\.", "");
+    }
+
+    private Comparison with(String name, String value) {
+        Map<String, String> more = new TreeMap<>(parameters);
+        more.put(name, value);
+        return new Comparison(methods, more);
+    }
+
+    /** An estimate of the duration of {@link #run}. */
+    double seconds() {
+        BenchmarkListEntry method = methods.get(0);
+        long millis = method.getWarmupIterations().get()
+                        * method.getWarmupTime().get().convertTo(TimeUnit.MILLISECONDS)
+                + method.getMeasurementIterations().get()
+                        * method.getMeasurementTime().get().convertTo(TimeUnit.MILLISECONDS);
+        return (millis / 1000.0 + SECONDS_TO_START) * method.getForks().get() * methods.size();
+    }
+
+    /** Runs JMH and returns the scores, fastest first. A method that fails has none, and JMH's log goes to standard error. */
+    List<Score> run(List<String> jvmArguments) throws IOException, RunnerException {
+        Path json = temporaryFile();
+        Path log = temporaryFile();
+        ChainedOptionsBuilder options = new OptionsBuilder()
+                .addProfiler(GCProfiler.class)
+                .jvmArgsAppend(jvmArguments.toArray(String[]::new))
+                .resultFormat(ResultFormatType.JSON)
+                .result(json.toString())
+                .output(log.toString());
+        methods.forEach(method -> options.include(Pattern.quote(method.getUsername()) + "$"));
+        parameters.forEach(options::param);
+        new Runner(options.build()).run();
+        List<Score> scores = Score.read(Files.readString(json));
+        if (scores.size() < methods.size()) {
+            Files.copy(log, System.err);
+        }
+        return scores.stream()
+                .sorted(Comparator.comparingDouble(Score::nanoseconds))
+                .toList();
+    }
+
+    static Path temporaryFile() throws IOException {
+        Path file = Files.createTempFile("clusterwire-benchmark", "");
+        file.toFile().deleteOnExit();
+        return file;
+    }
+
+    @Override
+    public String toString() {
+        return className(methods.get(0)) + " " + parameters;
+    }
+}

@@ -1,0 +1,65 @@
+package io.clusterwire.benchmarks.quick;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+class QuickReportTest {
+    /** Ours takes 10 ± 1 ns. */
+    private static QuickReport against(double peer, String iterations) throws IOException {
+        String result = """
+            {"benchmark":"a.XBenchmark.%s","params":{"length":"7"},"primaryMetric":{"score":%s,"scoreError":1,"rawData":%s},
+             "secondaryMetrics":{"gc.alloc.rate.norm":{"score":24.001}}}""";
+        return new QuickReport(Score.read("[" + result.formatted("ours", 10, "[[9,11]]") + ","
+                + result.formatted("jedis", peer, iterations) + "]"));
+    }
+
+    @Test
+    void printsATieExactlyIfTheIntervalsOverlap() throws IOException {
+        assertThat(against(12, "[[12]]").text())
+                .containsPattern("ours +length=7 +10.00 +± 1.00 +24 +tie \\(1.20 ± 0.22\\) +jedis");
+        assertThat(against(12.1, "[[12]]").text()).contains("1.21 ± 0.22").doesNotContain("tie");
+        assertThat(against(5, "[[5]]").text()).contains("0.50 ± 0.15").doesNotContain("tie");
+    }
+
+    @Test
+    void warnsOfAPeerThatIsNotWarm() throws IOException {
+        assertThat(against(20, "[[30,10],[25,15]]").text()).contains("jedis [length=7] became faster");
+        assertThat(against(20, "[[30,10],[20,20]]").text()).doesNotContain("became faster");
+    }
+
+    @Test
+    void keepsTheReleasedJsonMembers() throws IOException {
+        JsonNode line =
+                new ObjectMapper().readTree(against(20, "[[20]]").json()).at("/lines/0");
+        assertThat(line.fieldNames())
+                .toIterable()
+                .contains(
+                        "benchmark",
+                        "method",
+                        "parameters",
+                        "nanoseconds",
+                        "forks",
+                        "wallNanoseconds",
+                        "bytes",
+                        "fastestPeer",
+                        "ratio");
+        assertThat(line.get("ratio").asDouble()).isEqualTo(2);
+        assertThat(line.get("forks").toString()).isEqualTo("[10.0]");
+    }
+
+    @Test
+    void selectsHashingForTwoMinutesByDefault() throws IOException {
+        assertThat(new QuickRun()
+                        .comparisons().stream().mapToDouble(Comparison::seconds).sum())
+                .isBetween(100.0, 140.0);
+        assertThat(new QuickRun("SlotOfBytes", "length=7,9").comparisons()).hasSize(6);
+        assertThat(new QuickRun(".").comparisons()).allMatch(comparison -> comparison.seconds() > 0);
+        assertThatThrownBy(() -> new QuickRun("Nothing")).hasMessageContaining("SlotOfBytesBenchmark");
+        assertThatThrownBy(() -> new QuickRun("--keys")).hasMessageContaining("usage");
+    }
+}
