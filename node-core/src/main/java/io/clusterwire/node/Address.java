@@ -1,5 +1,8 @@
 package io.clusterwire.node;
 
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+
 /**
  * The address of a node.
  *
@@ -39,5 +42,38 @@ record Address(String ip, int port, int otherPort, int busPort) {
             }
         }
         return true;
+    }
+
+    /** Returns this address with the two client ports exchanged. */
+    Address swapped() {
+        return new Address(ip, otherPort, port, busPort);
+    }
+
+    /** Spells an IPv6 address as servers do (RFC 5952, without a zone). Other texts are returned unchanged. */
+    static String canonical(String text) {
+        if (text.indexOf(':') < 0) {
+            return text;
+        }
+        int zone = text.indexOf('%');
+        InetAddress parsed;
+        try {
+            // A text in brackets is never looked up.
+            parsed = InetAddress.getAllByName("[" + (zone < 0 ? text : text.substring(0, zone)) + "]")[0];
+        } catch (UnknownHostException notAnAddress) {
+            return text;
+        }
+        if (parsed.getAddress().length == 4) {
+            return "::ffff:" + parsed.getHostAddress();
+        }
+        String groups = ":" + parsed.getHostAddress() + ":";
+        for (int zeros = 8; zeros >= 2; zeros--) {
+            int start = groups.indexOf(":0".repeat(zeros) + ":");
+            if (start >= 0) {
+                int last = groups.length() - 1;
+                return groups.substring(Math.min(1, start), start) + "::"
+                        + groups.substring(Math.min(start + 2 * zeros + 1, last), last);
+            }
+        }
+        return parsed.getHostAddress();
     }
 }

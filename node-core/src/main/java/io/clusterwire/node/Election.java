@@ -40,7 +40,7 @@ final class Election {
             return false;
         }
         boolean manual = node.manualFailover.mayStart();
-        boolean automatic = primary.hasFailed() && !node.options.noFailover && !isDataTooOld();
+        boolean automatic = primary.hasFailed() && !node.options.noFailover && !node.isCopyUnusable && !isDataTooOld();
         return (manual || automatic) && (!primary.slots.isEmpty() || node.options.rules.replacesEmptyPrimaries);
     }
 

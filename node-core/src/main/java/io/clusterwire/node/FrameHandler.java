@@ -126,7 +126,10 @@ final class FrameHandler {
     }
 
     private void observeExtensions(Member sender, BusMessage frame) {
-        sender.texts = frame.texts;
+        if (!sender.texts.equals(frame.texts)) {
+            sender.texts = frame.texts;
+            node.changed();
+        }
         if (frame.shard != null && !Objects.equals(frame.shard, sender.shard)) {
             sender.shard = frame.shard;
             if (node.self.primary == sender) {

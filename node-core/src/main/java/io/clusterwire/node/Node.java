@@ -55,6 +55,8 @@ final class Node {
     /** Until when the data is known to be current, 0 if there has been no synchronisation. */
     long dataTime;
 
+    boolean isCopyUnusable;
+
     /** Number of changes of the table. */
     int changes;
 

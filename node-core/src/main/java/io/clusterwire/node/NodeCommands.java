@@ -43,7 +43,7 @@ public final class NodeCommands {
             return "Invalid node address specified: " + host + ":" + port;
         }
         node.begin(now);
-        node.handshakes.start(new Address(host, port, 0, busPort), NodeFlags.MEET);
+        node.handshakes.start(new Address(Address.canonical(host), port, 0, busPort), NodeFlags.MEET);
         return done();
     }
 
@@ -196,6 +196,16 @@ public final class NodeCommands {
         }
         node.epochs.start(epoch);
         return done();
+    }
+
+    /**
+     * CLUSTER SAVECONFIG: requests a durable {@link NodeCore.Event#SAVE}.
+     *
+     * @param now the time
+     */
+    public void saveConfig(long now) {
+        node.begin(now);
+        node.disk.saveDurably();
     }
 
     /** Makes this core a primary without slots in a new shard. */

@@ -3,8 +3,10 @@ package io.clusterwire.node;
 import io.clusterwire.bus.BusVerdict;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.text.NodesTextWriter;
+import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import io.netty.buffer.ByteBuf;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,7 +127,7 @@ public final class NodeCore {
      */
     public int accepted(String remoteHost, String localHost, long now) {
         node.begin(now);
-        return node.links.accept(remoteHost, localHost).number;
+        return node.links.accept(Address.canonical(remoteHost), Address.canonical(localHost)).number;
     }
 
     /**
@@ -220,6 +222,34 @@ public final class NodeCore {
         node.replicationOffset = offset;
         node.dataTime = dataTime;
         node.finish();
+    }
+
+    /**
+     * Reports the progress in the history of one primary. The report is ignored unless {@code source} equals
+     * {@link NodeState#primary}, so that the data of another shard never counts in an election.
+     *
+     * @param source the primary with which the data was last synchronised; null for the writes of this node as a primary
+     * @param offset bytes of the replication stream, unsigned; 0 for none
+     * @param dataTime as in {@link #replicated(long, long, long)}
+     * @param now the time
+     */
+    public void replicated(@Nullable NodeId source, long offset, long dataTime, long now) {
+        if (Objects.equals(source, state.primary()) && (source == null || dataTime != 0 || !node.isCopyUnusable)) {
+            node.isCopyUnusable = false;
+            replicated(offset, dataTime, now);
+        }
+    }
+
+    /**
+     * Reports that the data of this replica is not a copy of its primary's, for example because a write could not be
+     * applied. Its offset becomes 0, and only FAILOVER FORCE or TAKEOVER can promote it, whatever the validity factor.
+     * This lasts until {@code replicated} reports a later synchronisation. A primary ignores the call.
+     *
+     * @param now the time
+     */
+    public void copyUnusable(long now) {
+        node.isCopyUnusable = true;
+        replicated(0, 0, now);
     }
 
     /**
@@ -395,6 +425,11 @@ public final class NodeCore {
     /** {@return the current state of this node, a live view} */
     public NodeState state() {
         return state;
+    }
+
+    /** {@return the settings that are in effect} */
+    public NodeOptions options() {
+        return node.options;
     }
 
     /** {@return the commands of operators} */

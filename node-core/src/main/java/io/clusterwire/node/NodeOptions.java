@@ -1,6 +1,8 @@
 package io.clusterwire.node;
 
 import io.clusterwire.nodes.ServerVersion;
+import io.clusterwire.nodes.reply.ReplyWriter.PreferredEndpoint;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -31,6 +33,8 @@ public final class NodeOptions {
     long forgetTime = 60_000;
     boolean countsOldVotes;
     boolean keepsReleasedSlots;
+    boolean tls;
+    PreferredEndpoint preferredEndpoint = PreferredEndpoint.IP;
 
     private NodeOptions(ServerVersion version) {
         this.version = version;
@@ -54,6 +58,8 @@ public final class NodeOptions {
         forgetTime = from.forgetTime;
         countsOldVotes = from.countsOldVotes;
         keepsReleasedSlots = from.keepsReleasedSlots;
+        tls = from.tls;
+        preferredEndpoint = from.preferredEndpoint;
     }
 
     /**
@@ -109,6 +115,34 @@ public final class NodeOptions {
         return with(copy -> copy.address = new Address(address.ip(), port, otherPort, busPort));
     }
 
+    /** {@return {@code tls-cluster}: whether the bus runs over TLS} */
+    public boolean isTls() {
+        return tls;
+    }
+
+    /**
+     * {@return options with {@code tls-cluster}} The host encrypts; the core only needs to know which port is which.
+     *
+     * @param value true if the first port of {@link #ports} is the TLS port; false (the default) if it is the plain one
+     */
+    public NodeOptions tls(boolean value) {
+        return with(copy -> copy.tls = value);
+    }
+
+    /** {@return {@code cluster-preferred-endpoint-type}} */
+    public PreferredEndpoint preferredEndpoint() {
+        return preferredEndpoint;
+    }
+
+    /**
+     * {@return options with {@code cluster-preferred-endpoint-type}} Releases before 7.0 ignore it.
+     *
+     * @param type how replies to clients name a node; by its IP address by default
+     */
+    public NodeOptions preferredEndpoint(PreferredEndpoint type) {
+        return with(copy -> copy.preferredEndpoint = Objects.requireNonNull(type, "type"));
+    }
+
     /**
      * {@return options with {@code cluster-announce-ip}}
      *
@@ -118,7 +152,8 @@ public final class NodeOptions {
         if (ip.length() > 45 || !Address.isPlain(ip)) {
             throw new IllegalArgumentException("ip: " + ip + " (expected: an IPv4 or IPv6 address)");
         }
-        return with(copy -> copy.address = new Address(ip, address.port(), address.otherPort(), address.busPort()));
+        return with(copy -> copy.address =
+                new Address(Address.canonical(ip), address.port(), address.otherPort(), address.busPort()));
     }
 
     /**

@@ -1,19 +1,24 @@
 package io.clusterwire.node;
 
 import io.clusterwire.nodes.ClusterInfo;
+import io.clusterwire.nodes.ClusterLink;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The current state of a {@link NodeCore}. Epochs are unsigned. Not thread-safe; {@link #view} is. */
 public final class NodeState {
-    private static final String TRY_AGAIN = "TRYAGAIN Multiple keys request during rehashing of slot";
 
     private final Node node;
+    private final ClientView[] clients = new ClientView[4];
 
     NodeState(Node node) {
         this.node = node;
+        Arrays.setAll(clients, kind -> new ClientView(node, kind >= 2, kind % 2 == 1));
     }
 
     /** {@return the id of this node; it changes with {@link NodeCommands#reset}} */
@@ -64,7 +69,8 @@ public final class NodeState {
     }
 
     /**
-     * Decides whether this node executes a command with keys.
+     * Decides whether this node executes a command with keys, for a client that uses IPv4 and the same kind of port as
+     * the bus. For other clients see {@link #forClient}.
      *
      * @param slot the slot of all its keys, 0..16383
      * @param asking whether the client has sent ASKING before
@@ -74,27 +80,36 @@ public final class NodeState {
      * @return null to execute it, else the error to reply, such as {@code MOVED 3999 127.0.0.1:6381}
      */
     public @Nullable String redirection(int slot, boolean asking, boolean readOnly, int keys, int missing) {
-        Member self = node.self;
-        Member owner = node.slots.owner(slot);
-        if (owner == null) {
-            return "CLUSTERDOWN Hash slot not served";
-        }
-        if (!node.serving.isOk()) {
-            return "CLUSTERDOWN The cluster is down";
-        }
-        Member target = node.slots.migrating.get(slot);
-        if (owner == self && target != null && missing > 0) {
-            return missing == keys ? redirection("ASK ", slot, target) : TRY_AGAIN;
-        }
-        if (owner != self && asking && node.slots.importing.containsKey(slot)) {
-            return keys > 1 && missing > 0 ? TRY_AGAIN : null;
-        }
-        boolean isCopied = readOnly && owner == self.primary;
-        return owner == self || isCopied ? null : redirection("MOVED ", slot, owner);
+        return forClient(node.options.tls, false).redirection(slot, asking, readOnly, keys, missing);
     }
 
-    private static String redirection(String word, int slot, Member to) {
-        return word + slot + " " + to.address().ip() + ":" + to.address().port();
+    /**
+     * {@return the cluster as this node describes it to one kind of client; a live view} Allocates nothing.
+     *
+     * @param tls whether the connection of the client uses TLS
+     * @param ipv6 whether it uses IPv6
+     */
+    public ClientView forClient(boolean tls, boolean ipv6) {
+        return clients[(tls ? 2 : 0) + (ipv6 ? 1 : 0)];
+    }
+
+    /** {@return the reply to CLUSTER LINKS; the sizes of buffers are 0, because the host has the buffers} */
+    public List<ClusterLink> links() {
+        List<ClusterLink> links = new ArrayList<>();
+        for (int i = 0; i < node.members.end(); i++) {
+            Member member = node.members.at(i);
+            if (member != null) {
+                describe("to", member, member.outbound, links);
+                describe("from", member, member.inbound, links);
+            }
+        }
+        return links;
+    }
+
+    private void describe(String direction, Member peer, @Nullable Link link, List<ClusterLink> links) {
+        if (link != null) {
+            links.add(new ClusterLink(direction, peer.id, link.created, link.connected ? "r" : "w", 0, 0));
+        }
     }
 
     private static @Nullable NodeId idOf(@Nullable Member member) {
@@ -152,8 +167,8 @@ public final class NodeState {
         return member != null && member.hasFailed();
     }
 
-    /** {@return a copy of this node's view of the cluster, for CLUSTER NODES, SLOTS and SHARDS} */
+    /** {@return a copy of this node's view of the cluster, with the addresses that nodes use among themselves} */
     public ClusterView view() {
-        return Snapshot.of(node);
+        return Snapshot.of(node, Member::address, node.options.tls);
     }
 }

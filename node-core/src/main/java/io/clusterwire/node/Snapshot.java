@@ -12,12 +12,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The state of a core as a value: written to nodes.conf, and read from it at the next start. */
 final class Snapshot {
     private static final String SHARD_ID = "shard-id";
-    private static final String OTHER_PORT = "tls-port";
+    private static final String TLS_PORT = "tls-port";
+    private static final String TCP_PORT = "tcp-port";
     /** By extension type: the name of the field in nodes.conf, null for none. */
     private static final @Nullable String[] FIELDS = {
         null,
@@ -33,12 +35,18 @@ final class Snapshot {
 
     private Snapshot() {}
 
-    static ClusterView of(Node node) {
+    /**
+     * Copies the state.
+     *
+     * @param addresses returns the address to show for a node
+     * @param tlsFirst whether the first port of these addresses is the TLS port
+     */
+    static ClusterView of(Node node, Function<Member, Address> addresses, boolean tlsFirst) {
         List<ClusterNode> nodes = new ArrayList<>(node.members.size());
         for (int i = 0; i < node.members.end(); i++) {
             Member member = node.members.at(i);
             if (member != null) {
-                nodes.add(line(node, member));
+                nodes.add(line(node, member, addresses.apply(member), tlsFirst));
             }
         }
         Map<String, String> vars = new LinkedHashMap<>();
@@ -47,28 +55,30 @@ final class Snapshot {
         return ClusterView.of(TopologyFormat.NODES_CONF, nodes, vars);
     }
 
-    private static ClusterNode line(Node node, Member member) {
+    private static ClusterNode line(Node node, Member member, Address address, boolean tlsFirst) {
         boolean isSelf = member == node.self;
         Member owner = member.slotOwner();
+        long offset = isSelf ? node.replicationOffset : member.replicationOffset;
         return ClusterNode.builder(member.id)
-                .host(member.address().ip())
-                .port(member.address().port())
-                .busPort(member.address().busPort())
+                .host(address.ip())
+                .port(address.port())
+                .busPort(address.busPort())
                 .hostname(member.texts.get(ExtensionType.HOSTNAME))
-                .aux(fields(member))
+                .aux(fields(member, address, tlsFirst))
                 .flags(flags(member, isSelf))
                 .primaryId(member.primary == null ? null : member.primary.id)
                 .pingSent(member.pingSent)
                 .pongReceived(member.pongReceived())
                 .configEpoch(owner.configEpoch)
                 .linkState(isSelf || member.outbound != null ? ClusterNode.CONNECTED : ClusterNode.DISCONNECTED)
+                .replicationOffset(offset < 0 ? Long.MAX_VALUE : offset)
                 .slots(member.slots)
                 .migrating(isSelf ? open(node.slots.migrating) : List.of())
                 .importing(isSelf ? open(node.slots.importing) : List.of())
                 .build();
     }
 
-    private static Map<String, String> fields(Member member) {
+    private static Map<String, String> fields(Member member, Address address, boolean tlsFirst) {
         Map<String, String> fields = new LinkedHashMap<>();
         for (int type = FIELDS.length - 1; type >= 0; type--) {
             String text = member.texts.get(type);
@@ -76,8 +86,8 @@ final class Snapshot {
                 fields.put(FIELDS[type], text);
             }
         }
-        if (member.address().otherPort() != 0) {
-            fields.put(OTHER_PORT, Integer.toString(member.address().otherPort()));
+        if (tlsFirst || address.otherPort() != 0) {
+            fields.put(tlsFirst ? TCP_PORT : TLS_PORT, Integer.toString(address.otherPort()));
         }
         if (member.shard != null) {
             fields.put(SHARD_ID, member.shard.toString());
@@ -159,7 +169,7 @@ final class Snapshot {
                 | (hasFailed ? NodeFlags.FAIL : 0)
                 | (line.hasFlag(ClusterNode.NOFAILOVER) ? NodeFlags.NOFAILOVER : 0);
         Member member = node.members.add(line.id(), flags, node.now);
-        String otherPort = line.aux().getOrDefault(OTHER_PORT, "0");
+        String otherPort = line.aux().getOrDefault(TCP_PORT, line.aux().getOrDefault(TLS_PORT, "0"));
         String host = line.host();
         member.address(new Address(
                 host == null ? "" : host, line.port(), Integer.parseInt(otherPort), Math.max(0, line.busPort())));

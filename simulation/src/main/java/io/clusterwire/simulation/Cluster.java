@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,7 @@ public final class Cluster {
     private static final long START = 1_700_000_000_000L;
 
     private static final int MAX_SIZE_WITH_FILES = 64;
+    private static final int PROGRESS_MILLIS = 100;
 
     final long seed;
     final Timeline timeline = new Timeline(START);
@@ -74,6 +76,11 @@ public final class Cluster {
         for (int i = 0; i < clients; i++) {
             new SimulatedClient(this, work, node(i % nodes.size()), Seeds.mix(seed, -1, i));
         }
+    }
+
+    void reportRegularly(LongConsumer listener) {
+        listener.accept(elapsed());
+        timeline.add(now() + PROGRESS_MILLIS, () -> reportRegularly(listener));
     }
 
     long now() {

@@ -7,6 +7,7 @@ import io.clusterwire.nodes.ServerVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -29,6 +30,7 @@ public final class Simulation {
     private long nodeTimeout = 15_000;
     private UnaryOperator<NodeOptions> options = UnaryOperator.identity();
     private Network.Quality quality = Network.Quality.DEFAULT;
+    private @Nullable LongConsumer progress;
     private int clients;
     private int writeInterval = 1;
     private int confirmingReplicas;
@@ -233,6 +235,17 @@ public final class Simulation {
     }
 
     /**
+     * Reports progress, also in a {@link FailureTrial}. Results stay the same.
+     *
+     * @param listener gets the virtual milliseconds since the start every 100 of them, in the thread that runs
+     * @return this
+     */
+    public Simulation progress(LongConsumer listener) {
+        progress = listener;
+        return this;
+    }
+
+    /**
      * Runs the cluster.
      *
      * @param millis how long; extended until all properties given to {@link #eventually} have been judged
@@ -260,6 +273,9 @@ public final class Simulation {
             }
         }
         cluster.add(clients, new ClientLoad(writeInterval, confirmingReplicas));
+        if (progress != null) {
+            cluster.reportRegularly(progress);
+        }
         return cluster;
     }
 
