@@ -1,7 +1,8 @@
 # Shared by the scripts in this folder; sourced, not run.
 
-# The published libraries, as the BOM lists them.
-library_modules=$(sed -nE 's|.*<artifactId>clusterwire-(.*)</artifactId>.*|\1|p' bom/pom.xml | grep -vxE 'parent|bom' | paste -sd,)
+# The folders of the published libraries that the BOM in the file $1 lists, separated by commas.
+libraries_of() { sed -nE 's|.*<artifactId>clusterwire-(.*)</artifactId>.*|\1|p' "$1" | grep -vxE 'parent|bom' | sed 's|^netty-|netty/|' | paste -sd,; }
+library_modules=$(libraries_of bom/pom.xml)
 
 say() { printf '\n== %s\n' "$*"; }
 
@@ -22,6 +23,15 @@ count_tests() {
                 split(words[i], pair, "\""); sub(/=$/, "", pair[1]); sum[pair[1]] += pair[2]
             }
         } END { print sum["tests"] + 0, sum["failures"] + sum["errors"] + 0, sum["skipped"] + 0 }'
+}
+
+# The simple names of the integration tests below folder $1 of which at least one test was not skipped.
+executed_classes() {
+    find "$1" -path '*/failsafe-reports*/TEST-*.xml' | while read -r report; do
+        if [ "$(grep -c '<testcase ' "$report")" -gt "$(grep -c '<skipped' "$report")" ]; then
+            basename "$report" .xml | sed 's/.*\.//; s/\$.*//'
+        fi
+    done
 }
 
 # The folder of a JDK of major version $1, or nothing.

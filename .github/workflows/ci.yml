@@ -20,4 +20,5 @@ jobs:
             25
             17
           cache: maven
+      - uses: mamba-org/setup-micromamba@v2 # .ci/run installs Valkey and Redis with it
       - run: .ci/run
