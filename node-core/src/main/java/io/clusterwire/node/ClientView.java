@@ -1,6 +1,15 @@
 package io.clusterwire.node;
 
 import io.clusterwire.bus.ExtensionType;
+import io.clusterwire.node.internal.Assembly;
+import io.clusterwire.node.internal.ViewBuilder;
+import io.clusterwire.node.internal.state.Address;
+import io.clusterwire.node.internal.state.KnownNode;
+import io.clusterwire.node.internal.state.NodeTable;
+import io.clusterwire.node.internal.state.OpenSlots;
+import io.clusterwire.node.internal.state.ServingState;
+import io.clusterwire.node.internal.state.Settings;
+import io.clusterwire.node.internal.state.SlotOwners;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.reply.ReplyWriter.PreferredEndpoint;
 import io.clusterwire.slot.SlotHash;
@@ -15,7 +24,12 @@ import org.jspecify.annotations.Nullable;
 public final class ClientView {
     private static final String TRY_AGAIN = "TRYAGAIN Multiple keys request during rehashing of slot";
 
-    private final Node node;
+    private final Settings settings;
+    private final NodeTable table;
+    private final OpenSlots openSlots;
+    private final SlotOwners owners;
+    private final ServingState serving;
+    private final ViewBuilder views;
     private final boolean tls;
     private final boolean ipv6;
 
@@ -24,8 +38,13 @@ public final class ClientView {
 
     private int cachedVersion;
 
-    ClientView(Node node, boolean tls, boolean ipv6) {
-        this.node = node;
+    ClientView(Assembly parts, boolean tls, boolean ipv6) {
+        settings = parts.settings;
+        table = parts.table;
+        openSlots = parts.openSlots;
+        owners = parts.owners;
+        serving = parts.serving;
+        views = parts.views;
         this.tls = tls;
         this.ipv6 = ipv6;
     }
@@ -42,7 +61,7 @@ public final class ClientView {
      * @return null to execute it, else the error to reply, such as {@code MOVED 3999 127.0.0.1:6381}
      */
     public @Nullable String redirection(int slot, boolean asking, boolean readOnly, int keys, int missing) {
-        if (!node.serving.isOk() && node.slots.owner(slot) != null) {
+        if (!serving.isOk() && owners.owner(slot) != null) {
             return "CLUSTERDOWN The cluster is down";
         }
         return redirectionWhileDown(slot, asking, readOnly, keys, missing);
@@ -59,19 +78,19 @@ public final class ClientView {
      * @return null to execute it, else the error to reply, such as {@code MOVED 3999 127.0.0.1:6381}
      */
     public @Nullable String redirectionWhileDown(int slot, boolean asking, boolean readOnly, int keys, int missing) {
-        Member self = node.self;
-        Member owner = node.slots.owner(slot);
+        KnownNode self = table.self();
+        KnownNode owner = owners.owner(slot);
         if (owner == null) {
             return "CLUSTERDOWN Hash slot not served";
         }
-        if (owner == self || (readOnly && owner == self.primary)) {
-            Member target = missing > 0 ? node.slots.migrating.get(slot) : null;
+        if (owner == self || (readOnly && owner == self.primary())) {
+            KnownNode target = missing > 0 ? openSlots.target(slot) : null;
             if (target == null) {
                 return null;
             }
             return missing == keys ? redirect(true, slot, target) : TRY_AGAIN;
         }
-        if (asking && (readOnly || self.isPrimary()) && node.slots.importing.get(slot) != null) {
+        if (asking && (readOnly || self.isPrimary()) && openSlots.source(slot) != null) {
             return keys > 1 && missing > 0 ? TRY_AGAIN : null;
         }
         return redirect(false, slot, owner);
@@ -79,21 +98,21 @@ public final class ClientView {
 
     /** {@return a copy of the cluster for CLUSTER NODES, REPLICAS and SLOTS, with the ports that this client uses} */
     public ClusterView view() {
-        return Snapshot.of(node, this::address, tls);
+        return views.view(this::address, tls);
     }
 
     /** {@return a copy of the cluster for CLUSTER SHARDS, with the plain ports and the field {@code tls-port}} */
     public ClusterView shardsView() {
-        return Snapshot.of(node, this::shardsAddress, false);
+        return views.view(this::shardsAddress, false);
     }
 
-    private String redirect(boolean ask, int slot, Member to) {
+    private String redirect(boolean ask, int slot, KnownNode to) {
         if (redirections.length == 0) {
             redirections = new String[2 * SlotHash.SLOT_COUNT];
-        } else if (cachedVersion != node.changes) {
+        } else if (cachedVersion != table.version()) {
             Arrays.fill(redirections, null);
         }
-        cachedVersion = node.changes;
+        cachedVersion = table.version();
         int index = ask ? SlotHash.SLOT_COUNT + slot : slot;
         String text = redirections[index];
         if (text == null) {
@@ -103,17 +122,15 @@ public final class ClientView {
         return text;
     }
 
-    private String endpoint(Member member) {
-        return switch (node.options.version().isAtLeast(7, 0, 0)
-                ? node.options.preferredEndpoint
-                : PreferredEndpoint.IP) {
+    private String endpoint(KnownNode member) {
+        return switch (settings.version.isAtLeast(7, 0, 0) ? settings.preferredEndpoint : PreferredEndpoint.IP) {
             case IP -> ip(member);
-            case HOSTNAME -> Objects.requireNonNullElse(member.texts.get(ExtensionType.HOSTNAME), "?");
+            case HOSTNAME -> Objects.requireNonNullElse(member.texts().get(ExtensionType.HOSTNAME), "?");
             case UNKNOWN_ENDPOINT -> "";
         };
     }
 
-    private Address address(Member member) {
+    private Address address(KnownNode member) {
         return new Address(
                 ip(member),
                 port(member, tls),
@@ -122,25 +139,25 @@ public final class ClientView {
     }
 
     /** CLUSTER SHARDS leaves out a kind of port that the node does not have, even if it announces one. */
-    private Address shardsAddress(Member member) {
+    private Address shardsAddress(KnownNode member) {
         int plain = ownPort(member, false) == 0 ? 0 : port(member, false);
         int secure = ownPort(member, true) == 0 ? 0 : port(member, true);
         return new Address(ip(member), plain, secure, member.address().busPort());
     }
 
-    private String ip(Member member) {
-        String announced = member.texts.get(ipv6 ? ExtensionType.CLIENT_IPV6 : ExtensionType.CLIENT_IPV4);
+    private String ip(KnownNode member) {
+        String announced = member.texts().get(ipv6 ? ExtensionType.CLIENT_IPV6 : ExtensionType.CLIENT_IPV4);
         return announced == null ? member.address().ip() : announced;
     }
 
-    private int port(Member member, boolean secure) {
-        String text = member.texts.get(secure ? ExtensionType.CLIENT_TLS_PORT : ExtensionType.CLIENT_PORT);
+    private int port(KnownNode member, boolean secure) {
+        String text = member.texts().get(secure ? ExtensionType.CLIENT_TLS_PORT : ExtensionType.CLIENT_PORT);
         int announced = text == null ? 0 : Integer.parseInt(text);
         return announced == 0 ? ownPort(member, secure) : announced;
     }
 
-    private int ownPort(Member member, boolean secure) {
-        return secure == node.options.tls
+    private int ownPort(KnownNode member, boolean secure) {
+        return secure == settings.tls
                 ? member.address().port()
                 : member.address().otherPort();
     }

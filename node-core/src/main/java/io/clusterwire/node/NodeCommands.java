@@ -1,8 +1,21 @@
 package io.clusterwire.node;
 
 import io.clusterwire.bus.NodeFlags;
+import io.clusterwire.node.internal.Assembly;
+import io.clusterwire.node.internal.InputCycle;
+import io.clusterwire.node.internal.failover.OwnRole;
+import io.clusterwire.node.internal.host.Randomness;
+import io.clusterwire.node.internal.host.SaveRequests;
+import io.clusterwire.node.internal.membership.Handshakes;
+import io.clusterwire.node.internal.membership.Removals;
+import io.clusterwire.node.internal.state.Address;
+import io.clusterwire.node.internal.state.Epochs;
+import io.clusterwire.node.internal.state.ForgottenNodes;
+import io.clusterwire.node.internal.state.KnownNode;
+import io.clusterwire.node.internal.state.NodeTable;
+import io.clusterwire.node.internal.state.Settings;
+import io.clusterwire.node.internal.state.SlotOwners;
 import io.clusterwire.slot.NodeId;
-import io.clusterwire.slot.SlotSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,10 +35,30 @@ public final class NodeCommands {
 
     private static final int MAX_PORT = 65_535;
 
-    private final Node node;
+    private final Settings settings;
+    private final Randomness random;
+    private final SaveRequests saves;
+    private final NodeTable table;
+    private final Epochs epochs;
+    private final SlotOwners owners;
+    private final ForgottenNodes forgotten;
+    private final Removals removals;
+    private final Handshakes handshakes;
+    private final OwnRole role;
+    private final InputCycle cycle;
 
-    NodeCommands(Node node) {
-        this.node = node;
+    NodeCommands(Assembly parts) {
+        settings = parts.settings;
+        random = parts.random;
+        saves = parts.saves;
+        table = parts.table;
+        epochs = parts.epochs;
+        owners = parts.owners;
+        forgotten = parts.forgotten;
+        removals = parts.removals;
+        handshakes = parts.handshakes;
+        role = parts.role;
+        cycle = parts.cycle;
     }
 
     /**
@@ -42,8 +75,8 @@ public final class NodeCommands {
         if (!inRange || host.isEmpty() || !Address.isPlain(host)) {
             return "Invalid node address specified: " + host + ":" + port;
         }
-        node.begin(now);
-        node.handshakes.start(new Address(Address.canonical(host), port, 0, busPort), NodeFlags.MEET);
+        cycle.begin(now);
+        handshakes.start(new Address(Address.canonical(host), port, 0, busPort), NodeFlags.MEET);
         return done();
     }
 
@@ -55,19 +88,18 @@ public final class NodeCommands {
      * @return null, or the refusal
      */
     public @Nullable String forget(NodeId id, long now) {
-        node.begin(now);
-        Member member = node.members.find(id);
+        cycle.begin(now);
+        KnownNode member = table.find(id);
         if (member == null) {
-            return node.forgotten.contains(id) ? null : unknown(id);
+            return forgotten.contains(id) ? null : unknown(id);
         }
-        if (member == node.self) {
+        if (member == table.self()) {
             return "I tried hard but I can't forget myself...";
         }
-        if (member == node.self.primary) {
+        if (member == table.self().primary()) {
             return "Can't forget my master!";
         }
-        node.forgotten.add(id, node.options.forgetTime);
-        node.remove(member);
+        removals.forget(member, settings.forgetTime);
         return done();
     }
 
@@ -79,29 +111,28 @@ public final class NodeCommands {
      * @return null, or the refusal
      */
     public @Nullable String replicate(@Nullable NodeId primary, long now) {
-        node.begin(now);
+        cycle.begin(now);
         if (primary == null) {
-            if (node.self.isReplica()) {
-                leaveShard();
-                node.announce();
+            if (table.self().isReplica()) {
+                role.leaveShard(settings.rules.newShard(random));
             }
             return done();
         }
-        Member member = node.members.find(primary);
+        KnownNode member = table.find(primary);
         if (member == null) {
             return unknown(primary);
         }
-        if (member == node.self) {
+        if (member == table.self()) {
             return "Can't replicate myself";
         }
         if (!member.isPrimary()) {
             return "I can only replicate a master, not a replica.";
         }
-        if (node.self.isPrimary() && (!node.self.slots.isEmpty() || node.slots.hasKeys())) {
+        if (table.self().isPrimary() && (!table.self().slots().isEmpty() || owners.hasKeys())) {
             return "To set a master the node must be empty and without assigned slots.";
         }
-        if (member != node.self.primary) {
-            node.roles.replicate(member);
+        if (member != table.self().primary()) {
+            role.replicate(member);
         }
         return done();
     }
@@ -114,22 +145,22 @@ public final class NodeCommands {
      * @return null, or the refusal
      */
     public @Nullable String failover(Failover mode, long now) {
-        node.begin(now);
-        Member primary = node.self.primary;
-        if (node.self.isPrimary()) {
+        cycle.begin(now);
+        KnownNode primary = table.self().primary();
+        if (table.self().isPrimary()) {
             return "You should send CLUSTER FAILOVER to a replica";
         }
         if (primary == null) {
             return "I'm a replica but my master is unknown to me";
         }
-        if (mode == Failover.PLAIN && (primary.hasFailed() || primary.outbound == null)) {
+        if (mode == Failover.PLAIN && (primary.hasFailed() || primary.outbound() == null)) {
             return "Master is down or failed, please use CLUSTER FAILOVER FORCE";
         }
         if (mode == Failover.TAKEOVER) {
-            node.epochs.bump();
-            node.roles.takeOver();
+            epochs.bump();
+            role.takeOver();
         } else {
-            node.manualFailover.begin(mode == Failover.FORCE);
+            role.failOver(mode == Failover.FORCE);
         }
         return done();
     }
@@ -142,23 +173,15 @@ public final class NodeCommands {
      * @return null, or the refusal
      */
     public @Nullable String reset(boolean hard, long now) {
-        node.begin(now);
-        if (node.self.isPrimary() && node.slots.hasKeys()) {
+        cycle.begin(now);
+        if (table.self().isPrimary() && owners.hasKeys()) {
             return "CLUSTER RESET can't be called with master nodes containing keys";
         }
-        leaveShard();
-        for (int i = node.members.end() - 1; i >= 0; i--) {
-            Member member = node.members.at(i);
-            if (member != null && member != node.self) {
-                node.remove(member);
-            }
-        }
-        node.slots.assign(node.self.slots, null);
-        node.slots.closeAll();
-        node.forgotten.clear();
+        role.leaveShard(settings.rules.newShard(random));
+        removals.leaveCluster();
         if (hard) {
-            node.members.rename(node.self, node.random.id());
-            node.epochs.reset();
+            table.rename(table.self(), random.id());
+            epochs.reset();
         }
         return done();
     }
@@ -170,10 +193,10 @@ public final class NodeCommands {
      * @return the reply: {@code BUMPED} or {@code STILL}, and the epoch
      */
     public String bumpEpoch(long now) {
-        node.begin(now);
-        String word = node.epochs.bump() ? "BUMPED " : "STILL ";
-        node.finish();
-        return word + Long.toUnsignedString(node.self.configEpoch);
+        cycle.begin(now);
+        String word = epochs.bump() ? "BUMPED " : "STILL ";
+        cycle.finish();
+        return word + Long.toUnsignedString(table.self().configEpoch());
     }
 
     /**
@@ -184,17 +207,17 @@ public final class NodeCommands {
      * @return null, or the refusal
      */
     public @Nullable String setConfigEpoch(long epoch, long now) {
-        node.begin(now);
+        cycle.begin(now);
         if (epoch < 0) {
             return "Invalid config epoch specified: " + epoch;
         }
-        if (node.members.size() > 1) {
+        if (table.size() > 1) {
             return "The user can assign a config epoch only when the node does not know any other node.";
         }
-        if (node.self.configEpoch != 0) {
+        if (table.self().configEpoch() != 0) {
             return "Node config epoch is already non-zero";
         }
-        node.epochs.start(epoch);
+        epochs.start(epoch);
         return done();
     }
 
@@ -204,25 +227,12 @@ public final class NodeCommands {
      * @param now the time
      */
     public void saveConfig(long now) {
-        node.begin(now);
-        node.disk.saveDurably();
-    }
-
-    /** Makes this core a primary without slots in a new shard. */
-    private void leaveShard() {
-        Member self = node.self;
-        if (self.isReplica()) {
-            node.roles.becomePrimary(self);
-            node.host.drop(SlotSet.ALL);
-            node.host.replicationChanged();
-        }
-        node.manualFailover.reset();
-        self.shard = node.options.rules.newShard(node.random);
-        node.changedDurably();
+        cycle.begin(now);
+        saves.saveDurably();
     }
 
     private @Nullable String done() {
-        node.finish();
+        cycle.finish();
         return null;
     }
 

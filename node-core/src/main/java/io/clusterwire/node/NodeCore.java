@@ -1,6 +1,14 @@
 package io.clusterwire.node;
 
 import io.clusterwire.bus.BusVerdict;
+import io.clusterwire.node.internal.Assembly;
+import io.clusterwire.node.internal.state.Address;
+import io.clusterwire.node.internal.state.KnownNode;
+import io.clusterwire.node.internal.state.Link;
+import io.clusterwire.node.internal.state.ReleaseRules;
+import io.clusterwire.node.internal.wire.Frame;
+import io.clusterwire.node.internal.wire.FrameReader;
+import io.clusterwire.node.internal.wire.FrameWriter;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.text.NodesTextWriter;
 import io.clusterwire.slot.NodeId;
@@ -61,9 +69,7 @@ public final class NodeCore {
         MESSAGE
     }
 
-    final Node node;
-    private final FrameHandler handler;
-    private final MessageComposer composer;
+    final Assembly parts;
     private final NodeCommands commands;
     private final SlotCommands slotCommands;
     private final SlotCommands slotCommandChecks;
@@ -75,20 +81,21 @@ public final class NodeCore {
 
     private Event event = Event.NONE;
     private @Nullable Link link;
+    private @Nullable BusMessage message;
+    private NodeOptions options;
 
-    private NodeCore(Node node) {
-        this.node = node;
-        handler = new FrameHandler(node);
-        composer = new MessageComposer(node);
-        commands = new NodeCommands(node);
-        slotCommands = new SlotCommands(node, SlotCommands.Source.OPERATOR);
-        slotCommandChecks = new SlotCommands(node, SlotCommands.Source.CHECK);
-        replicatedSlotCommands = new SlotCommands(node, SlotCommands.Source.PRIMARY);
-        state = new NodeState(node);
-        ReleaseRules rules = node.options.rules;
-        reader = new FrameReader(node.members, rules.family);
+    private NodeCore(NodeOptions options, @Nullable ClusterView saved, long seed, long now) {
+        this.options = options;
+        parts = new Assembly(options.settings, saved, seed, now);
+        commands = new NodeCommands(parts);
+        slotCommands = new SlotCommands(parts, SlotCommands.Source.OPERATOR);
+        slotCommandChecks = new SlotCommands(parts, SlotCommands.Source.CHECK);
+        replicatedSlotCommands = new SlotCommands(parts, SlotCommands.Source.PRIMARY);
+        state = new NodeState(parts);
+        ReleaseRules rules = parts.settings.rules;
+        reader = new FrameReader(parts.table, rules.family);
         writer = new FrameWriter(rules);
-        node.finish();
+        parts.cycle.finish();
     }
 
     /**
@@ -100,7 +107,7 @@ public final class NodeCore {
      * @return the node
      */
     public static NodeCore create(NodeOptions options, long seed, long now) {
-        return new NodeCore(new Node(options, null, seed, now));
+        return new NodeCore(options, null, seed, now);
     }
 
     /**
@@ -114,7 +121,7 @@ public final class NodeCore {
      * @throws IllegalArgumentException if not exactly one node has the flag {@code myself}, or an id occurs twice
      */
     public static NodeCore restore(NodeOptions options, ClusterView saved, long seed, long now) {
-        return new NodeCore(new Node(options, saved, seed, now));
+        return new NodeCore(options, saved, seed, now);
     }
 
     /**
@@ -126,8 +133,8 @@ public final class NodeCore {
      * @return the number of the connection
      */
     public int accepted(String remoteHost, String localHost, long now) {
-        node.begin(now);
-        return node.links.accept(Address.canonical(remoteHost), Address.canonical(localHost)).number;
+        parts.cycle.begin(now);
+        return parts.links.accept(Address.canonical(remoteHost), Address.canonical(localHost)).number;
     }
 
     /**
@@ -137,10 +144,10 @@ public final class NodeCore {
      * @param now the time
      */
     public void connected(int link, long now) {
-        node.begin(now);
-        Link connection = node.links.get(link);
-        if (connection != null && !connection.closing) {
-            node.heartbeat.connected(connection);
+        parts.cycle.begin(now);
+        Link connection = parts.links.get(link);
+        if (connection != null && !connection.isClosing()) {
+            parts.heartbeat.connected(connection);
         }
     }
 
@@ -152,18 +159,18 @@ public final class NodeCore {
      * @param now the time
      */
     public void received(int link, ByteBuf in, long now) {
-        node.begin(now);
-        Link connection = node.links.get(link);
-        while (connection != null && !connection.closing) {
-            int verdict = reader.next(in, scratch);
+        parts.cycle.begin(now);
+        Link connection = parts.links.get(link);
+        while (connection != null && !connection.isClosing()) {
+            int verdict = reader.next(in, scratch.frame);
             if (verdict == BusVerdict.NEED_MORE) {
                 return;
             }
             if (verdict == BusVerdict.ACCEPT) {
-                handler.handle(connection, scratch);
-                node.finish();
+                parts.handler.handle(connection, scratch.frame);
+                parts.cycle.finish();
             } else if (BusVerdict.action(verdict) == BusVerdict.CLOSE_LINK) {
-                node.links.close(connection);
+                parts.links.close(connection, "malformed frame (" + BusVerdict.toString(verdict) + ")");
             }
         }
         in.skipBytes(in.readableBytes());
@@ -177,11 +184,11 @@ public final class NodeCore {
      * @param now the time
      */
     public void received(int link, BusMessage message, long now) {
-        node.begin(now);
-        Link connection = node.links.get(link);
-        if (connection != null && !connection.closing) {
-            handler.handle(connection, message);
-            node.finish();
+        parts.cycle.begin(now);
+        Link connection = parts.links.get(link);
+        if (connection != null && !connection.isClosing()) {
+            parts.handler.handle(connection, message.frame);
+            parts.cycle.finish();
         }
     }
 
@@ -192,10 +199,10 @@ public final class NodeCore {
      * @param now the time
      */
     public void closed(int link, long now) {
-        node.begin(now);
-        Link connection = node.links.get(link);
+        parts.cycle.begin(now);
+        Link connection = parts.links.get(link);
         if (connection != null) {
-            node.links.closed(connection);
+            parts.links.closed(connection);
         }
     }
 
@@ -205,8 +212,8 @@ public final class NodeCore {
      * @param now the time
      */
     public void saved(long now) {
-        node.begin(now);
-        node.disk.saved();
+        parts.cycle.begin(now);
+        parts.saves.saved();
     }
 
     /**
@@ -218,10 +225,9 @@ public final class NodeCore {
      * @param now the time
      */
     public void replicated(long offset, long dataTime, long now) {
-        node.begin(now);
-        node.replicationOffset = offset;
-        node.dataTime = dataTime;
-        node.finish();
+        parts.cycle.begin(now);
+        parts.progress.report(offset, dataTime, false);
+        parts.cycle.finish();
     }
 
     /**
@@ -234,10 +240,11 @@ public final class NodeCore {
      * @param now the time
      */
     public void replicated(@Nullable NodeId source, long offset, long dataTime, long now) {
-        if (Objects.equals(source, state.primary()) && (source == null || dataTime != 0 || !node.isCopyUnusable)) {
-            node.isCopyUnusable = false;
-            replicated(offset, dataTime, now);
+        parts.cycle.begin(now);
+        if (Objects.equals(source, state.primary())) {
+            parts.progress.report(offset, dataTime, true);
         }
+        parts.cycle.finish();
     }
 
     /**
@@ -248,8 +255,11 @@ public final class NodeCore {
      * @param now the time
      */
     public void copyUnusable(long now) {
-        node.isCopyUnusable = true;
-        replicated(0, 0, now);
+        parts.cycle.begin(now);
+        if (parts.table.self().isReplica()) {
+            parts.progress.invalidate("the host has declared its copy unusable");
+        }
+        parts.cycle.finish();
     }
 
     /**
@@ -259,7 +269,7 @@ public final class NodeCore {
      * @param hasKeys whether there are keys now
      */
     public void filled(int slot, boolean hasKeys) {
-        node.slots.setFilled(slot, hasKeys);
+        parts.owners.setFilled(slot, hasKeys);
     }
 
     /**
@@ -269,9 +279,9 @@ public final class NodeCore {
      * @param now the time
      */
     public void loaded(long now) {
-        node.begin(now);
-        node.slots.adoptFilled();
-        node.finish();
+        parts.cycle.begin(now);
+        parts.owners.adoptFilled();
+        parts.cycle.finish();
     }
 
     /**
@@ -282,7 +292,7 @@ public final class NodeCore {
      * @param content not changed afterwards
      */
     public void publish(int type, byte[] channel, byte[] content) {
-        node.outbox.publish(new BusMessage(type, channel, content));
+        parts.outbox.publish(Frame.published(type, state.id(), channel, content));
     }
 
     /**
@@ -292,9 +302,11 @@ public final class NodeCore {
      * @param now the time
      */
     public void reconfigure(NodeOptions options, long now) {
-        node.begin(now);
-        node.reconfigure(options);
-        node.finish();
+        parts.cycle.begin(now);
+        this.options = options;
+        parts.settings.copyFrom(options.settings);
+        parts.table.configure(parts.settings);
+        parts.cycle.finish();
     }
 
     /**
@@ -303,16 +315,14 @@ public final class NodeCore {
      * @param now the time
      */
     public void advance(long now) {
-        node.begin(now);
-        if (node.schedule.isTickDue(now)) {
-            node.tick();
-        }
-        node.finish();
+        parts.cycle.begin(now);
+        parts.cycle.tick();
+        parts.cycle.finish();
     }
 
     /** {@return the time at which to call {@link #advance}; every other call can change it} */
     public long deadline() {
-        return node.deadline();
+        return parts.cycle.deadline();
     }
 
     /** {@return the next event for the host; the accessors describe it until the next call of a method with a time} */
@@ -322,22 +332,63 @@ public final class NodeCore {
     }
 
     private Event nextEvent() {
-        if (node.disk.begin()) {
+        if (parts.saves.begin()) {
             return Event.SAVE;
         }
-        Event hostEvent = node.host.next();
+        Event hostEvent = nextHostEvent();
         if (hostEvent != Event.NONE) {
             return hostEvent;
         }
-        link = node.links.nextChanged();
+        link = parts.links.nextChanged();
         if (link != null) {
-            return link.closing ? Event.CLOSE : Event.OPEN;
+            return link.isClosing() ? Event.CLOSE : Event.OPEN;
         }
-        if (!node.disk.holdsFrames() && node.outbox.next()) {
-            link = node.outbox.link();
+        if (!parts.saves.holdsFrames() && parts.outbox.next()) {
+            link = parts.outbox.link();
             return Event.SEND;
         }
         return Event.NONE;
+    }
+
+    private Event nextHostEvent() {
+        if (parts.events.takePauseChange()) {
+            return Event.PAUSE;
+        }
+        if (parts.events.takeReplicationChange()) {
+            return Event.REPLICATE;
+        }
+        if (parts.events.takeDrop()) {
+            return Event.DROP;
+        }
+        if (parts.events.takeChange()) {
+            return Event.CHANGED;
+        }
+        Frame published = parts.handler.takePublished();
+        message = published == null ? null : new BusMessage(published);
+        return message == null ? Event.NONE : Event.MESSAGE;
+    }
+
+    /**
+     * Returns the next line for the log of the host: why a vote was refused, why no election starts, how an election or
+     * a manual failover ended. Call it after the events of an input. The last 64 lines are kept; their wording can change.
+     *
+     * @return the oldest unread line, null if there is none
+     */
+    public @Nullable String nextNotice() {
+        return parts.events.takeNotice();
+    }
+
+    /**
+     * {@return why the connection is closed, for logs}
+     *
+     * @throws IllegalStateException if the last event is not {@link Event#CLOSE}
+     */
+    public String closeReason() {
+        String reason = event == Event.CLOSE ? requireLink().closeReason() : null;
+        if (reason == null) {
+            throw new IllegalStateException("no reason: " + event + " (expected: after Event.CLOSE)");
+        }
+        return reason;
     }
 
     /** {@return the connection to open, to close or to send on} */
@@ -355,8 +406,8 @@ public final class NodeCore {
         return peer().address().busPort();
     }
 
-    private Member peer() {
-        Member member = requireLink().member;
+    private KnownNode peer() {
+        KnownNode member = requireLink().member();
         if (member == null) {
             throw new IllegalStateException("no address: " + event + " (expected: after Event.OPEN)");
         }
@@ -372,7 +423,7 @@ public final class NodeCore {
 
     /** {@return the type of the frame to send, as in {@link io.clusterwire.bus.BusMessageType}} */
     public int messageType() {
-        return node.outbox.type();
+        return parts.outbox.type();
     }
 
     /**
@@ -382,10 +433,10 @@ public final class NodeCore {
      */
     public void writeTo(ByteBuf out) {
         if (event == Event.SAVE) {
-            NodesTextWriter.writeConf(state.view(), node.options.version(), out);
+            NodesTextWriter.writeConf(state.view(), parts.settings.version, out);
         } else {
             writeTo(scratch);
-            writer.write(scratch, out);
+            writer.write(scratch.frame, out);
         }
     }
 
@@ -395,27 +446,27 @@ public final class NodeCore {
      * @param out overwritten
      */
     public void writeTo(BusMessage out) {
-        composer.compose(out);
+        parts.composer.compose(out.frame);
     }
 
     /** {@return whether the state to save must survive a crash of the machine} */
     public boolean isDurable() {
-        return node.disk.isDurable();
+        return parts.saves.isDurable();
     }
 
     /** {@return the slots whose keys must be deleted} */
     public SlotSet slots() {
-        return node.host.dropped();
+        return parts.events.dropped();
     }
 
     /** {@return until when clients must not write; 0 if they may} */
     public long pausedUntil() {
-        return node.host.pausedUntil();
+        return parts.clock.toTimeOfDay(parts.events.pausedUntil());
     }
 
     /** {@return the published message to deliver} */
     public BusMessage message() {
-        BusMessage message = node.host.message();
+
         if (message == null) {
             throw new IllegalStateException("no message: " + event + " (expected: after Event.MESSAGE)");
         }
@@ -429,7 +480,7 @@ public final class NodeCore {
 
     /** {@return the settings that are in effect} */
     public NodeOptions options() {
-        return node.options;
+        return options;
     }
 
     /** {@return the commands of operators} */

@@ -1,5 +1,8 @@
 package io.clusterwire.node;
 
+import io.clusterwire.node.internal.state.Address;
+import io.clusterwire.node.internal.state.Announcements;
+import io.clusterwire.node.internal.state.Settings;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.nodes.reply.ReplyWriter.PreferredEndpoint;
 import java.util.Objects;
@@ -17,49 +20,11 @@ public final class NodeOptions {
     private static final int BUS_PORT_INCREMENT = 10_000;
     private static final int MAX_PORT = 65_535;
 
-    final ReleaseRules rules;
-    private final ServerVersion version;
-    Address address = new Address("", 6379, 0, 6379 + BUS_PORT_INCREMENT);
-    Texts texts = Texts.NONE;
-    long nodeTimeout = 15_000;
-    long pingInterval;
-    int gossipPercent = 10;
-    boolean noFailover;
-    boolean requireFullCoverage = true;
-    boolean allowMigration = true;
-    int migrationBarrier = 1;
-    int validityFactor = 10;
-    long manualFailoverTimeout = 5000;
-    long forgetTime = 60_000;
-    boolean countsOldVotes;
-    boolean keepsReleasedSlots;
-    boolean tls;
-    PreferredEndpoint preferredEndpoint = PreferredEndpoint.IP;
+    /** Never changed. */
+    final Settings settings;
 
-    private NodeOptions(ServerVersion version) {
-        this.version = version;
-        rules = new ReleaseRules(version);
-    }
-
-    private NodeOptions(NodeOptions from) {
-        version = from.version;
-        rules = from.rules;
-        address = from.address;
-        texts = from.texts;
-        nodeTimeout = from.nodeTimeout;
-        pingInterval = from.pingInterval;
-        gossipPercent = from.gossipPercent;
-        noFailover = from.noFailover;
-        requireFullCoverage = from.requireFullCoverage;
-        allowMigration = from.allowMigration;
-        migrationBarrier = from.migrationBarrier;
-        validityFactor = from.validityFactor;
-        manualFailoverTimeout = from.manualFailoverTimeout;
-        forgetTime = from.forgetTime;
-        countsOldVotes = from.countsOldVotes;
-        keepsReleasedSlots = from.keepsReleasedSlots;
-        tls = from.tls;
-        preferredEndpoint = from.preferredEndpoint;
+    NodeOptions(Settings settings) {
+        this.settings = settings;
     }
 
     /**
@@ -70,17 +35,17 @@ public final class NodeOptions {
      * @throws IllegalArgumentException if the version is below 6.2
      */
     public static NodeOptions of(ServerVersion version) {
-        return new NodeOptions(version);
+        return new NodeOptions(new Settings(version));
     }
 
     /** {@return the release whose rules the node follows} */
     public ServerVersion version() {
-        return version;
+        return settings.version;
     }
 
     /** {@return {@code cluster-node-timeout} in milliseconds} */
     public long nodeTimeout() {
-        return nodeTimeout;
+        return settings.nodeTimeout;
     }
 
     /**
@@ -112,12 +77,12 @@ public final class NodeOptions {
         inRange("port", port, 1, MAX_PORT);
         inRange("other port", otherPort, 0, MAX_PORT);
         inRange("bus port", busPort, 1, MAX_PORT);
-        return with(copy -> copy.address = new Address(address.ip(), port, otherPort, busPort));
+        return with(copy -> copy.address = new Address(copy.address.ip(), port, otherPort, busPort));
     }
 
     /** {@return {@code tls-cluster}: whether the bus runs over TLS} */
     public boolean isTls() {
-        return tls;
+        return settings.tls;
     }
 
     /**
@@ -131,7 +96,7 @@ public final class NodeOptions {
 
     /** {@return {@code cluster-preferred-endpoint-type}} */
     public PreferredEndpoint preferredEndpoint() {
-        return preferredEndpoint;
+        return settings.preferredEndpoint;
     }
 
     /**
@@ -152,8 +117,8 @@ public final class NodeOptions {
         if (ip.length() > 45 || !Address.isPlain(ip)) {
             throw new IllegalArgumentException("ip: " + ip + " (expected: an IPv4 or IPv6 address)");
         }
-        return with(copy -> copy.address =
-                new Address(Address.canonical(ip), address.port(), address.otherPort(), address.busPort()));
+        return with(copy -> copy.address = new Address(
+                Address.canonical(ip), copy.address.port(), copy.address.otherPort(), copy.address.busPort()));
     }
 
     /**
@@ -163,13 +128,13 @@ public final class NodeOptions {
      * @param text letters, digits and {@code . - : _ %}; a port in decimal; empty for none
      */
     public NodeOptions announce(int extensionType, String text) {
-        if (!Texts.holds(extensionType)) {
+        if (!Announcements.holds(extensionType)) {
             throw new IllegalArgumentException("extension type: " + extensionType + " (expected: one with a text)");
         }
         if (!Address.isPlain(text)) {
             throw new IllegalArgumentException("text: " + text + " (expected: letters, digits and . - : _ %)");
         }
-        return with(copy -> copy.texts = texts.with(extensionType, text));
+        return with(copy -> copy.texts = copy.texts.with(extensionType, text));
     }
 
     /**
@@ -270,10 +235,10 @@ public final class NodeOptions {
         return with(copy -> copy.keepsReleasedSlots = value);
     }
 
-    private NodeOptions with(Consumer<NodeOptions> change) {
-        NodeOptions copy = new NodeOptions(this);
+    private NodeOptions with(Consumer<Settings> change) {
+        Settings copy = new Settings(settings);
         change.accept(copy);
-        return copy;
+        return new NodeOptions(copy);
     }
 
     private static long inRange(String what, long value, long min, long max) {

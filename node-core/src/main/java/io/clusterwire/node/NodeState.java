@@ -1,11 +1,22 @@
 package io.clusterwire.node;
 
+import io.clusterwire.node.internal.Assembly;
+import io.clusterwire.node.internal.ViewBuilder;
+import io.clusterwire.node.internal.membership.FailureDetector;
+import io.clusterwire.node.internal.state.Epochs;
+import io.clusterwire.node.internal.state.KnownNode;
+import io.clusterwire.node.internal.state.Link;
+import io.clusterwire.node.internal.state.Links;
+import io.clusterwire.node.internal.state.NodeTable;
+import io.clusterwire.node.internal.state.OpenSlots;
+import io.clusterwire.node.internal.state.ServingState;
+import io.clusterwire.node.internal.state.Settings;
+import io.clusterwire.node.internal.state.SlotOwners;
 import io.clusterwire.nodes.ClusterInfo;
 import io.clusterwire.nodes.ClusterLink;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,32 +24,48 @@ import org.jspecify.annotations.Nullable;
 /** The current state of a {@link NodeCore}. Epochs are unsigned. Not thread-safe; {@link #view} is. */
 public final class NodeState {
 
-    private final Node node;
+    private final Settings settings;
+    private final NodeTable table;
+    private final Links links;
+    private final Epochs epochs;
+    private final OpenSlots openSlots;
+    private final SlotOwners owners;
+    private final ServingState serving;
+    private final FailureDetector failures;
+    private final ViewBuilder views;
     private final ClientView[] clients = new ClientView[4];
 
-    NodeState(Node node) {
-        this.node = node;
-        Arrays.setAll(clients, kind -> new ClientView(node, kind >= 2, kind % 2 == 1));
+    NodeState(Assembly parts) {
+        settings = parts.settings;
+        table = parts.table;
+        links = parts.links;
+        epochs = parts.epochs;
+        openSlots = parts.openSlots;
+        owners = parts.owners;
+        serving = parts.serving;
+        failures = parts.failures;
+        views = parts.views;
+        Arrays.setAll(clients, kind -> new ClientView(parts, kind >= 2, kind % 2 == 1));
     }
 
     /** {@return the id of this node; it changes with {@link NodeCommands#reset}} */
     public NodeId id() {
-        return node.self.id;
+        return table.self().id();
     }
 
     /** {@return the id of the node that this one replicates, null if it is a primary} */
     public @Nullable NodeId primary() {
-        return node.self.primary == null ? null : node.self.primary.id;
+        return table.self().primary() == null ? null : table.self().primary().id();
     }
 
     /** {@return whether the state of the cluster is ok: clients may be served} */
     public boolean isServing() {
-        return node.serving.isOk();
+        return serving.isOk();
     }
 
     /** {@return the slots that this node owns} */
     public SlotSet slots() {
-        return node.self.slots;
+        return table.self().slots();
     }
 
     /**
@@ -47,7 +74,7 @@ public final class NodeState {
      * @param slot 0..16383
      */
     public @Nullable NodeId owner(int slot) {
-        return idOf(node.slots.owner(slot));
+        return idOf(owners.owner(slot));
     }
 
     /**
@@ -56,7 +83,7 @@ public final class NodeState {
      * @param slot 0..16383
      */
     public @Nullable NodeId migratingTo(int slot) {
-        return idOf(node.slots.migrating.get(slot));
+        return idOf(openSlots.target(slot));
     }
 
     /**
@@ -65,7 +92,7 @@ public final class NodeState {
      * @param slot 0..16383
      */
     public @Nullable NodeId importingFrom(int slot) {
-        return idOf(node.slots.importing.get(slot));
+        return idOf(openSlots.source(slot));
     }
 
     /**
@@ -80,7 +107,7 @@ public final class NodeState {
      * @return null to execute it, else the error to reply, such as {@code MOVED 3999 127.0.0.1:6381}
      */
     public @Nullable String redirection(int slot, boolean asking, boolean readOnly, int keys, int missing) {
-        return forClient(node.options.tls, false).redirection(slot, asking, readOnly, keys, missing);
+        return forClient(settings.tls, false).redirection(slot, asking, readOnly, keys, missing);
     }
 
     /**
@@ -95,40 +122,26 @@ public final class NodeState {
 
     /** {@return the reply to CLUSTER LINKS; the sizes of buffers are 0, because the host has the buffers} */
     public List<ClusterLink> links() {
-        List<ClusterLink> links = new ArrayList<>();
-        for (int i = 0; i < node.members.end(); i++) {
-            Member member = node.members.at(i);
-            if (member != null) {
-                describe("to", member, member.outbound, links);
-                describe("from", member, member.inbound, links);
-            }
-        }
-        return links;
+        return views.links();
     }
 
-    private void describe(String direction, Member peer, @Nullable Link link, List<ClusterLink> links) {
-        if (link != null) {
-            links.add(new ClusterLink(direction, peer.id, link.created, link.connected ? "r" : "w", 0, 0));
-        }
-    }
-
-    private static @Nullable NodeId idOf(@Nullable Member member) {
-        return member == null ? null : member.id;
+    private static @Nullable NodeId idOf(@Nullable KnownNode member) {
+        return member == null ? null : member.id();
     }
 
     /** {@return the epoch of the cluster} */
     public long currentEpoch() {
-        return node.epochs.current;
+        return epochs.current();
     }
 
     /** {@return the config epoch of this node; unspecified for a replica} */
     public long configEpoch() {
-        return node.self.configEpoch;
+        return table.self().configEpoch();
     }
 
     /** {@return the epoch in which this node last voted} */
     public long lastVoteEpoch() {
-        return node.epochs.lastVote;
+        return epochs.lastVote();
     }
 
     /**
@@ -138,8 +151,8 @@ public final class NodeState {
      * @return number of other nodes that report it as failing; -1 if it is unknown
      */
     public int failureReports(NodeId id) {
-        Member member = node.members.find(id);
-        return member == null ? -1 : node.failures.reports(member);
+        KnownNode member = table.find(id);
+        return member == null ? -1 : failures.reports(member);
     }
 
     /**
@@ -148,13 +161,13 @@ public final class NodeState {
      * @param link number of the connection
      */
     public @Nullable NodeId peer(int link) {
-        Link connection = node.links.get(link);
-        return connection == null ? null : idOf(connection.member);
+        Link connection = links.get(link);
+        return connection == null ? null : idOf(connection.member());
     }
 
     /** {@return the reply to CLUSTER INFO} */
     public ClusterInfo info() {
-        return Traffic.info(node);
+        return views.info();
     }
 
     /**
@@ -163,12 +176,12 @@ public final class NodeState {
      * @param id a node
      */
     public boolean hasFailed(NodeId id) {
-        Member member = node.members.find(id);
+        KnownNode member = table.find(id);
         return member != null && member.hasFailed();
     }
 
     /** {@return a copy of this node's view of the cluster, with the addresses that nodes use among themselves} */
     public ClusterView view() {
-        return Snapshot.of(node, Member::address, node.options.tls);
+        return views.view(KnownNode::address, settings.tls);
     }
 }

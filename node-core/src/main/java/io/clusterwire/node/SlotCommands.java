@@ -1,9 +1,17 @@
 package io.clusterwire.node;
 
+import io.clusterwire.node.internal.Assembly;
+import io.clusterwire.node.internal.InputCycle;
+import io.clusterwire.node.internal.failover.OwnRole;
+import io.clusterwire.node.internal.state.Epochs;
+import io.clusterwire.node.internal.state.KnownNode;
+import io.clusterwire.node.internal.state.NodeTable;
+import io.clusterwire.node.internal.state.OpenSlots;
+import io.clusterwire.node.internal.state.Settings;
+import io.clusterwire.node.internal.state.SlotOwners;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,11 +28,23 @@ public final class SlotCommands {
         PRIMARY
     }
 
-    private final Node node;
+    private final Settings settings;
+    private final NodeTable table;
+    private final Epochs epochs;
+    private final OpenSlots openSlots;
+    private final SlotOwners owners;
+    private final OwnRole role;
+    private final InputCycle cycle;
     private final Source source;
 
-    SlotCommands(Node node, Source source) {
-        this.node = node;
+    SlotCommands(Assembly parts, Source source) {
+        settings = parts.settings;
+        table = parts.table;
+        epochs = parts.epochs;
+        openSlots = parts.openSlots;
+        owners = parts.owners;
+        role = parts.role;
+        cycle = parts.cycle;
         this.source = source;
     }
 
@@ -36,15 +56,15 @@ public final class SlotCommands {
      * @return null, or the refusal
      */
     public @Nullable String add(SlotSet slots, long now) {
-        node.begin(now);
+        cycle.begin(now);
         for (int slot = slots.nextSet(0); slot < SlotHash.SLOT_COUNT; slot = slots.nextSet(slot + 1)) {
-            if (node.slots.owner(slot) != null) {
+            if (owners.owner(slot) != null) {
                 return "Slot " + slot + " is already busy";
             }
         }
         return accept(() -> {
-            node.slots.importing.keySet().removeIf(slots::contains);
-            node.slots.assign(slots, node.self);
+            openSlots.closeImports(slots);
+            owners.assign(slots, table.self());
         });
     }
 
@@ -56,13 +76,13 @@ public final class SlotCommands {
      * @return null, or the refusal
      */
     public @Nullable String delete(SlotSet slots, long now) {
-        node.begin(now);
+        cycle.begin(now);
         for (int slot = slots.nextSet(0); slot < SlotHash.SLOT_COUNT; slot = slots.nextSet(slot + 1)) {
-            if (node.slots.owner(slot) == null) {
+            if (owners.owner(slot) == null) {
                 return "Slot " + slot + " is already unassigned";
             }
         }
-        return accept(() -> node.slots.assign(slots, null));
+        return accept(() -> owners.assign(slots, null));
     }
 
     /**
@@ -72,11 +92,11 @@ public final class SlotCommands {
      * @return null, or the refusal
      */
     public @Nullable String flush(long now) {
-        node.begin(now);
-        if (node.slots.hasKeys()) {
+        cycle.begin(now);
+        if (owners.hasKeys()) {
             return "DB must be empty to perform CLUSTER FLUSHSLOTS.";
         }
-        return accept(() -> node.slots.assign(node.self.slots, null));
+        return accept(() -> owners.assign(table.self().slots(), null));
     }
 
     /**
@@ -88,8 +108,8 @@ public final class SlotCommands {
      * @return null, or the refusal
      */
     public @Nullable String setMigrating(int slot, NodeId target, long now) {
-        node.begin(now);
-        return open(node.slots.migrating, slot, target, true, "I'm not the owner of hash slot ");
+        cycle.begin(now);
+        return open(slot, target, true, "I'm not the owner of hash slot ");
     }
 
     /**
@@ -101,8 +121,8 @@ public final class SlotCommands {
      * @return null, or the refusal
      */
     public @Nullable String setImporting(int slot, NodeId source, long now) {
-        node.begin(now);
-        return open(node.slots.importing, slot, source, false, "I'm already the owner of hash slot ");
+        cycle.begin(now);
+        return open(slot, source, false, "I'm already the owner of hash slot ");
     }
 
     /**
@@ -113,16 +133,14 @@ public final class SlotCommands {
      * @return null, or the refusal
      */
     public @Nullable String setStable(int slot, long now) {
-        node.begin(now);
+        cycle.begin(now);
         String refusal = refusal(slot);
         if (refusal != null) {
             return refusal;
         }
         return accept(() -> {
-            node.slots.migrating.remove(slot);
-            node.slots.importing.remove(slot);
-            node.changed();
-            node.host.changed();
+            openSlots.setTarget(slot, null);
+            openSlots.setSource(slot, null);
         });
     }
 
@@ -135,37 +153,36 @@ public final class SlotCommands {
      * @return null, or the refusal
      */
     public @Nullable String setOwner(int slot, NodeId owner, long now) {
-        node.begin(now);
+        cycle.begin(now);
         String refusal = refusal(slot);
         if (refusal != null) {
             return refusal;
         }
-        Member member = node.members.find(owner);
+        KnownNode member = table.find(owner);
         if (member == null) {
             return "Unknown node " + owner;
         }
         if (!member.isPrimary()) {
             return "Target node is not a master";
         }
-        Member self = node.self.slotOwner();
-        boolean leaves = node.slots.owner(slot) == self && member != self;
-        if (leaves && node.slots.isFilled(slot)) {
+        KnownNode self = table.self().slotOwner();
+        boolean leaves = owners.owner(slot) == self && member != self;
+        if (leaves && owners.isFilled(slot)) {
             return "Can't assign hashslot " + slot + " to a different node while I still hold keys for this hash slot.";
         }
         return accept(() -> assign(slot, member, leaves));
     }
 
-    private @Nullable String open(
-            Map<Integer, Member> marks, int slot, NodeId other, boolean asOwner, String otherwise) {
+    private @Nullable String open(int slot, NodeId other, boolean asOwner, String otherwise) {
         String refusal = refusal(slot);
         if (refusal != null) {
             return refusal;
         }
-        Member self = node.self.slotOwner();
-        if ((node.slots.owner(slot) == self) != asOwner) {
+        KnownNode self = table.self().slotOwner();
+        if ((owners.owner(slot) == self) != asOwner) {
             return otherwise + slot;
         }
-        Member member = node.members.find(other);
+        KnownNode member = table.find(other);
         if (member == null) {
             return "I don't know about node " + other;
         }
@@ -176,29 +193,32 @@ public final class SlotCommands {
             return "Target node is not a master";
         }
         return accept(() -> {
-            marks.put(slot, member);
-            node.changed();
-            node.host.changed();
+            if (asOwner) {
+                openSlots.setTarget(slot, member);
+            } else {
+                openSlots.setSource(slot, member);
+            }
         });
     }
 
-    private void assign(int slot, Member owner, boolean leaves) {
-        if (!node.slots.isFilled(slot)) {
-            node.slots.migrating.remove(slot);
+    private void assign(int slot, KnownNode owner, boolean leaves) {
+        if (!owners.isFilled(slot)) {
+            openSlots.setTarget(slot, null);
         }
-        node.slots.assign(SlotSet.of(slot), owner);
+        owners.assign(SlotSet.of(slot), owner);
         if (source == Source.PRIMARY) {
-            node.slots.importing.remove(slot);
-        } else if (owner == node.self && node.slots.importing.remove(slot) != null) {
-            node.epochs.bump();
-            node.announce();
-        } else if (leaves && node.self.slots.isEmpty() && node.options.allowMigration) {
-            node.roles.replicate(owner);
+            openSlots.setSource(slot, null);
+        } else if (owner == table.self() && openSlots.source(slot) != null) {
+            openSlots.setSource(slot, null);
+            epochs.bump();
+            table.announce();
+        } else if (leaves && table.self().slots().isEmpty() && settings.allowMigration) {
+            role.replicate(owner);
         }
     }
 
     private @Nullable String refusal(int slot) {
-        if (node.self.isReplica() != (source == Source.PRIMARY)) {
+        if (table.self().isReplica() != (source == Source.PRIMARY)) {
             return "Please use SETSLOT only with masters.";
         }
         return slot < 0 || slot >= SlotHash.SLOT_COUNT ? "Invalid or out of range slot" : null;
@@ -207,7 +227,7 @@ public final class SlotCommands {
     private @Nullable String accept(Runnable change) {
         if (source != Source.CHECK) {
             change.run();
-            node.finish();
+            cycle.finish();
         }
         return null;
     }

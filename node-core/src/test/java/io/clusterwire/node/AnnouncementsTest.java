@@ -26,17 +26,20 @@ class AnnouncementsTest {
                 .announce(ExtensionType.CLIENT_TLS_PORT, "7200")
                 .announce(ExtensionType.AVAILABILITY_ZONE, "z"));
         cluster.await(
-                "the peer has all texts", 5000, () -> peer.member(host).texts.equals(host.options.texts));
+                "the peer has all texts", 5000, () -> peer.member(host).texts().equals(host.options.settings.texts));
         NodeCore restored = NodeCore.restore(peer.options, peer.core.state().view(), 1, cluster.now);
-        assertThat(restored.node.members.find(host.id()).texts).isEqualTo(host.options.texts);
+        assertThat(restored.parts.table.find(host.id()).texts()).isEqualTo(host.options.settings.texts);
 
         host.reconfigure(options -> options.announce(ExtensionType.HOSTNAME, "b.example.com")
                 .announce(ExtensionType.CLIENT_PORT, "7101")
                 .announce(ExtensionType.AVAILABILITY_ZONE, ""));
         cluster.await(
-                "the peer has the changes", 5000, () -> peer.member(host).texts.equals(host.options.texts));
-        assertThat(peer.member(host).texts.get(ExtensionType.AVAILABILITY_ZONE)).isNull();
-        assertThat(peer.member(host).texts.get(ExtensionType.HUMAN_NODENAME)).isEqualTo("first");
+                "the peer has the changes",
+                5000,
+                () -> peer.member(host).texts().equals(host.options.settings.texts));
+        assertThat(peer.member(host).texts().get(ExtensionType.AVAILABILITY_ZONE))
+                .isNull();
+        assertThat(peer.member(host).texts().get(ExtensionType.HUMAN_NODENAME)).isEqualTo("first");
     }
 
     /** Host 2 is a replica of host 0. Valkey publishes with a short header. */

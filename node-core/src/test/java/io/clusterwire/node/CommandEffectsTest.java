@@ -3,13 +3,10 @@ package io.clusterwire.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.node.NodeCommands.Failover;
-import io.clusterwire.node.NodeCore.Event;
+import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -19,39 +16,24 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the host does after a command. Nodes 0 to 2 are primaries, 3 to 5 their replicas. All are connected to node 1. */
-class CommandEffectsTest {
-    private static final long NOW = TestCluster.START + 5000;
+class CommandEffectsTest extends TestNode {
     private static final LargeCluster CLUSTER = new LargeCluster(6);
     private static final NodeId OTHER = CLUSTER.id(1);
 
-    private static NodeCore start(int position) {
-        NodeCore core = CLUSTER.restore(position, TestCluster.START);
-        Member other = core.node.members.find(OTHER);
-        if (other != core.node.self) {
-            core.node.links.open(other);
-            other.outbound.connected = true;
-        }
-        core.node.begin(TestCluster.START + 4000);
-        core.node.changed();
-        core.node.finish(); // the node begins to serve
-        effects(core);
-        return core;
+    CommandEffectsTest() {
+        super(0);
     }
 
-    /** The events until there are none, with the types of frames. */
-    private static String effects(NodeCore core) {
-        List<String> effects = new ArrayList<>();
-        for (Event event = core.next(); event != Event.NONE; event = core.next()) {
-            switch (event) {
-                case SAVE -> {
-                    effects.add(core.isDurable() ? "SAVE durably" : "SAVE");
-                    core.saved(core.node.now);
-                }
-                case SEND -> effects.add(BusMessageType.nameOf(core.messageType()));
-                default -> effects.add(event.name());
+    private void use(int position) {
+        start(position, LargeCluster.OPTIONS);
+        for (int i = 0; i < 6; i++) {
+            if (i != position && i != 1) {
+                core.closed(at(i).outbound().number, now);
             }
         }
-        return String.join(", ", effects);
+        if (position != 1) {
+            connect(1);
+        }
     }
 
     private static Arguments of(
@@ -104,7 +86,15 @@ class CommandEffectsTest {
                         "SAVE, CHANGED"),
                 of(0, "FLUSHSLOTS", (node, slots) -> slots.flush(NOW), "SAVE, CHANGED"),
                 of(0, "SETSLOT MIGRATING", (node, slots) -> slots.setMigrating(5, OTHER, NOW), "SAVE, CHANGED"),
-                of(0, "SETSLOT STABLE", (node, slots) -> slots.setStable(5, NOW), "SAVE, CHANGED"),
+                of(0, "SETSLOT STABLE of a stable slot", (node, slots) -> slots.setStable(5, NOW), ""),
+                of(
+                        0,
+                        "SAVECONFIG",
+                        (node, slots) -> {
+                            node.saveConfig(NOW);
+                            return null;
+                        },
+                        "SAVE durably"),
                 of(0, "SETSLOT NODE", (node, slots) -> slots.setOwner(5, OTHER, NOW), "SAVE, CHANGED"),
                 of(
                         2,
@@ -118,34 +108,37 @@ class CommandEffectsTest {
     @MethodSource("commands")
     void shouldSaveReportAndAnnounceChanges(
             int node, String command, BiFunction<NodeCommands, SlotCommands, String> call, String effects) {
-        NodeCore core = start(node);
+        use(node);
         assertThat(call.apply(core.commands(), core.slotCommands())).isNull();
-        assertThat(core.node.now).isEqualTo(NOW);
-        assertThat(effects(core)).isEqualTo(effects);
+
+        assertThat(String.join(", ", events())).isEqualTo(effects);
     }
 
     @Test
     void shouldAnnounceANewEpoch() {
-        NodeCore core = start(0);
+        use(0);
         assertThat(core.commands().bumpEpoch(NOW)).isEqualTo("BUMPED 4");
-        assertThat(core.node.now).isEqualTo(NOW);
-        assertThat(effects(core)).isEqualTo("SAVE durably, PONG");
+
+        assertThat(String.join(", ", events())).isEqualTo("SAVE durably, PONG");
     }
 
     /** The node was a primary with the greatest epoch before. */
     @Test
     void shouldSaveATakeoverWithoutANewEpoch() {
-        NodeCore core = start(4);
-        core.node.epochs.current = 9;
-        core.node.self.configEpoch = 9;
+        ClusterView saved = CLUSTER.view(2);
+        start(saved, LargeCluster.OPTIONS, 5000);
+        connect(1);
+        core.slotCommands().flush(now);
+        core.commands().replicate(OTHER, now);
+        events();
         core.commands().failover(Failover.TAKEOVER, NOW);
-        assertThat(core.state().configEpoch()).isEqualTo(9);
-        assertThat(effects(core)).isEqualTo("SAVE durably, REPLICATE, CHANGED, PONG");
+        assertThat(core.state().configEpoch()).isEqualTo(3);
+        assertThat(String.join(", ", events())).isEqualTo("SAVE durably, REPLICATE, CHANGED, PONG");
     }
 
     @Test
     void shouldStopServingAtOnceWhenASlotLosesItsOwner() {
-        NodeCore core = start(0);
+        use(0);
         assertThat(core.state().isServing()).isTrue();
         core.slotCommands().delete(SlotSet.of(5), NOW);
         assertThat(core.state().isServing()).isFalse();
@@ -153,8 +146,8 @@ class CommandEffectsTest {
 
     @Test
     void shouldForgetTheClusterInAHardReset() {
-        NodeCore core = start(1);
-        NodeId shard = core.node.self.shard;
+        use(1);
+        NodeId shard = core.parts.table.self().shard();
         core.slotCommands().setImporting(5, CLUSTER.id(0), NOW);
         core.commands().forget(CLUSTER.id(2), NOW);
         assertThat(core.commands().reset(true, NOW)).isNull();
@@ -164,13 +157,13 @@ class CommandEffectsTest {
         assertThat(core.state().importingFrom(5)).isNull();
         assertThat(core.state().currentEpoch()).isZero();
         assertThat(core.state().configEpoch()).isZero();
-        assertThat(core.node.forgotten.entries()).isEmpty();
-        assertThat(core.node.self.shard).isNotEqualTo(shard);
+        assertThat(core.commands().forget(CLUSTER.id(2), NOW)).startsWith("Unknown node");
+        assertThat(core.parts.table.self().shard()).isNotEqualTo(shard);
     }
 
     @Test
     void shouldKeepTheGreaterEpochOfTheClusterWithSetConfigEpoch() {
-        NodeCore core = start(3);
+        use(3);
         core.commands().reset(false, NOW);
         assertThat(core.commands().setConfigEpoch(1, NOW)).isNull();
         assertThat(core.state().configEpoch()).isEqualTo(1);
@@ -188,10 +181,10 @@ class CommandEffectsTest {
     @ParameterizedTest
     @MethodSource("commandsThatEndAFailover")
     void shouldEndAManualFailoverWhenTheReplicaTakesOverOrLeaves(Function<NodeCommands, String> command) {
-        NodeCore core = start(3);
+        use(3);
         assertThat(core.commands().failover(Failover.FORCE, NOW)).isNull();
-        assertThat(core.node.manualFailover.isRunning()).isTrue();
         assertThat(command.apply(core.commands())).isNull();
-        assertThat(core.node.manualFailover.isRunning()).isFalse();
+        advanceTo(6000);
+        assertThat(notices()).containsExactly("election of epoch 4 started");
     }
 }

@@ -98,7 +98,7 @@ class CommandsTest {
         assertThat(owner.command(commands -> commands.failover(Failover.PLAIN, cluster.now)))
                 .isEqualTo("You should send CLUSTER FAILOVER to a replica");
         owner.kill();
-        cluster.await("the connection is lost", () -> replica.member(owner).outbound == null);
+        cluster.await("the connection is lost", () -> replica.member(owner).outbound() == null);
         assertThat(replica.command(commands -> commands.failover(Failover.PLAIN, cluster.now)))
                 .isEqualTo("Master is down or failed, please use CLUSTER FAILOVER FORCE");
     }

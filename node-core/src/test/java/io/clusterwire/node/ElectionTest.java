@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.NodeFlags;
+import io.clusterwire.node.internal.state.KnownNode;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
-import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.nodes.TopologyFormat;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
@@ -21,12 +21,13 @@ import org.junit.jupiter.params.provider.CsvSource;
  * When a replica requests votes. The primaries are a, b, c and d. The core is m, a replica of c like k and p; a, b and d have one replica
  * each.
  */
-class ElectionTest {
-    private static final long NOW = TestCluster.START;
+class ElectionTest extends TestNode {
     private static final int NODE_TIMEOUT = 15_000;
     private static final int UNIT = 500;
 
-    private NodeCore core;
+    ElectionTest() {
+        super(0);
+    }
 
     private static NodeId id(String letter) {
         return NodeId.parse(letter.repeat(40));
@@ -51,24 +52,22 @@ class ElectionTest {
                     .slots(isPrimary ? SlotSet.ofRange(4096 * number, 4096 * number + 4095) : SlotSet.EMPTY)
                     .build());
         }
-        NodeOptions options = NodeOptions.of(ServerVersion.parse(version)).nodeTimeout(nodeTimeout);
-        core = NodeCore.restore(options, ClusterView.of(TopologyFormat.NODES_CONF, nodes), 1, NOW);
+        start(ClusterView.of(TopologyFormat.NODES_CONF, nodes), options(version, nodeTimeout), 100);
     }
 
-    private Member member(String letter) {
-        return core.node.members.find(id(letter));
+    private KnownNode member(String letter) {
+        return core.parts.table.find(id(letter));
     }
 
     private void fail(String letter) {
-        member(letter).change(0, NodeFlags.FAIL);
-        member(letter).failTime = NOW;
+        fail(member(letter).index);
     }
 
     /** Lets time pass until the core requests votes, and returns the time since the start; -1 if it does not. */
     private long request(long from, long limit) {
         long epoch = core.state().currentEpoch();
         for (long time = from; time <= limit; time++) {
-            core.advance(NOW + time);
+            advanceTo(time);
             if (core.state().currentEpoch() > epoch) {
                 return time;
             }
@@ -99,22 +98,24 @@ class ElectionTest {
             String version, long m, long k, long p, String failed, boolean isKnown, long shortest) {
         start(version, NODE_TIMEOUT);
         core.replicated(m, NOW, NOW);
-        member("k").replicationOffset = k;
-        member("p").replicationOffset = p;
-        for (String letter : ("c " + failed).strip().split(" ", -1)) {
+        for (String letter : List.of("k", "p")) {
+            pong(member(letter).index, pong -> {
+                pong.replicationOffset = letter.equals("k") ? k : p;
+                pong.flags |= isKnown ? NodeFlags.MY_PRIMARY_FAIL : 0;
+            });
+        }
+        for (String letter : (failed + " c").strip().split(" ", -1)) {
             fail(letter);
         }
-        for (String letter : List.of("k", "p")) {
-            member(letter).change(0, isKnown ? NodeFlags.MY_PRIMARY_FAIL : 0);
-        }
-        assertThat(request(0, 10_000)).isBetween(shortest, shortest == 0 ? 0 : shortest + UNIT - 1);
+        long delay = core.state().currentEpoch() > 4 ? 0 : request(0, 10_000);
+        assertThat(delay).isBetween(shortest, shortest == 0 ? 0 : shortest + UNIT - 1);
     }
 
     @Test
     void shouldNotCountReplicasThatDoNotFailOver() {
         start("redis-7.2.0", NODE_TIMEOUT);
         fail("c");
-        member("k").change(0, NodeFlags.NOFAILOVER);
+        pong(member("k").index, pong -> pong.flags |= NodeFlags.NOFAILOVER);
         core.replicated(0, NOW, NOW);
         assertThat(request(0, 10_000)).isBetween((long) UNIT, 2L * UNIT - 1);
     }
@@ -133,20 +134,20 @@ class ElectionTest {
     @CsvSource({"2, 45000, true", "2, 55000, true", "2, 55001, false", "2, -1, false", "0, 90000, true", "0, -1, true"})
     void shouldNotStartWithOldData(int factor, long age, boolean starts) {
         start("redis-7.2.0", NODE_TIMEOUT);
-        core.reconfigure(core.node.options.validityFactor(factor), NOW);
-        fail("c");
+        core.reconfigure(core.options().validityFactor(factor), NOW);
         core.replicated(9, age < 0 ? 0 : NOW - age, NOW);
-        assertThat(core.node.election.isActive()).isEqualTo(starts);
+        fail("c");
+        assertThat(notices()).hasSize(starts ? 0 : 1);
     }
 
     @Test
     void shouldNotReplaceAPrimaryWithoutSlotsBeforeValkey8() {
         for (String version : List.of("redis-8.0.0", "valkey-7.2.5", "valkey-8.0.0")) {
             start(version, NODE_TIMEOUT);
-            core.node.slots.assign(member("c").slots, member("a"));
+            core.slotCommands().delete(member("c").slots(), NOW);
             fail("c");
             core.replicated(9, NOW, NOW);
-            assertThat(core.node.election.isActive()).isEqualTo(version.equals("valkey-8.0.0"));
+            assertThat(request(0, 10_000) >= 0).isEqualTo(version.equals("valkey-8.0.0"));
         }
     }
 
@@ -155,14 +156,15 @@ class ElectionTest {
     @CsvSource({"140000, true, 1000", "160000, true, 500", "140000, false, 500"})
     void shouldNotWaitForPrimariesThatCannotBeReplaced(long sinceFailure, boolean hasReplica, long shortest) {
         start("valkey-8.1.0", NODE_TIMEOUT);
-        core.replicated(9, NOW, NOW);
-        fail("c");
         fail("a");
-        member("a").failTime = NOW - sinceFailure;
         if (!hasReplica) {
-            core.node.remove(member("x"));
+            forget(member("x").index);
         }
-        assertThat(request(0, 10_000)).isBetween(shortest, shortest + UNIT - 1);
+        advanceTo(sinceFailure);
+        core.replicated(9, now, now);
+        fail("c");
+        assertThat(request(sinceFailure, sinceFailure + 10_000) - sinceFailure)
+                .isBetween(shortest, shortest + UNIT - 1);
     }
 
     /** Its primary fails again in another shard, or another node takes the epoch of the election. */
@@ -174,10 +176,11 @@ class ElectionTest {
         fail("c");
         long first = request(0, 10_000);
         if (cause.equals("replicate")) {
-            core.node.roles.replicate(member("a"));
+            core.commands().replicate(id("a"), now);
+            core.replicated(id("a"), 9, now, now);
             fail("a");
         } else {
-            core.node.epochs.setConfigEpoch(member("a"), core.node.election.epoch() + difference);
+            pong(0, pong -> pong.configEpoch = pong.currentEpoch + difference);
         }
         assertThat(request(first + 1, 10_000) > 0).isEqualTo(again);
     }
@@ -186,8 +189,7 @@ class ElectionTest {
     void shouldSendItsOffsetToTheOtherReplicasBeforeAnElection() {
         start("redis-7.2.0", NODE_TIMEOUT);
         for (String letter : List.of("a", "k", "p")) {
-            core.node.links.open(member(letter));
-            member(letter).outbound.connected = true;
+            connect(member(letter).index);
         }
         fail("c");
         core.replicated(9, NOW, NOW);
@@ -200,6 +202,7 @@ class ElectionTest {
                 receivers.add(core.link());
             }
         }
-        assertThat(receivers).containsExactly(member("k").outbound.number, member("p").outbound.number);
+        assertThat(receivers)
+                .containsExactly(member("k").outbound().number, member("p").outbound().number);
     }
 }

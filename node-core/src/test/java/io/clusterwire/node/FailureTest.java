@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.bus.NodeFlags;
 import io.clusterwire.node.TestCluster.Host;
+import io.clusterwire.node.internal.state.Link;
 import io.clusterwire.nodes.ServerVersion;
 import org.junit.jupiter.api.Test;
 
@@ -134,14 +135,14 @@ class FailureTest {
         TestCluster cluster = TestCluster.of(3, 0, TestCluster::fast);
         Host host = cluster.host(0);
         Host peer = cluster.host(1);
-        Link outbound = host.member(peer).outbound;
-        Link inbound = host.member(peer).inbound;
+        Link outbound = host.member(peer).outbound();
+        Link inbound = host.member(peer).inbound();
         assertThat(host.wires).hasSize(2 * 2);
         peer.stop();
         cluster.await(
                 "the connection is made again",
-                () -> host.member(peer).outbound != null && host.member(peer).outbound != outbound);
-        assertThat(host.member(peer).inbound).isSameAs(inbound);
+                () -> host.member(peer).outbound() != null && host.member(peer).outbound() != outbound);
+        assertThat(host.member(peer).inbound()).isSameAs(inbound);
         peer.resume();
         cluster.await("all are connected", cluster::areJoined);
     }

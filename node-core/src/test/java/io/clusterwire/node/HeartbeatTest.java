@@ -1,138 +1,84 @@
 package io.clusterwire.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.NodeFlags;
-import java.util.stream.Stream;
+import io.clusterwire.node.internal.state.Link;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** How a node connects to its peers and pings them. The node timeout is 3000 ms. */
-class HeartbeatTest {
-    private static final long NOW = TestCluster.START + 10_000;
-
-    private final Node node = new LargeCluster(8).restore(0, TestCluster.START).node;
-    private final Member peer = at(1);
-
+class HeartbeatTest extends TestNode {
     HeartbeatTest() {
-        node.reconfigure(TestCluster.fast(node.options));
+        super(0);
+        start(0, TestCluster.fast(LargeCluster.OPTIONS));
     }
 
-    private Member at(int index) {
-        Member member = node.members.at(index);
-        assertThat(member).isNotNull();
-        return member;
-    }
-
-    private void connect(Member member, long age) {
-        node.begin(NOW - age);
-        node.links.open(member);
-        member.outbound.connected = true;
-        node.begin(NOW);
-    }
-
-    private void accept(Member member) {
-        node.links.bind(node.links.accept("10.0.0.2", "10.0.0.1"), member);
-    }
-
-    private static Stream<Arguments> states() {
-        int handshake = NodeFlags.HANDSHAKE;
-        int repeatsMeet = NodeFlags.LIGHT_HDR_MODULE;
-        return Stream.of(
-                arguments("ping", 0, true, 2000, 0, 1000, 600),
-                arguments("ping a node that is not connected", 0, false, 2000, 0, 1000, 600),
-                arguments("connect again", 0, false, 0, 0, 1000, 200),
-                arguments("replace the connection", 0, true, 2900, 1400, 1400, 200),
-                arguments("suspect", 0, true, 2500, 2800, 2800, 300),
-                arguments("replace the connection of a suspect", NodeFlags.PFAIL, true, 2500, 2800, 2800, 600),
-                arguments("end the handshake", handshake, false, 2000, 0, 0, 400),
-                arguments("repeat MEET", repeatsMeet, false, 2000, 0, 900, 500));
-    }
-
-    /** The ages of the connection, the ping and the last reply; 0 if there is none. Ticks follow every 100 ms. */
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("states")
-    void shouldCheckAPeerAtTheTickOfTheNextAction(
-            String action, int flags, boolean inbound, long connection, long ping, long reply, long next) {
-        for (int i = 2; i < 8; i++) {
-            node.remove(at(i));
+    /** Calls the core only at its deadlines, and returns the time at which a condition holds. */
+    private long await(BooleanSupplier condition) {
+        while (!condition.getAsBoolean() && now < NOW + 10_000) {
+            advanceTo(core.deadline() - NOW);
         }
-        if (connection != 0) {
-            connect(peer, connection);
-        }
-        node.begin(NOW);
-        if (inbound) {
-            accept(peer);
-        }
-        peer.change(0, flags);
-        peer.created = NOW - 2700;
-        peer.inboundLost = NOW - 2600;
-        peer.connectTried = NOW - 49;
-        peer.pingSent(ping == 0 ? 0 : NOW - ping);
-        peer.pongReceived(NOW - reply);
-        peer.dataReceived = NOW - reply;
+        return now - NOW;
+    }
 
-        node.schedule.restart(NOW - Schedule.TICK_MILLIS);
-        node.tick();
-        assertThat(node.schedule.deadline(false) - NOW).as(action).isEqualTo(next);
-        assertThat(peer.outbound != null).as("no action yet").isEqualTo(connection != 0);
+    @Test
+    void shouldWakeUpAtTheTickOfEachAction() {
+        core.closed(at(2).outbound().number, now);
+        Link stuck = at(3).outbound();
+        assertThat(await(() -> at(2).outbound() != null)).as("connects again").isBetween(150L, 249L);
+        long met = now - NOW;
+        core.commands().meet("10.9.9.9", 1, 2, now);
+        advanceTo(600);
+        pong(3, pong -> {});
+        assertThat(await(stuck::isClosing)).as("replaces the connection").isBetween(3001L, 3100L);
+        assertThat(await(() -> at(6) == null) - met).as("ends the handshake").isBetween(3001L, 3100L);
+        assertThat(await(() -> at(3).is(NodeFlags.PFAIL))).as("suspects").isBetween(3601L, 3700L);
     }
 
     /** A peer that is connected to this node runs. */
     @ParameterizedTest
-    @CsvSource({"true, 0, true", "false, 149, false", "false, 150, true"})
+    @CsvSource({"true, 100, true", "false, 149, false", "false, 150, true"})
     void shouldConnectAtOnceToAPeerThatRuns(boolean runs, long sinceLast, boolean connects) {
-        node.begin(NOW);
         if (runs) {
-            accept(peer);
+            pong(1, pong -> {});
         }
-        peer.connectTried = NOW - sinceLast;
-        node.heartbeat.check(peer);
-        assertThat(peer.outbound != null).isEqualTo(connects);
+        core.closed(at(1).outbound().number, now);
+        advanceTo(sinceLast);
+        assertThat(at(1).outbound() != null).isEqualTo(connects);
     }
 
     @ParameterizedTest
-    @CsvSource({"3000, 9000, false", "3001, 9000, true", "9000, 3000, false", "9000, 3001, true"})
-    void shouldRepeatMeetWithoutAConnectionFromThePeer(long sinceLost, long sinceMeet, boolean repeats) {
-        connect(peer, 0);
-        peer.change(0, NodeFlags.LIGHT_HDR_MODULE);
-        peer.inboundLost = NOW - sinceLost;
-        peer.meetSent = NOW - sinceMeet;
-        node.heartbeat.check(peer);
-        assertThat((peer.outbound.queued & 1 << BusMessageType.MEET) != 0).isEqualTo(repeats);
-        assertThat(peer.is(NodeFlags.MEET)).as("until it replies").isEqualTo(repeats);
+    @CsvSource({"3000, false", "3001, true"})
+    void shouldRepeatMeetWithoutAConnectionFromThePeer(long sinceLost, boolean repeats) {
+        connect(1);
+        core.closed(pong(1, pong -> pong.flags |= NodeFlags.LIGHT_HDR_MODULE), now);
+        advanceTo(sinceLost);
+        assertThat(events().contains("MEET")).isEqualTo(repeats);
+        assertThat(at(1).is(NodeFlags.MEET)).as("until it replies").isEqualTo(repeats);
+        answer(1);
+        advanceTo(sinceLost + 3000);
+        assertThat(events().contains("MEET")).as("once in a node timeout").isEqualTo(!repeats);
     }
 
     @Test
     void shouldPingRandomPeersThatHaveNotRepliedForLong() {
-        Member recent = at(2);
-        Member joining = at(3);
-        Member pinged = at(4);
-        for (Member member : new Member[] {peer, recent, joining, pinged}) {
-            connect(member, 0);
-            member.pongReceived(NOW - 100);
+        start(0, LargeCluster.OPTIONS.nodeTimeout(1_000_000));
+        connect(1);
+        connect(2);
+        core.closed(connect(3).number, now);
+        int[] pings = new int[3];
+        for (int second = 1; second <= 200; second++) {
+            advanceTo(1000L * second);
+            for (int peer = 1; peer <= 2; peer++) {
+                pings[peer] += at(peer).pingSent() == 0 ? 0 : 1;
+                now++;
+                answer(peer);
+            }
         }
-        recent.pongReceived(NOW - 50);
-        joining.change(0, NodeFlags.HANDSHAKE);
-        pinged.pingSent(NOW);
-        node.remove(at(5));
-        int pings = 0;
-        int recentPings = 0;
-        for (int i = 0; i < 200; i++) {
-            node.heartbeat.pingRandom();
-            pings += peer.pingSent == NOW ? 1 : 0;
-            recentPings += recent.pingSent == NOW ? 1 : 0;
-            peer.pingSent(0);
-            recent.pingSent(0);
-        }
-        assertThat(recentPings).isPositive().isLessThan(pings);
-        assertThat(joining.outbound.queued | pinged.outbound.queued).isZero();
-        assertThat(at(6).pingSent).as("not connected").isZero();
+        assertThat(pings[2]).as("the peer that replied last").isPositive().isLessThan(pings[1]);
     }
 
     @Test

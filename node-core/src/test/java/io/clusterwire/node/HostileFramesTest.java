@@ -3,7 +3,12 @@ package io.clusterwire.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.bus.BusMessageType;
+import io.clusterwire.node.NodeCore.Event;
 import io.clusterwire.node.TestCluster.Host;
+import io.clusterwire.node.internal.host.Randomness;
+import io.clusterwire.node.internal.state.Address;
+import io.clusterwire.node.internal.state.NodeTable;
+import io.clusterwire.node.internal.wire.Frame;
 import io.clusterwire.slot.NodeId;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -14,17 +19,18 @@ import org.junit.jupiter.api.Test;
 
 /** Peers may send anything. */
 class HostileFramesTest {
+    /** A ping of a node, as it sends it after a restart. */
     private static ByteBuf frame(Host from) {
+        NodeCore core = NodeCore.restore(from.options, from.core.state().view(), 1, TestCluster.START);
+        core.advance(TestCluster.START + 100);
+        for (Event event = core.next(); event != Event.SEND; event = core.next()) {
+            assertThat(event).isNotEqualTo(Event.NONE);
+            if (event == Event.OPEN) {
+                core.connected(core.link(), TestCluster.START + 100);
+            }
+        }
         ByteBuf bytes = Unpooled.buffer();
-        from.core.node.outbox.send(
-                from.wires.keySet().stream()
-                        .map(from.core.node.links::get)
-                        .filter(link -> link.connected)
-                        .findFirst()
-                        .orElseThrow(),
-                0);
-        while (from.core.next() != NodeCore.Event.SEND) {}
-        from.core.writeTo(bytes);
+        core.writeTo(bytes);
         return bytes;
     }
 
@@ -32,9 +38,10 @@ class HostileFramesTest {
     void shouldSurviveFramesWithChangedBytes() {
         TestCluster cluster = TestCluster.of(3, 1, options -> options.nodeTimeout(3000));
         Random random = new Random(7);
+        ByteBuf ping = frame(cluster.host(1));
         for (int round = 0; round < 3000; round++) {
             Host victim = cluster.host(0);
-            ByteBuf bytes = frame(cluster.host(1));
+            ByteBuf bytes = ping.copy();
             // Type and all fields after the length: lengths are the codec's matter.
             bytes.setShort(12, random.nextInt(11));
             for (int i = random.nextInt(8); i >= 0; i--) {
@@ -51,7 +58,7 @@ class HostileFramesTest {
             }
             victim.core.closed(link, cluster.now + round);
         }
-        assertThat(cluster.host(0).core.node.members.size()).isLessThanOrEqualTo(Members.MAX);
+        assertThat(cluster.host(0).core.parts.table.size()).isLessThanOrEqualTo(NodeTable.MAX);
         assertThat(cluster.host(0).core.state().view().nodes()).isNotEmpty();
     }
 
@@ -71,15 +78,15 @@ class HostileFramesTest {
         TestCluster cluster = TestCluster.of(3, 0, options -> options.nodeTimeout(3000));
         Host victim = cluster.host(0);
         Host owner = cluster.host(2);
-        BusMessage update = new BusMessage();
+        Frame update = new Frame();
         update.type = BusMessageType.UPDATE;
         update.sender = cluster.host(1).id();
         update.subject = owner.id();
         update.subjectEpoch = -1;
         update.subjectSlots = owner.core.state().slots();
-        long epoch = victim.member(owner).configEpoch;
-        victim.core.received(victim.member(cluster.host(1)).inbound.number, update, cluster.now);
-        assertThat(victim.member(owner).configEpoch).isEqualTo(epoch);
+        long epoch = victim.member(owner).configEpoch();
+        victim.core.received(victim.member(cluster.host(1)).inbound().number, new BusMessage(update), cluster.now);
+        assertThat(victim.member(owner).configEpoch()).isEqualTo(epoch);
     }
 
     @Test
@@ -87,11 +94,11 @@ class HostileFramesTest {
         TestCluster cluster = TestCluster.of(3, 0, options -> options.nodeTimeout(3000));
         Host victim = cluster.host(0);
         Randomness random = new Randomness(1);
-        BusMessage message = new BusMessage();
+        Frame message = new Frame();
         for (int round = 0; round < 20; round++) {
             List<NodeId> ids = new ArrayList<>();
             message.sender = cluster.host(1).id();
-            message.address = cluster.host(1).options.address;
+            message.address = cluster.host(1).options.settings.address;
             message.slots = cluster.host(1).core.state().slots();
             message.configEpoch = cluster.host(1).core.state().configEpoch();
             message.clearGossip(1000);
@@ -102,8 +109,8 @@ class HostileFramesTest {
                 message.gossipIndex[i] = Integer.MAX_VALUE;
             }
             message.gossipCount = 1000;
-            victim.core.received(victim.member(cluster.host(1)).inbound.number, message, cluster.now);
+            victim.core.received(victim.member(cluster.host(1)).inbound().number, new BusMessage(message), cluster.now);
         }
-        assertThat(victim.core.node.members.size()).isEqualTo(Members.MAX);
+        assertThat(victim.core.parts.table.size()).isEqualTo(NodeTable.MAX);
     }
 }

@@ -3,8 +3,8 @@ package io.clusterwire.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.bus.BusMessageType;
-import io.clusterwire.bus.MessageFlags;
 import io.clusterwire.node.NodeCore.Event;
+import io.clusterwire.node.internal.wire.Frame;
 import io.clusterwire.slot.SlotSet;
 import io.netty.buffer.Unpooled;
 import java.util.function.ObjLongConsumer;
@@ -38,7 +38,7 @@ class InputTest {
     @MethodSource("inputs")
     void shouldSetTheTime(ObjLongConsumer<NodeCore> input) {
         input.accept(core, NOW);
-        assertThat(core.node.now).isEqualTo(NOW);
+        assertThat(core.parts.clock.now()).isEqualTo(NOW);
     }
 
     private static Stream<ObjLongConsumer<NodeCore>> inputsThatRestoreTheCluster() {
@@ -65,29 +65,14 @@ class InputTest {
         while (core.next() != Event.NONE) {
             core.saved(NOW);
         }
-        BusMessage fail = new BusMessage();
+        Frame fail = new Frame();
         fail.type = BusMessageType.FAIL;
         fail.sender = cluster.id(1);
         fail.subject = cluster.id(2);
-        core.received(core.accepted("10.0.0.2", "10.0.0.1", NOW), fail, NOW);
+        core.received(core.accepted("10.0.0.2", "10.0.0.1", NOW), new BusMessage(fail), NOW);
         assertThat(core.state().isServing()).isFalse();
         assertThat(core.next()).isEqualTo(Event.SAVE);
         core.saved(NOW);
         assertThat(core.next()).isEqualTo(Event.CHANGED);
-    }
-
-    @Test
-    void shouldRequestVotesAtOnceWhenAllWritesOfThePrimaryHaveArrived() {
-        NodeCore replica = cluster.restore(3, TestCluster.START);
-        replica.node.manualFailover.begin(false);
-        BusMessage paused = new BusMessage();
-        paused.messageFlags = MessageFlags.PAUSED;
-        paused.replicationOffset = 9;
-        replica.node.manualFailover.observe(replica.node.self.primary, paused);
-        long epoch = replica.state().currentEpoch();
-        replica.replicated(8, NOW, NOW);
-        assertThat(replica.state().currentEpoch()).isEqualTo(epoch);
-        replica.replicated(9, NOW, NOW);
-        assertThat(replica.state().currentEpoch()).isEqualTo(epoch + 1);
     }
 }

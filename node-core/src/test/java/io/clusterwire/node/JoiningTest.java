@@ -119,12 +119,15 @@ class JoiningTest {
         cluster.await(
                 "its address is known",
                 5000,
-                () -> cluster.host(0).member(moved).address().equals(moved.options.address.orFrom("127.0.0.1")));
+                () -> cluster.host(0)
+                        .member(moved)
+                        .address()
+                        .equals(moved.options.settings.address.orFrom("127.0.0.1")));
         cluster.await(
                 "it is connected",
                 5000,
-                () -> cluster.host(0).member(moved).outbound != null
-                        && cluster.host(0).member(moved).outbound.connected);
+                () -> cluster.host(0).member(moved).outbound() != null
+                        && cluster.host(0).member(moved).outbound().isConnected());
         assertThat(cluster.host(0).core.state().view().nodes()).hasSize(3);
     }
 

@@ -1,5 +1,6 @@
 package io.clusterwire.node;
 
+import io.clusterwire.node.internal.host.Randomness;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.ServerVersion;
@@ -46,10 +47,13 @@ final class LargeCluster {
     }
 
     NodeCore restore(int node, long now) {
+        return NodeCore.restore(OPTIONS, view(node), node, now);
+    }
+
+    ClusterView view(int node) {
         ClusterNode self = view.nodes().get(node);
         List<String> flags = new ArrayList<>(self.flags());
         flags.add(ClusterNode.MYSELF);
-        return NodeCore.restore(
-                OPTIONS, view.withNode(self.toBuilder().flags(flags).build()), node, now);
+        return view.withNode(self.toBuilder().flags(flags).build());
     }
 }

@@ -151,7 +151,7 @@ class ManualFailoverTest {
                     1000,
                     () -> cluster.hosts.stream()
                             .allMatch(host -> host.member(replica).isPrimary()
-                                    && host.member(primary).primary == host.member(replica)));
+                                    && host.member(primary).primary() == host.member(replica)));
         }
     }
 
@@ -169,8 +169,8 @@ class ManualFailoverTest {
         cluster.await(
                 "the others learn from the old primary",
                 10_000,
-                () -> cluster.host(1).member(successor).slots.equals(slots)
-                        && cluster.host(2).member(successor).slots.equals(slots));
+                () -> cluster.host(1).member(successor).slots().equals(slots)
+                        && cluster.host(2).member(successor).slots().equals(slots));
         assertThat(cluster.host(1).core.state().importingFrom(0)).isEqualTo(successor.id());
     }
 
@@ -243,16 +243,16 @@ class ManualFailoverTest {
     void shouldBecomeAnEmptyPrimaryWhenItReplicatesNobody() {
         TestCluster cluster = TestCluster.of(3, 3, TestCluster::fast);
         Host replica = cluster.host(3);
-        var shard = replica.core.node.self.shard;
+        var shard = replica.core.parts.table.self().shard();
         assertThat(replica.command(commands -> commands.replicate(null, cluster.now)))
                 .isNull();
         assertThat(replica.dropped).isEqualTo(SlotSet.ALL);
-        assertThat(replica.core.node.self.shard).isNotEqualTo(shard);
+        assertThat(replica.core.parts.table.self().shard()).isNotEqualTo(shard);
         cluster.await(
                 "all see it",
                 10_000,
                 () -> cluster.hosts.stream()
                         .allMatch(host -> host.sees(replica, NodeFlags.MASTER)
-                                && host.member(replica).slots.isEmpty()));
+                                && host.member(replica).slots().isEmpty()));
     }
 }

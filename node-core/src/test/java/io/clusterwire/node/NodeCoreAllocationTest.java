@@ -3,6 +3,7 @@ package io.clusterwire.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.node.NodeCore.Event;
+import io.clusterwire.node.internal.state.KnownNode;
 import io.clusterwire.testing.Allocation;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -39,17 +40,17 @@ class NodeCoreAllocationTest {
         NodeCore other = cluster.restore(1, now);
         int link = connect(one);
         int otherLink = other.accepted("10.0.0.1", "10.0.0.2", now);
-        Member peer = one.node.members.find(cluster.id(1));
+        KnownNode peer = one.parts.table.find(cluster.id(1));
         pass(one, other, otherLink, asBytes);
         pass(other, one, link, asBytes);
         assertThat(Allocation.bytesPerCall(() -> {
-                    one.node.heartbeat.ping(peer);
+                    one.connected(link, now); // sends a ping
                     if (pass(one, other, otherLink, asBytes) != 1 || pass(other, one, link, asBytes) != 1) {
                         throw new AssertionError("not one ping and one pong");
                     }
                 }))
                 .isZero();
-        assertThat(peer.pingSent).isZero();
+        assertThat(peer.pingSent()).isZero();
     }
 
     /** Opens the connection from the first node to the second. */
@@ -93,6 +94,6 @@ class NodeCoreAllocationTest {
         cluster.restore(0, now); // makes what all cores share
         NodeCore[] core = new NodeCore[1];
         assertThat(Allocation.bytesOf(() -> core[0] = cluster.restore(1, now))).isLessThan(1_000_000);
-        assertThat(core[0].node.members.size()).isEqualTo(1000);
+        assertThat(core[0].parts.table.size()).isEqualTo(1000);
     }
 }

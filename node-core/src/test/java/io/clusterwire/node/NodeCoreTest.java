@@ -4,38 +4,31 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.clusterwire.bus.BusMessageType;
+import io.clusterwire.bus.MessageFlags;
 import io.clusterwire.bus.NodeFlags;
 import io.clusterwire.node.NodeCommands.Failover;
 import io.clusterwire.node.NodeCore.Event;
-import io.clusterwire.nodes.ClusterNode;
-import io.clusterwire.slot.NodeId;
+import io.clusterwire.node.internal.state.FailureReports;
+import io.clusterwire.node.internal.state.ForgottenNodes;
+import io.clusterwire.node.internal.state.KnownNode;
+import io.clusterwire.node.internal.wire.FrameWriter;
+import io.clusterwire.nodes.ClusterInfo;
+import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.SlotSet;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a core reports to its host. The node is the first of three primaries, and node 3 is its replica. */
-class NodeCoreTest {
-    private static final long NOW = TestCluster.START;
-    private static final NodeId UNKNOWN = NodeId.parse("f".repeat(40));
-
+class NodeCoreTest extends TestNode {
     private final LargeCluster cluster = new LargeCluster(6);
-    private final NodeCore core = cluster.restore(0, NOW);
-    private final Node node = core.node;
 
-    /** The events until there are none, with the number of the connection if there is one. */
-    private List<String> events() {
-        List<String> events = new ArrayList<>();
-        for (Event event = core.next(); event != Event.NONE; event = core.next()) {
-            boolean hasLink = event == Event.OPEN || event == Event.CLOSE || event == Event.SEND;
-            events.add(event + (hasLink ? " " + core.link() : ""));
-        }
-        return events;
+    NodeCoreTest() {
+        super(0);
     }
 
     @Test
@@ -46,25 +39,30 @@ class NodeCoreTest {
                 .isThrownBy(core::message)
                 .withMessageContaining("expected: after Event.MESSAGE");
 
-        node.links.open(node.members.at(1));
+        assertThatIllegalStateException()
+                .isThrownBy(core::closeReason)
+                .withMessageContaining("expected: after Event.CLOSE");
+        core.closed(at(1).outbound().number, now);
+        advanceTo(1000);
         assertThat(core.next()).isEqualTo(Event.OPEN);
         assertThat(core.host()).isEqualTo("10.0.0.2");
         assertThat(core.port()).isEqualTo(16_379);
 
-        node.links.close(node.members.at(1).outbound);
+        core.received(core.link(), Unpooled.wrappedBuffer(new byte[20]), now);
         assertThat(core.next()).isEqualTo(Event.CLOSE);
         assertThatIllegalStateException().isThrownBy(core::host).withMessageContaining("expected: after Event.OPEN");
     }
 
     @Test
     void shouldNotMentionAConnectionThatTheHostNeverOpened() {
-        events();
-        node.links.open(node.members.at(1));
-        int link = node.members.at(1).outbound.number;
-        node.links.close(node.members.at(1).outbound);
-        assertThat(events()).isEmpty();
-        node.links.open(node.members.at(2));
-        assertThat(events()).as("the number is free again").containsExactly("OPEN " + link);
+        int link = at(1).outbound().number;
+        core.closed(link, now);
+        advanceTo(1000);
+        forget(1);
+        assertThat(events()).doesNotContain("OPEN", "CLOSE");
+        assertThat(core.accepted("10.0.0.9", "10.0.0.1", now))
+                .as("the number is free again")
+                .isEqualTo(link);
     }
 
     @Test
@@ -74,21 +72,16 @@ class NodeCoreTest {
         ByteBuf in = Unpooled.copiedBuffer("GET / HTTP/1.1\r\n\r\n", US_ASCII);
         core.received(link, in, NOW);
         assertThat(in.isReadable()).isFalse();
-        assertThat(events()).containsExactly("CLOSE " + link);
+        assertThat(core.next()).isEqualTo(Event.CLOSE);
+        assertThat(core.link()).isEqualTo(link);
+        assertThat(core.closeReason()).isEqualTo("malformed frame (close-link:signature)");
         core.closed(link, NOW);
 
         // Bytes for a connection that is closed are ignored, and others work.
         core.received(link, in.readerIndex(0), NOW);
         assertThat(in.isReadable()).isFalse();
         ByteBuf ping = Unpooled.buffer();
-        NodeCore peer = cluster.restore(1, NOW);
-        peer.node.links.open(peer.node.self);
-        peer.node.self.outbound.connected = true;
-        peer.node.outbox.send(peer.node.self.outbound, 0);
-        while (peer.next() != Event.SEND) {
-            peer.saved(NOW);
-        }
-        peer.writeTo(ping);
+        new FrameWriter(core.options().settings.rules).write(frame(BusMessageType.PING, 1), ping);
         int other = core.accepted("10.0.0.2", "10.0.0.1", NOW);
         core.received(other, ping, NOW);
         assertThat(core.state().peer(other)).isEqualTo(cluster.id(1));
@@ -96,51 +89,52 @@ class NodeCoreTest {
 
     @Test
     void shouldReportTheStateOfOtherNodes() {
-        node.links.open(node.members.at(1));
-        assertThat(core.state().peer(node.members.at(1).outbound.number)).isEqualTo(cluster.id(1));
+
+        assertThat(core.state().peer(at(1).outbound().number)).isEqualTo(cluster.id(1));
         assertThat(core.state().peer(99)).isNull();
         assertThat(core.state().peer(-1)).isNull();
 
-        node.failures.reported(node.members.at(2), node.members.at(1));
+        report(2, 1);
         assertThat(core.state().failureReports(cluster.id(1))).isEqualTo(1);
         assertThat(core.state().failureReports(UNKNOWN)).isEqualTo(-1);
         assertThat(core.state().hasFailed(cluster.id(1))).isFalse();
-        node.members.at(1).change(0, NodeFlags.FAIL);
+        fail(1);
         assertThat(core.state().hasFailed(cluster.id(1))).isTrue();
         assertThat(core.state().hasFailed(UNKNOWN)).isFalse();
     }
 
     @Test
     void shouldNotSendSlotsThatTheirOwnerReleased() {
-        node.slots.setReleased(6000, true);
-        SlotSet owned = node.members.at(1).slots;
-        assertThat(node.slots.claimedBy(node.members.at(1))).isEqualTo(owned.minus(SlotSet.of(6000)));
-        assertThat(node.slots.claimedBy(node.members.at(2))).isEqualTo(node.members.at(2).slots);
+        connect(1);
+        SlotSet kept = at(2).slots().minus(SlotSet.of(16_000));
+        pong(2, pong -> pong.slots = kept);
+        pong(1, pong -> pong.slots = pong.slots.union(SlotSet.of(16_001)));
+        assertThat(sent().subjectSlots).isEqualTo(kept);
     }
 
     @Test
     void shouldCountValidReportsByDifferentNodes() {
         FailureReports reports = new FailureReports(2);
         assertThat(reports.areOld(NOW, 100)).isTrue();
-        reports.add(node.members.at(1), NOW);
-        reports.add(node.members.at(5), NOW + 50);
-        reports.add(node.members.at(5), NOW + 60);
-        reports.remove(node.members.at(4));
+        reports.add(at(1), NOW);
+        reports.add(at(5), NOW + 50);
+        reports.add(at(5), NOW + 60);
+        reports.remove(at(4));
         assertThat(reports.atMost()).isEqualTo(2);
         assertThat(reports.count(NOW + 100, 100)).isEqualTo(2);
         assertThat(reports.count(NOW + 101, 100)).isEqualTo(1);
         assertThat(reports.areOld(NOW + 160, 100)).isFalse();
         assertThat(reports.count(NOW + 161, 100)).isZero();
 
-        reports.add(node.members.at(3), NOW + 200);
-        reports.remove(node.members.at(3));
+        reports.add(at(3), NOW + 200);
+        reports.remove(at(3));
         assertThat(reports.count(NOW + 200, 100)).isZero();
     }
 
     @Test
     void shouldForgetTheReportsOfARemovedNode() {
-        node.failures.reported(node.members.at(2), node.members.at(1));
-        node.remove(node.members.at(2));
+        report(2, 1);
+        forget(2);
         assertThat(core.state().failureReports(cluster.id(1))).isZero();
     }
 
@@ -151,7 +145,7 @@ class NodeCoreTest {
             assertThat(commands.meet("10.0.1.1", port, port + 10_000, NOW)).isNull();
         }
         assertThat(commands.meet("10.0.1.2", 7000, 17_000, NOW)).isNull();
-        assertThat(node.members.size()).isEqualTo(6 + 3);
+        assertThat(core.state().view().nodes().size()).isEqualTo(6 + 3);
     }
 
     @Test
@@ -159,29 +153,34 @@ class NodeCoreTest {
         core.filled(5, true);
         assertThat(core.commands().reset(true, NOW))
                 .isEqualTo("CLUSTER RESET can't be called with master nodes containing keys");
-        core.slotCommands().delete(node.self.slots, NOW);
+        core.slotCommands().delete(core.state().slots(), NOW);
         assertThat(core.commands().replicate(cluster.id(1), NOW))
                 .isEqualTo("To set a master the node must be empty and without assigned slots.");
         core.filled(5, false);
         assertThat(core.commands().replicate(cluster.id(1), NOW)).isNull();
         assertThat(core.state().primary()).isEqualTo(cluster.id(1));
 
-        node.remove(node.self.primary);
+        ClusterView saved = cluster.view(3);
+        start(saved.withNodes(saved.nodes().subList(1, 6)), LargeCluster.OPTIONS, 100);
         assertThat(core.commands().failover(Failover.FORCE, NOW))
                 .isEqualTo("I'm a replica but my master is unknown to me");
     }
 
     @Test
     void shouldForgetANodeAsLongAsItsPeerSays() {
-        node.forgotten.observe(List.of(new Forgotten.Entry(cluster.id(1), 5), new Forgotten.Entry(cluster.id(0), 5)));
+        pong(2, pong -> pong.messageFlags = MessageFlags.EXT_DATA);
+        pong(
+                2,
+                pong -> pong.forgotten = List.of(
+                        new ForgottenNodes.Entry(cluster.id(1), 5), new ForgottenNodes.Entry(cluster.id(0), 5)));
         assertThat(core.state().view().node(cluster.id(1))).isEmpty();
         assertThat(core.state().view().node(cluster.id(0)))
                 .as("the node itself")
                 .isPresent();
-        node.begin(NOW + 4001);
-        assertThat(node.forgotten.entries()).containsExactly(new Forgotten.Entry(cluster.id(1), 1));
-        node.begin(NOW + 5000);
-        assertThat(node.forgotten.entries()).isEmpty();
+        advanceTo(4001);
+        assertThat(replyTo(2).forgotten).containsExactly(new ForgottenNodes.Entry(cluster.id(1), 1));
+        advanceTo(5000);
+        assertThat(replyTo(2).forgotten).isEmpty();
     }
 
     @Test
@@ -197,49 +196,49 @@ class NodeCoreTest {
 
     @Test
     void shouldEndAllThatConcernsARemovedNode() {
-        Member replica = node.members.at(3);
-        node.links.open(replica);
-        Link outbound = replica.outbound;
-        Link inbound = node.links.accept("10.0.0.4", "10.0.0.1");
-        node.links.bind(inbound, replica);
-        node.manualFailover.requested(inbound, replica);
-        assertThat(node.manualFailover.isPaused()).isTrue();
+        connect(3);
+        receive(frame(BusMessageType.MFSTART, 3));
+        assertThat(core.pausedUntil()).isPositive();
         events();
-        core.saved(NOW);
-        node.remove(replica);
-        assertThat(node.manualFailover.isPaused()).isFalse();
-        assertThat(events()).containsExactly("SAVE", "PAUSE", "CLOSE " + outbound.number, "CLOSE " + inbound.number);
+        forget(3);
+        assertThat(core.pausedUntil()).isZero();
+        assertThat(events()).containsExactly("SAVE", "PAUSE", "CLOSE", "CLOSE");
     }
 
     @Test
     void shouldShowTheFlagsOfNodes() {
-        Map<Integer, String> flags = Map.of(
-                NodeFlags.PFAIL, ClusterNode.SUSPECTED,
-                NodeFlags.FAIL, ClusterNode.FAIL,
-                NodeFlags.HANDSHAKE, ClusterNode.HANDSHAKE,
-                NodeFlags.NOADDR, ClusterNode.NOADDR,
-                NodeFlags.NOFAILOVER, ClusterNode.NOFAILOVER);
-        flags.forEach((flag, name) -> {
-            node.members.at(1).change(0, flag);
-            assertThat(core.state().view().node(cluster.id(1)).orElseThrow().flags())
-                    .containsExactly(ClusterNode.MASTER, name);
-            node.members.at(1).change(flag, 0);
-        });
+        replace(1);
+        pong(2, pong -> pong.flags |= NodeFlags.NOFAILOVER);
+        connect(2);
+        connect(3);
+        fail(4);
+        advanceTo(15_100);
+        core.commands().meet("10.9.9.9", 1, 2, now);
+        assertThat(core.state().view().nodes())
+                .extracting(line -> String.join(",", line.flags()))
+                .containsExactly(
+                        "myself,master",
+                        "master,fail,noaddr",
+                        "master,nofailover",
+                        "slave",
+                        "slave,fail",
+                        "slave,fail?",
+                        "handshake");
     }
 
     /** Primaries that lost their replicas get one of another primary. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldWantAReplicaForANewOwnerIfOthersHaveSome(boolean othersHave) {
-        Member owner = node.members.at(1);
-        node.remove(node.members.at(4));
+        KnownNode owner = at(1);
+        forget(4);
         if (!othersHave) {
-            node.remove(node.members.at(3));
-            node.remove(node.members.at(5));
+            forget(3);
+            forget(5);
         }
-        node.slots.assign(owner.slots, node.self);
+        core.slotCommands().delete(owner.slots(), now);
         assertThat(owner.is(NodeFlags.MIGRATE_TO)).isFalse();
-        node.slots.assign(SlotSet.of(5), owner);
+        core.slotCommands().setOwner(5, owner.id(), now);
         assertThat(owner.is(NodeFlags.MIGRATE_TO)).isEqualTo(othersHave);
     }
 
@@ -251,7 +250,7 @@ class NodeCoreTest {
             assertThat(commands.setImporting(6000 + other, cluster.id(other), NOW))
                     .isNull();
         }
-        node.remove(node.members.at(2));
+        forget(2);
         assertThat(core.state().migratingTo(1)).isEqualTo(cluster.id(1));
         assertThat(core.state().importingFrom(6001)).isEqualTo(cluster.id(1));
         assertThat(core.state().migratingTo(2)).isNull();
@@ -260,9 +259,20 @@ class NodeCoreTest {
 
     @Test
     void shouldNotSuspectARemovedNode() {
-        node.serving.evaluate();
-        node.failures.suspect(node.members.at(1));
-        node.remove(node.members.at(1));
-        assertThat(node.failures.suspected().isEmpty()).isTrue();
+        advanceTo(15_100);
+        int described = replyTo(2).gossipCount;
+        forget(1);
+        assertThat(replyTo(2).gossipCount).isEqualTo(described - 1);
+    }
+
+    @Test
+    void shouldCountTheSlotsOfFailedNodes() {
+        fail(1);
+        advanceTo(15_100);
+        ClusterInfo info = core.state().info();
+        assertThat(info.get("cluster_slots_assigned")).isEqualTo("16384");
+        assertThat(info.get("cluster_slots_ok")).isEqualTo("5461");
+        assertThat(info.get("cluster_slots_fail")).isEqualTo("5461");
+        assertThat(info.get("cluster_slots_pfail")).isEqualTo("5462");
     }
 }

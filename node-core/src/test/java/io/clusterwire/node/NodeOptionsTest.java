@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.ExtensionType;
 import io.clusterwire.bus.MessageFlags;
+import io.clusterwire.node.internal.host.Randomness;
+import io.clusterwire.node.internal.state.Address;
+import io.clusterwire.node.internal.state.ReleaseRules;
 import io.clusterwire.nodes.ServerVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,17 +38,25 @@ class NodeOptionsTest {
                 .countOldVotes(true)
                 .keepReleasedSlots(true)
                 .ports(11, 12, 13);
-        assertThat(options.address).isEqualTo(new Address("192.0.2.1", 11, 12, 13));
-        assertThat(options.texts.get(ExtensionType.HOSTNAME)).isEqualTo("a");
-        assertThat(List.of(options.nodeTimeout(), options.pingInterval, options.manualFailoverTimeout))
+        assertThat(options.settings.address).isEqualTo(new Address("192.0.2.1", 11, 12, 13));
+        assertThat(options.settings.texts.get(ExtensionType.HOSTNAME)).isEqualTo("a");
+        assertThat(List.of(
+                        options.nodeTimeout(), options.settings.pingInterval, options.settings.manualFailoverTimeout))
                 .containsExactly(4L, 5L, 9L);
-        assertThat(List.of(options.gossipPercent, options.migrationBarrier, options.validityFactor))
+        assertThat(List.of(
+                        options.settings.gossipPercent,
+                        options.settings.migrationBarrier,
+                        options.settings.validityFactor))
                 .containsExactly(6, 7, 8);
-        assertThat(options.forgetTime).isEqualTo(10_000);
-        assertThat(List.of(options.noFailover, options.countsOldVotes, options.keepsReleasedSlots))
+        assertThat(options.settings.forgetTime).isEqualTo(10_000);
+        assertThat(List.of(
+                        options.settings.noFailover,
+                        options.settings.countsOldVotes,
+                        options.settings.keepsReleasedSlots))
                 .containsOnly(true);
-        assertThat(List.of(options.requireFullCoverage, options.allowMigration)).containsOnly(false);
-        assertThat(DEFAULTS.port(55_535).address.busPort()).isEqualTo(65_535);
+        assertThat(List.of(options.settings.requireFullCoverage, options.settings.allowMigration))
+                .containsOnly(false);
+        assertThat(DEFAULTS.port(55_535).settings.address.busPort()).isEqualTo(65_535);
     }
 
     @Test

@@ -9,6 +9,8 @@ import io.clusterwire.bus.MessageFlags;
 import io.clusterwire.node.NodeCommands.Failover;
 import io.clusterwire.node.NodeCore.Event;
 import io.clusterwire.node.TestCluster.Host;
+import io.clusterwire.node.internal.state.KnownNode;
+import io.clusterwire.node.internal.wire.Frame;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.ServerVersion;
@@ -38,7 +40,7 @@ class PersistenceTest {
         TestCluster cluster = TestCluster.of(3, 1, options -> options.nodeTimeout(3000));
         Host voter = cluster.host(1);
         Host replica = cluster.host(3);
-        BusMessage request = new BusMessage();
+        Frame request = new Frame();
         request.type = BusMessageType.FAILOVER_AUTH_REQUEST;
         request.sender = replica.id();
         request.primary = cluster.host(0).id();
@@ -46,8 +48,8 @@ class PersistenceTest {
         request.currentEpoch = voter.core.state().currentEpoch() + 1;
         request.configEpoch = cluster.host(0).core.state().configEpoch();
         request.slots = cluster.host(0).core.state().slots();
-        request.address = replica.options.address;
-        voter.core.received(voter.member(replica).inbound.number, request, cluster.now);
+        request.address = replica.options.settings.address;
+        voter.core.received(voter.member(replica).inbound().number, new BusMessage(request), cluster.now);
 
         assertThat(skipTo(voter.core, Event.SAVE)).isEqualTo(Event.SAVE);
         assertThat(voter.core.isDurable()).isTrue();
@@ -94,11 +96,11 @@ class PersistenceTest {
         assertThat(restored.state().configEpoch()).isEqualTo(host.core.state().configEpoch());
         assertThat(restored.state().isServing()).isFalse();
         for (Host other : cluster.hosts) {
-            Member before = host.member(other);
-            Member after = restored.node.members.find(other.id());
-            assertThat(after.slots).isEqualTo(before.slots);
-            assertThat(after.slotOwner().id).isEqualTo(before.slotOwner().id);
-            assertThat(after.shard).isEqualTo(before.shard);
+            KnownNode before = host.member(other);
+            KnownNode after = restored.parts.table.find(other.id());
+            assertThat(after.slots()).isEqualTo(before.slots());
+            assertThat(after.slotOwner().id()).isEqualTo(before.slotOwner().id());
+            assertThat(after.shard()).isEqualTo(before.shard());
         }
     }
 

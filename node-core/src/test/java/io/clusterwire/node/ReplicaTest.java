@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.MessageFlags;
 import io.clusterwire.node.NodeCommands.Failover;
+import io.clusterwire.node.internal.wire.Frame;
 import org.junit.jupiter.api.Test;
 
 /** What a replica does when an operator or its shard changes its role. The node is the replica of node 0. */
@@ -15,22 +16,21 @@ class ReplicaTest extends TestNode {
 
     @Test
     void shouldKeepOpenSlotsWhenAnotherReplicaTakesOver() {
-        core.node.roles.setPrimary(at(4), at(0));
-        at(4).shard = at(0).shard;
-        core.replicatedSlotCommands().setMigrating(5, at(1).id, NOW);
-        BusMessage pong = frame(BusMessageType.PONG, 4);
+        follow(4, 0);
+        core.replicatedSlotCommands().setMigrating(5, at(1).id(), NOW);
+        Frame pong = frame(BusMessageType.PONG, 4);
         pong.primary = null;
         pong.configEpoch = 4;
         receive(pong);
-        assertThat(core.state().primary()).isEqualTo(at(4).id);
-        assertThat(core.state().migratingTo(5)).isEqualTo(at(1).id);
+        assertThat(core.state().primary()).isEqualTo(at(4).id());
+        assertThat(core.state().migratingTo(5)).isEqualTo(at(1).id());
     }
 
     @Test
     void shouldCloseOpenSlotsWhenItLeavesItsShard() {
-        core.replicatedSlotCommands().setMigrating(5, at(1).id, NOW);
-        core.replicatedSlotCommands().setImporting(6000, at(1).id, NOW);
-        assertThat(core.commands().replicate(at(2).id, NOW)).isNull();
+        core.replicatedSlotCommands().setMigrating(5, at(1).id(), NOW);
+        core.replicatedSlotCommands().setImporting(6000, at(1).id(), NOW);
+        assertThat(core.commands().replicate(at(2).id(), NOW)).isNull();
         assertThat(core.state().migratingTo(5)).isNull();
         assertThat(core.state().importingFrom(6000)).isNull();
     }
@@ -45,12 +45,14 @@ class ReplicaTest extends TestNode {
         core.replicated(9, NOW, NOW);
         assertThat(core.state().currentEpoch()).isEqualTo(epoch);
         pause(12);
+        core.replicated(11, NOW, NOW);
+        assertThat(core.state().currentEpoch()).isEqualTo(epoch);
         core.replicated(12, NOW, NOW);
         assertThat(core.state().currentEpoch()).as("of an election").isEqualTo(epoch + 1);
     }
 
     private void pause(long offset) {
-        BusMessage ping = frame(BusMessageType.PING, 0);
+        Frame ping = frame(BusMessageType.PING, 0);
         ping.messageFlags = MessageFlags.PAUSED;
         ping.replicationOffset = offset;
         receive(ping);

@@ -2,8 +2,6 @@ package io.clusterwire.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.bus.NodeFlags;
-import io.clusterwire.nodes.ClusterInfo;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
@@ -87,17 +85,6 @@ class SlotCommandsTest {
         assertThat(core.state().configEpoch())
                 .as("greater than those of the others")
                 .isEqualTo(4);
-    }
-
-    @Test
-    void shouldCountTheSlotsOfFailedNodes() {
-        core.node.members.find(cluster.id(1)).change(0, NodeFlags.FAIL);
-        core.node.members.find(cluster.id(2)).change(0, NodeFlags.PFAIL);
-        ClusterInfo info = core.state().info();
-        assertThat(info.get("cluster_slots_assigned")).isEqualTo("16384");
-        assertThat(info.get("cluster_slots_ok")).isEqualTo("5461");
-        assertThat(info.get("cluster_slots_fail")).isEqualTo("5461");
-        assertThat(info.get("cluster_slots_pfail")).isEqualTo("5462");
     }
 
     @Test

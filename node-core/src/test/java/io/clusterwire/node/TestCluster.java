@@ -3,6 +3,7 @@ package io.clusterwire.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.node.internal.state.KnownNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.slot.NodeId;
@@ -242,12 +243,12 @@ final class TestCluster {
         }
 
         /** What this host knows about another one, null if nothing. */
-        Member member(Host other) {
-            return core.node.members.find(other.id());
+        KnownNode member(Host other) {
+            return core.parts.table.find(other.id());
         }
 
         boolean sees(Host other, int flag) {
-            Member member = member(other);
+            KnownNode member = member(other);
             return member != null && member.is(flag);
         }
     }
@@ -373,8 +374,11 @@ final class TestCluster {
     boolean areJoined() {
         return running()
                 .allMatch(host -> hosts.stream().allMatch(other -> {
-                    Member member = host.member(other);
-                    return host == other || (member != null && member.outbound != null && member.outbound.connected);
+                    KnownNode member = host.member(other);
+                    return host == other
+                            || (member != null
+                                    && member.outbound() != null
+                                    && member.outbound().isConnected());
                 }));
     }
 
@@ -403,12 +407,12 @@ final class TestCluster {
     private List<Object> opinion(Host host) {
         List<Object> opinion = new ArrayList<>();
         for (Host other : hosts) {
-            Member member = host.member(other);
+            KnownNode member = host.member(other);
             if (member != null) {
                 opinion.add(member.isPrimary());
-                opinion.add(member.slotOwner().id);
-                opinion.add(member.slotOwner().configEpoch);
-                opinion.add(member.slots);
+                opinion.add(member.slotOwner().id());
+                opinion.add(member.slotOwner().configEpoch());
+                opinion.add(member.slots());
             }
         }
         return opinion;

@@ -4,116 +4,88 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.NodeFlags;
-import io.clusterwire.nodes.ServerVersion;
-import io.clusterwire.slot.SlotSet;
-import org.junit.jupiter.api.BeforeEach;
+import io.clusterwire.node.NodeCommands.Failover;
+import io.clusterwire.node.internal.state.Address;
+import io.clusterwire.node.internal.state.Link;
+import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.slot.NodeId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Both sides of each time limit, in a cluster of three primaries and three replicas with a node timeout of 3000 ms. */
-class TimeLimitsTest {
-    private static final long START = TestCluster.START;
-    private static final int TIMEOUT = 3000;
+class TimeLimitsTest extends TestNode {
+    private static final NodeOptions OPTIONS = LargeCluster.OPTIONS.nodeTimeout(3000);
 
-    private Node node;
-    private Member peer;
-
-    @BeforeEach
-    void start() {
-        use(0);
-    }
-
-    /** Looks at the cluster as the node at this position: 0 to 2 are primaries, 3 to 5 their replicas. */
-    private void use(int position) {
-        node = new LargeCluster(6).restore(position, START).node;
-        node.reconfigure(node.options.nodeTimeout(TIMEOUT));
-        peer = at(1);
-    }
-
-    private Member at(int index) {
-        Member member = node.members.at(index);
-        assertThat(member).isNotNull();
-        return member;
-    }
-
-    private Link link(Member member) {
-        if (member.outbound == null) {
-            node.links.open(member);
-        }
-        member.outbound.connected = true;
-        return member.outbound;
-    }
-
-    private boolean isQueued(Member member, int type) {
-        return member.outbound != null && (member.outbound.queued & 1 << type) != 0;
+    TimeLimitsTest() {
+        super(0);
+        start(0, OPTIONS);
     }
 
     @ParameterizedTest
-    @CsvSource({"3000, 3001, false", "3001, 3000, false", "3001, 3001, true"})
+    @CsvSource({"3000, 3000, false", "3001, 3000, false", "3001, 3001, true"})
     void shouldSuspectAfterTheNodeTimeout(long sincePing, long silence, boolean suspected) {
-        node.begin(START + 3001);
-        peer.pingSent(node.now - sincePing);
-        peer.dataReceived = node.now - silence;
-        node.heartbeat.check(peer);
-        assertThat(peer.is(NodeFlags.PFAIL)).isEqualTo(suspected);
+        now = NOW + sincePing - silence;
+        core.closed(pong(1, pong -> {}), now);
+        advanceTo(sincePing);
+        assertThat(at(1).is(NodeFlags.PFAIL)).isEqualTo(suspected);
     }
 
     @ParameterizedTest
-    @CsvSource({"1500, false", "1501, true"})
+    @CsvSource({"500, false", "501, true"})
     void shouldPingAfterHalfTheNodeTimeout(long age, boolean pinged) {
-        link(peer);
-        peer.pongReceived(START);
-        node.begin(START + age);
-        node.heartbeat.check(peer);
-        assertThat(isQueued(peer, BusMessageType.PING)).isEqualTo(pinged);
+        // No random ping is due within the first second.
+        start(0, OPTIONS.nodeTimeout(1000));
+        connect(1);
+        core.closed(pong(1, pong -> {}), now);
+        advanceTo(age);
+        assertThat(events().contains("PING")).isEqualTo(pinged);
     }
 
     @ParameterizedTest
     @CsvSource({"3000, 1500, false", "3001, 1500, false", "3000, 1501, false", "3001, 1501, true"})
     void shouldReplaceASilentConnection(long linkAge, long silence, boolean replaced) {
-        Link link = link(peer);
-        node.begin(START + linkAge);
-        peer.pingSent(node.now - silence);
-        peer.dataReceived = node.now - silence;
-        node.heartbeat.check(peer);
-        assertThat(link.closing).isEqualTo(replaced);
+        Link link = connect(1);
+        core.reconfigure(OPTIONS.pingInterval(100), now);
+        core.closed(pong(1, pong -> {}), now);
+        advanceTo(linkAge - silence);
+        core.closed(receive(BusMessageType.FAIL, 1, fail -> {}), now);
+        advanceTo(linkAge);
+        assertThat(link.closeReason()).isEqualTo(replaced ? "no reply to a ping within half the node timeout" : null);
     }
 
     @ParameterizedTest
     @CsvSource({"3000, 3000, true", "3000, 3001, false", "500, 1000, true", "500, 1001, false"})
     void shouldEndAHandshakeWithoutAnswer(int timeout, long age, boolean kept) {
-        node.reconfigure(node.options.nodeTimeout(timeout));
-        node.handshakes.start(new Address("10.9.9.9", 1, 0, 2), NodeFlags.MEET);
-        Member met = at(6);
-        node.begin(START + age);
-        node.heartbeat.check(met);
-        assertThat(node.members.find(met.id) != null).isEqualTo(kept);
+        start(0, OPTIONS.nodeTimeout(timeout));
+        core.commands().meet("10.9.9.9", 1, 2, now);
+        advanceTo(age);
+        assertThat(core.state().view().nodes()).hasSize(kept ? 7 : 6);
     }
 
     @ParameterizedTest
     @CsvSource({"6000, 1", "6001, 0"})
     void shouldCountAReportForTwoNodeTimeouts(long age, int reports) {
-        node.failures.reported(at(2), peer);
-        node.begin(START + age);
-        assertThat(node.failures.reports(peer)).isEqualTo(reports);
+        connect(1);
+        report(2, 1);
+        advanceTo(age);
+        assertThat(core.state().failureReports(id(1))).isEqualTo(reports);
     }
 
     @ParameterizedTest
     @CsvSource({"6000, true", "6001, false"})
     void shouldKeepAnOwnerFailedUntilItsReplicaHadTime(long age, boolean failed) {
-        node.failures.fail(peer);
-        node.begin(START + age);
-        node.failures.answered(peer);
-        assertThat(peer.hasFailed()).isEqualTo(failed);
+        fail(1);
+        now += age;
+        connect(1);
+        assertThat(core.state().hasFailed(id(1))).isEqualTo(failed);
     }
 
     @ParameterizedTest
     @CsvSource({"1999, false", "2000, true"})
     void shouldWaitBeforeAPrimaryServes(long age, boolean serving) {
-        node.begin(START + age);
-        node.serving.evaluate();
-        assertThat(node.serving.isOk()).isEqualTo(serving);
+        start(new LargeCluster(6).view(0), OPTIONS, age);
+        assertThat(core.state().isServing()).isEqualTo(serving);
     }
 
     @ParameterizedTest
@@ -126,52 +98,42 @@ class TimeLimitsTest {
         "9000, 5000, true"
     })
     void shouldWaitAfterAMinority(int timeout, long age, boolean serving) {
-        node.reconfigure(node.options.nodeTimeout(timeout));
-        node.begin(START + 10_000);
-        node.failures.suspect(at(1));
-        node.failures.suspect(at(2));
-        node.serving.evaluate();
-        assertThat(node.serving.isOk()).isFalse();
-        node.failures.answered(at(1));
-        node.failures.answered(at(2));
-        node.serving.evaluate();
-        node.begin(START + 10_000 + age);
-        node.serving.evaluate();
-        assertThat(node.serving.isOk()).isEqualTo(serving);
+        start(0, OPTIONS.nodeTimeout(timeout));
+        advanceTo(9500);
+        advanceTo(10_000);
+        assertThat(core.state().isServing()).isFalse();
+        connect(1);
+        connect(2);
+        advanceTo(10_000 + age);
+        assertThat(core.state().isServing()).isEqualTo(serving);
     }
 
     @ParameterizedTest
     @CsvSource({"500, true", "501, false"})
     void shouldAdoptAPongTimeOfAClockThatIsSlightlyAhead(long ahead, boolean adopted) {
-        node.begin(START + 1000 - ahead);
-        BusMessage message = new BusMessage();
-        message.clearGossip(1);
-        at(2).pongReceived(START + 1000);
-        message.addGossip(node.members, 2, 0, 0xffff);
-        at(2).pongReceived(0);
-        node.gossip.observe(peer, message);
-        assertThat(at(2).pongReceived()).isEqualTo(adopted ? START + 1000 : 0);
+        connect(2);
+        now += 1000 - ahead;
+        gossip(1, id(2), NodeFlags.MASTER, at(2).address(), NOW + 1000);
+        assertThat(at(2).pongReceived()).isEqualTo(adopted ? NOW + 1000 : NOW);
     }
 
     @ParameterizedTest
     @CsvSource({"59999, false", "60000, true"})
     void shouldAddAForgottenNodeAgainAfterAMinute(long age, boolean added) {
-        BusMessage message = new BusMessage();
-        message.clearGossip(1);
-        message.addGossip(node.members, 2, 0, 0xffff);
-        node.forgotten.add(at(2).id, node.options.forgetTime);
-        node.remove(at(2));
-        node.begin(START + age);
-        node.gossip.observe(peer, message);
-        assertThat(node.members.find(message.gossipNode[0]) != null).isEqualTo(added);
+        NodeId gone = id(2);
+        Address address = at(2).address();
+        forget(2);
+        now += age;
+        gossip(1, gone, NodeFlags.MASTER, address, now);
+        assertThat(core.state().view().node(gone).isPresent()).isEqualTo(added);
     }
 
     @ParameterizedTest
     @CsvSource({"valkey-9.1.0, 1999, false", "valkey-9.1.0, 2000, true", "valkey-9.0.0, 0, true"})
     void shouldNotVoteRightAfterTheStartInValkey91(String version, long age, boolean votes) {
-        node.options = NodeOptions.of(ServerVersion.parse(version)).nodeTimeout(TIMEOUT);
-        node.begin(START + age);
-        assertThat(votes(at(4))).isEqualTo(votes);
+        start(new LargeCluster(6).view(0), options(version, 3000), age);
+        assertThat(requestVote(4)).isEqualTo(votes);
+        assertThat(core.nextNotice()).endsWith(votes ? "granted" : "less than two seconds ago");
     }
 
     @ParameterizedTest
@@ -182,137 +144,97 @@ class TimeLimitsTest {
         "valkey-8.1.0, 1, true"
     })
     void shouldLimitVotesForOneShardInOlderReleases(String version, long age, boolean votes) {
-        node.options = NodeOptions.of(ServerVersion.parse(version)).nodeTimeout(TIMEOUT);
-        node.begin(START + 10_000);
-        assertThat(votes(at(4))).isTrue();
-        node.begin(START + 10_000 + age);
-        assertThat(votes(at(4))).isEqualTo(votes);
-    }
-
-    /** Whether this node votes for a replica whose primary has failed. */
-    private boolean votes(Member replica) {
-        BusMessage request = new BusMessage();
-        node.epochs.current++;
-        request.currentEpoch = node.epochs.current;
-        request.configEpoch = replica.slotOwner().configEpoch;
-        request.slots = replica.slotOwner().slots;
-        node.failures.fail(replica.slotOwner());
-        node.votes.requested(replica, request);
-        return node.epochs.lastVote == node.epochs.current;
+        start(0, options(version, 3000));
+        assertThat(requestVote(4)).isTrue();
+        now += age;
+        assertThat(requestVote(4)).isEqualTo(votes);
+        assertThat(notices().get(1)).endsWith(votes ? "granted" : "within two node timeouts");
     }
 
     @ParameterizedTest
     @CsvSource({"43000, true", "43001, false"})
     void shouldNotStartAnElectionWithOldData(long age, boolean active) {
         // 10 s for the pings of replication, ten node timeouts, and one by which a greater age is reduced.
-        use(3);
-        node.failures.fail(at(0));
-        node.dataTime = START;
-        node.begin(START + age);
-        assertThat(node.election.isActive()).isEqualTo(active);
+        start(3, OPTIONS);
+        core.replicated(9, now - age, now);
+        fail(0);
+        assertThat(notices())
+                .containsExactly(
+                        active
+                                ? "election of epoch 4 started"
+                                : "election not started: the data is older than the validity factor allows");
     }
 
     @ParameterizedTest
     @CsvSource({"6000, true", "6001, false"})
     void shouldCountVotesForTwoNodeTimeouts(long age, boolean won) {
-        use(3);
-        node.dataTime = START;
-        node.failures.fail(at(0));
-        node.manualFailover.begin(true); // without delay
-        node.finish();
-        long epoch = node.election.epoch();
-        assertThat(epoch).isPositive();
-        BusMessage vote = new BusMessage();
-        vote.currentEpoch = epoch;
-        node.election.voted(at(1), vote);
-        node.election.voted(at(1), vote); // counts once
-        node.begin(START + age);
-        node.election.step();
-        assertThat(node.self.isReplica()).isTrue();
-        node.election.voted(at(2), vote);
-        node.election.step();
-        assertThat(node.self.isPrimary()).isEqualTo(won);
+        start(3, OPTIONS);
+        core.replicated(9, now, now);
+        fail(0);
+        receive(frame(BusMessageType.FAILOVER_AUTH_ACK, 1));
+        receive(frame(BusMessageType.FAILOVER_AUTH_ACK, 1)); // counts once
+        advanceTo(age);
+        assertThat(core.state().primary()).isNotNull();
+        receive(frame(BusMessageType.FAILOVER_AUTH_ACK, 2));
+        assertThat(core.state().primary() == null).isEqualTo(won);
+        assertThat(notices().get(1)).endsWith(won ? "won" : "expired: 1 votes (expected: 2 in time)");
     }
 
     @ParameterizedTest
     @CsvSource({"5000, true", "5001, false"})
     void shouldEndAManualFailoverAfterItsTime(long age, boolean running) {
-        use(3);
-        node.manualFailover.begin(false);
-        node.begin(START + age);
-        node.manualFailover.tick();
-        assertThat(node.manualFailover.isRunning()).isEqualTo(running);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"5000, false", "5001, true"})
-    void shouldMoveToAnOrphanAfterFiveSeconds(long age, boolean moved) {
-        use(3);
-        node.begin(START + 10_000);
-        node.serving.evaluate();
-        node.roles.setPrimary(at(4), at(0)); // leaves the second primary without replica
-        at(1).change(0, NodeFlags.MIGRATE_TO);
-        node.changed();
-        boolean isCandidate = at(3).id.compareTo(at(4).id) < 0;
-        Member candidate = isCandidate ? at(3) : at(4);
-        if (!isCandidate) {
-            use(4);
-            node.begin(START + 10_000);
-            node.serving.evaluate();
-            node.roles.setPrimary(node.self, at(0));
-            at(1).change(0, NodeFlags.MIGRATE_TO);
-            node.changed();
-        }
-        assertThat(node.self.id).isEqualTo(candidate.id);
-        node.migration.tick();
-        node.begin(START + 10_000 + age);
-        node.migration.tick();
-        assertThat(node.self.primary == at(1)).isEqualTo(moved);
+        start(3, OPTIONS);
+        core.commands().failover(Failover.PLAIN, now);
+        advanceTo(age);
+        assertThat(core.nextNotice())
+                .isEqualTo(running ? null : "manual failover timed out: the primary has not sent its final offset");
     }
 
     @Test
     void shouldNotCountAVoteForANodeThatTookThePlaceOfTheVoter() {
-        use(3);
-        node.dataTime = START;
-        node.failures.fail(at(0));
-        node.manualFailover.begin(true);
-        node.finish();
-        BusMessage vote = new BusMessage();
-        vote.currentEpoch = node.election.epoch();
-        node.election.voted(at(1), vote);
-        node.remove(at(1));
-        assertThat(node.election.votes()).isZero();
+        start(3, OPTIONS);
+        core.commands().failover(Failover.FORCE, now);
+        receive(frame(BusMessageType.FAILOVER_AUTH_ACK, 1));
+        forget(1);
+        core.commands().meet("10.9.9.9", 1, 2, now);
+        receive(frame(BusMessageType.FAILOVER_AUTH_ACK, 2));
+        assertThat(core.state().primary()).isNotNull();
+        receive(frame(BusMessageType.FAILOVER_AUTH_ACK, 0));
+        assertThat(core.state().primary()).isNull();
     }
 
     @Test
     void shouldTakeANewEpochIfAnotherNodeHasTheSame() {
-        node.epochs.current = 3;
-        node.self.configEpoch = 3;
-        at(1).configEpoch = 3;
-        at(2).configEpoch = 1;
-        assertThat(node.epochs.bump()).isTrue();
-        assertThat(node.self.configEpoch).isEqualTo(4);
-        assertThat(node.epochs.bump()).isFalse();
+        ClusterView saved = new LargeCluster(6).view(0);
+        start(saved.withNode(saved.nodes().get(0).toBuilder().configEpoch(3).build()), OPTIONS, 100);
+        assertThat(core.commands().bumpEpoch(now)).isEqualTo("BUMPED 4");
+        assertThat(core.commands().bumpEpoch(now)).isEqualTo("STILL 4");
     }
 
     @Test
     void shouldGoOnWhenTheClockIsSetBack() {
-        link(peer);
-        peer.pongReceived(START);
-        peer.pingSent(START);
-        node.begin(START - 3_600_000);
-        node.finish();
-        assertThat(peer.pongReceived()).isEqualTo(node.now);
-        assertThat(peer.pingSent).isEqualTo(node.now);
-        assertThat(node.deadline()).isLessThanOrEqualTo(node.now + 1000);
+        connect(1);
+        connect(2);
+        receive(frame(BusMessageType.MFSTART, 3));
+        advanceTo(-3_600_000);
+        assertThat(core.state().view().nodes().get(1).pongReceived()).isEqualTo(now);
+        assertThat(replyTo(5).gossipPong).contains((int) (now / 1000));
+        assertThat(core.deadline()).isBetween(now, now + 100);
+        assertThat(core.pausedUntil()).isEqualTo(now + 10_000);
+        assertThat(requestVote(4)).isTrue();
+        advanceTo(-3_600_000 + 5001);
+        assertThat(core.pausedUntil()).isZero();
+        assertThat(at(4).is(NodeFlags.PFAIL)).isTrue();
     }
 
     @Test
-    void shouldLookAtEachNodeOnceAfterALongPause() {
-        node.begin(START + 3_600_000);
-        node.tick();
-        assertThat(node.deadline()).isGreaterThan(node.now);
-        assertThat(node.slots.owner(0)).isNotNull();
-        assertThat(SlotSet.ALL.size()).isEqualTo(16_384 - node.slots.unowned());
+    void shouldGoOnAfterManyJumpsOfDecades() {
+        for (int jump = 0; jump < 500; jump++) {
+            advanceTo(jump % 2 == 0 ? 1000 - NOW : NOW);
+            assertThat(core.deadline()).isBetween(now + 1, now + 1000);
+        }
+        advanceTo(NOW + 200);
+        connect(1);
+        assertThat(core.state().view().nodes().get(1).pongReceived()).isEqualTo(now);
     }
 }

@@ -1,0 +1,70 @@
+package io.clusterwire.node.internal;
+
+import io.clusterwire.bus.BusMessageType;
+import io.clusterwire.node.internal.failover.OwnRole;
+import io.clusterwire.node.internal.host.Clock;
+import io.clusterwire.node.internal.membership.Heartbeat;
+import io.clusterwire.node.internal.state.CheckSchedule;
+import io.clusterwire.node.internal.state.NodeTable;
+import io.clusterwire.node.internal.state.ServingState;
+import io.clusterwire.node.internal.wire.Outbox;
+
+/** What happens around each input: the time advances, the parts change the state, and what depends on it is updated. */
+public final class InputCycle {
+    private final Clock clock;
+    private final CheckSchedule schedule;
+    private final NodeTable table;
+    private final ServingState serving;
+    private final Outbox outbox;
+    private final Heartbeat heartbeat;
+    private final OwnRole role;
+
+    public InputCycle(
+            Clock clock,
+            CheckSchedule schedule,
+            NodeTable table,
+            ServingState serving,
+            Outbox outbox,
+            Heartbeat heartbeat,
+            OwnRole role) {
+        this.clock = clock;
+        this.schedule = schedule;
+        this.table = table;
+        this.serving = serving;
+        this.outbox = outbox;
+        this.heartbeat = heartbeat;
+        this.role = role;
+    }
+
+    public void begin(long timeOfDay) {
+        clock.advanceTo(timeOfDay);
+    }
+
+    /** Runs a tick, if one is due. */
+    public void tick() {
+        if (schedule.isTickDue(clock.now())) {
+            heartbeat.tick();
+            role.tick();
+            if (serving.isWaiting()) {
+                serving.evaluate();
+            }
+        }
+    }
+
+    public void finish() {
+        do {
+            if (serving.isStale()) {
+                serving.evaluate();
+            }
+            role.step();
+        } while (serving.isStale());
+        if (table.takeAnnouncement()) {
+            outbox.broadcast(BusMessageType.PONG, null);
+        }
+    }
+
+    /** Returns the time of day of the next tick that has something to do. */
+    public long deadline() {
+        return clock.toTimeOfDay(schedule.deadline(serving.isWaiting() || role.isWaiting()));
+    }
+}

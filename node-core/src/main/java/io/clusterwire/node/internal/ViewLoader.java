@@ -1,0 +1,133 @@
+package io.clusterwire.node.internal;
+
+import io.clusterwire.bus.ExtensionType;
+import io.clusterwire.bus.NodeFlags;
+import io.clusterwire.node.internal.host.Clock;
+import io.clusterwire.node.internal.state.Address;
+import io.clusterwire.node.internal.state.Announcements;
+import io.clusterwire.node.internal.state.CheckSchedule;
+import io.clusterwire.node.internal.state.Epochs;
+import io.clusterwire.node.internal.state.KnownNode;
+import io.clusterwire.node.internal.state.NodeTable;
+import io.clusterwire.node.internal.state.OpenSlots;
+import io.clusterwire.node.internal.state.SlotOwners;
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.slot.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/** Fills the state of a new core from a saved view. */
+public final class ViewLoader {
+    private final Clock clock;
+    private final CheckSchedule schedule;
+    private final NodeTable table;
+    private final Epochs epochs;
+    private final OpenSlots openSlots;
+    private final SlotOwners owners;
+
+    public ViewLoader(
+            Clock clock,
+            CheckSchedule schedule,
+            NodeTable table,
+            Epochs epochs,
+            OpenSlots openSlots,
+            SlotOwners owners) {
+        this.clock = clock;
+        this.schedule = schedule;
+        this.table = table;
+        this.epochs = epochs;
+        this.openSlots = openSlots;
+        this.owners = owners;
+    }
+
+    /**
+     * Fills the table of a new core.
+     *
+     * @throws IllegalArgumentException if no line or several have the flag {@code myself}
+     */
+    public void load(ClusterView saved) {
+        KnownNode self = null;
+        for (ClusterNode line : saved.nodes()) {
+            if (!line.hasFlag(ClusterNode.HANDSHAKE)) {
+                KnownNode member = add(line);
+                if (line.isMyself()) {
+                    require(self == null, "several nodes with the flag myself");
+                    self = member;
+                }
+            }
+        }
+        if (self == null) {
+            throw new IllegalArgumentException("saved state: no node with the flag myself (expected: one)");
+        }
+        for (ClusterNode line : saved.nodes()) {
+            KnownNode member = table.find(line.id());
+            KnownNode primary = line.primaryId() == null ? null : table.find(line.primaryId());
+            if (member != null && primary != null && primary != member) {
+                table.setPrimary(member, primary);
+                member.shard(primary.shard());
+            }
+            if (member != null) {
+                owners.assign(line.slots(), member);
+            }
+            if (member == self) {
+                addOpen(line);
+            }
+        }
+        epochs.restore(saved.currentEpoch().orElse(0), saved.lastVoteEpoch().orElse(0));
+    }
+
+    private KnownNode add(ClusterNode line) {
+        require(table.find(line.id()) == null, "two nodes with the id " + line.id());
+        boolean isReplica = line.hasFlag(ClusterNode.SLAVE);
+        boolean isLost = line.hasFlag(ClusterNode.NOADDR);
+        boolean hasFailed = isLost || line.hasFlag(ClusterNode.FAIL);
+        int flags = (isReplica ? NodeFlags.SLAVE : NodeFlags.MASTER)
+                | (isLost ? NodeFlags.NOADDR : 0)
+                | (line.isMyself() ? NodeFlags.MYSELF : 0)
+                | (line.hasFlag(ClusterNode.NOFAILOVER) ? NodeFlags.NOFAILOVER : 0);
+        KnownNode member = table.add(line.id(), flags);
+        String otherPort =
+                line.aux().getOrDefault(ViewBuilder.TCP_PORT, line.aux().getOrDefault(ViewBuilder.TLS_PORT, "0"));
+        String host = line.host();
+        member.address(new Address(
+                host == null ? "" : host, line.port(), Integer.parseInt(otherPort), Math.max(0, line.busPort())));
+        epochs.restore(member, isReplica ? 0 : line.configEpoch());
+        if (hasFailed) {
+            member.fail(clock.now());
+        }
+        member.pongReceived(line.pongReceived() == 0 ? 0 : clock.now());
+        member.shard(shard(line.aux().get(ViewBuilder.SHARD_ID), member.id()));
+        member.texts(texts(line));
+        schedule.check(member.index, clock.now());
+        return member;
+    }
+
+    private static @Nullable NodeId shard(@Nullable String text, NodeId id) {
+        if (text == null) {
+            return null;
+        }
+        return id.toString().equals(text) ? id : NodeId.parse(text);
+    }
+
+    private static Announcements texts(ClusterNode line) {
+        String hostname = line.hostname();
+        Announcements texts =
+                hostname == null ? Announcements.NONE : Announcements.NONE.with(ExtensionType.HOSTNAME, hostname);
+        for (int type = 0; type < ViewBuilder.FIELDS.length; type++) {
+            String text = ViewBuilder.FIELDS[type] == null ? null : line.aux().get(ViewBuilder.FIELDS[type]);
+            texts = text == null ? texts : texts.with(type, text);
+        }
+        return texts;
+    }
+
+    private void addOpen(ClusterNode line) {
+        line.migrating().forEach(open -> openSlots.setTarget(open.slots().first(), table.find(open.node())));
+        line.importing().forEach(open -> openSlots.setSource(open.slots().first(), table.find(open.node())));
+    }
+
+    private static void require(boolean condition, String problem) {
+        if (!condition) {
+            throw new IllegalArgumentException("saved state: " + problem);
+        }
+    }
+}

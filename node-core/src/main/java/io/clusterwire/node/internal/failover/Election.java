@@ -1,0 +1,261 @@
+package io.clusterwire.node.internal.failover;
+
+import io.clusterwire.bus.BusMessageType;
+import io.clusterwire.bus.NodeFlags;
+import io.clusterwire.node.internal.host.Clock;
+import io.clusterwire.node.internal.host.HostEvents;
+import io.clusterwire.node.internal.host.Randomness;
+import io.clusterwire.node.internal.state.Epochs;
+import io.clusterwire.node.internal.state.KnownNode;
+import io.clusterwire.node.internal.state.NodeTable;
+import io.clusterwire.node.internal.state.ReleaseRules;
+import io.clusterwire.node.internal.state.ReplicationProgress;
+import io.clusterwire.node.internal.state.ServingState;
+import io.clusterwire.node.internal.state.Settings;
+import io.clusterwire.node.internal.wire.Frame;
+import io.clusterwire.node.internal.wire.Outbox;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The election that this core starts as a replica when its primary has failed, or in a manual failover. */
+public final class Election {
+    private static final long MIN_TIMEOUT = 2000;
+
+    private enum State {
+        IDLE,
+        /** Better replicas get time to start first. */
+        SCHEDULED,
+        /** Votes are counted. */
+        REQUESTED,
+        /** No majority has voted in time; the next attempt is not due yet. */
+        EXPIRED
+    }
+
+    private final Settings settings;
+    private final Clock clock;
+    private final Randomness random;
+    private final HostEvents events;
+    private final NodeTable table;
+    private final Epochs epochs;
+    private final ReplicationProgress progress;
+    private final ServingState serving;
+    private final Outbox outbox;
+    private State state = State.IDLE;
+
+    /** When the votes are requested. */
+    private long time;
+
+    private long epoch;
+
+    /** Number of replicas of the same primary with more data. */
+    private int rank;
+
+    /** Number of failed primaries that are replaced first. */
+    private int primaryRank;
+
+    private final Set<KnownNode> voters = new HashSet<>();
+    private @Nullable String reportedObstacle;
+
+    public Election(
+            Settings settings,
+            Clock clock,
+            Randomness random,
+            HostEvents events,
+            NodeTable table,
+            Epochs epochs,
+            ReplicationProgress progress,
+            ServingState serving,
+            Outbox outbox) {
+        this.settings = settings;
+        this.clock = clock;
+        this.random = random;
+        this.events = events;
+        this.table = table;
+        this.epochs = epochs;
+        this.progress = progress;
+        this.serving = serving;
+        this.outbox = outbox;
+    }
+
+    /** Returns the epoch for which votes are requested. */
+    public long epoch() {
+        return epoch;
+    }
+
+    /** Returns whether this core must replace its primary without an operator. */
+    boolean isAutomatic() {
+        return isNeeded(false) && obstacle(false) == null;
+    }
+
+    private boolean isNeeded(boolean isOrdered) {
+        KnownNode primary = table.self().primary();
+        return primary != null && table.self().isReplica() && (isOrdered || primary.hasFailed());
+    }
+
+    private @Nullable String obstacle(boolean isOrdered) {
+        if (table.self().slotOwner().slots().isEmpty() && !settings.rules.replacesEmptyPrimaries) {
+            return "the primary has no slots";
+        }
+        if (isOrdered) {
+            return null;
+        }
+        return settings.noFailover ? "automatic failover is switched off" : progress.obstacle();
+    }
+
+    /** Returns whether an election is needed and allowed. Reports an obstacle once. */
+    private boolean mayRun(boolean isOrdered) {
+        boolean isNeeded = isNeeded(isOrdered);
+        String obstacle = isNeeded ? obstacle(isOrdered) : null;
+        if (obstacle != null && !obstacle.equals(reportedObstacle)) {
+            events.notice("election not started: " + obstacle);
+        }
+        reportedObstacle = obstacle;
+        return isNeeded && obstacle == null;
+    }
+
+    /** Performs the steps that are due, and returns whether this core has won. */
+    boolean step(ManualFailover.State manual) {
+        if ((state == State.REQUESTED || state == State.EXPIRED) && epochs.isTaken(epoch) && reset()) {
+            notice("given up: another node has taken the epoch");
+        }
+        if (!mayRun(manual == ManualFailover.State.READY)) {
+            return false;
+        }
+        boolean isManual = manual != ManualFailover.State.IDLE;
+        long timeout = Math.max(2 * settings.nodeTimeout, MIN_TIMEOUT);
+        if (state == State.IDLE || clock.now() - time > 2 * timeout) {
+            schedule(isManual);
+        }
+        if (state == State.SCHEDULED && !isManual) {
+            updateRanks();
+        }
+        boolean isLate = clock.now() - time > timeout;
+        if (state == State.SCHEDULED && clock.now() >= time && !isLate) {
+            request();
+        }
+        if (state == State.REQUESTED && isLate) {
+            state = State.EXPIRED;
+            notice("expired: " + voters.size() + " votes (expected: " + serving.majority() + " in time)");
+        }
+        return state == State.REQUESTED && count();
+    }
+
+    private void schedule(boolean isManual) {
+        state = State.SCHEDULED;
+        voters.clear();
+        rank = 0;
+        primaryRank = 0;
+        time = clock.now();
+        if (!isManual) {
+            ReleaseRules rules = settings.rules;
+            int unit = (int) rules.delayUnit(settings.nodeTimeout);
+            time += unit + random.below(unit);
+            time += progress.offset() == 0 ? rules.emptyReplicaDelay() : 0;
+        }
+        // The other replicas learn the offset of this one.
+        outbox.broadcast(BusMessageType.PONG, table.self().primary());
+    }
+
+    private void updateRanks() {
+        ReleaseRules rules = settings.rules;
+        int newRank = betterReplicas();
+        int newPrimaryRank = rules.ranksFailedPrimaries ? primariesBefore() : 0;
+        time += (newRank - rank) * rules.rankDelay(settings.nodeTimeout);
+        time += (newPrimaryRank - primaryRank) * rules.delayUnit(settings.nodeTimeout);
+        rank = newRank;
+        primaryRank = newPrimaryRank;
+        if (isBest()) {
+            time = Math.min(time, clock.now());
+        }
+    }
+
+    private int betterReplicas() {
+        int count = 0;
+        for (KnownNode other : table.self().slotOwner().replicas()) {
+            int order = Long.compareUnsigned(other.replicationOffset(), progress.offset());
+            boolean isBetter = order > 0
+                    || (order == 0 && other.id().compareTo(table.self().id()) < 0);
+            count += other != table.self() && isBetter && !other.is(NodeFlags.NOFAILOVER) ? 1 : 0;
+        }
+        return count;
+    }
+
+    private int primariesBefore() {
+        long limit = settings.nodeTimeout * settings.validityFactor;
+        int count = 0;
+        for (int i = 0; i < table.end(); i++) {
+            KnownNode other = table.at(i);
+            if (other != null
+                    && other.hasFailed()
+                    && other.isVoter()
+                    && other.replicas().length > 0
+                    && (limit == 0 || clock.now() - other.failTime() <= limit)
+                    && other.shard() != null
+                    && table.self().shard() != null
+                    && other.shard().compareTo(table.self().shard()) < 0) {
+                count++;
+            }
+        }
+        return count;
+    }
+
+    /** Valkey 9.1: returns whether all replicas know of the failure and none has more data. */
+    public boolean isBest() {
+        if (!settings.rules.startsBestAtOnce
+                || progress.offset() == 0
+                || rank != 0
+                || primaryRank != 0
+                || !table.self().slotOwner().hasFailed()) {
+            return false;
+        }
+        for (KnownNode other : table.self().slotOwner().replicas()) {
+            if (other != table.self() && !other.is(NodeFlags.MY_PRIMARY_FAIL)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void request() {
+        epoch = epochs.startElection();
+        state = State.REQUESTED;
+        outbox.broadcast(BusMessageType.FAILOVER_AUTH_REQUEST, null);
+        notice("started");
+    }
+
+    /** Called when a node has voted for this core. */
+    public void voted(KnownNode sender, Frame frame) {
+        if (state == State.REQUESTED && sender.isVoter() && !Epochs.isLess(frame.currentEpoch, epoch)) {
+            voters.add(sender);
+        }
+    }
+
+    /** Returns whether a majority has voted, and takes the epoch if so. */
+    private boolean count() {
+        if (voters.size() >= serving.majority()) {
+            voters.removeIf(KnownNode::isRemoved);
+        }
+        if (voters.size() < serving.majority()) {
+            return false;
+        }
+        if (Epochs.isLess(table.self().configEpoch(), epoch)) {
+            epochs.setConfigEpoch(table.self(), epoch);
+        }
+        notice("won");
+        return true;
+    }
+
+    /** Ends the election, so that the next one can start at once. Returns false if old votes are to count again. */
+    boolean reset() {
+        if (settings.countsOldVotes) {
+            return false;
+        }
+        state = State.IDLE;
+        return true;
+    }
+
+    private void notice(String outcome) {
+        events.notice("election of epoch " + Long.toUnsignedString(epoch) + " " + outcome);
+    }
+}

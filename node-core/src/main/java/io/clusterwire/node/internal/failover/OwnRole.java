@@ -1,0 +1,134 @@
+package io.clusterwire.node.internal.failover;
+
+import io.clusterwire.bus.NodeFlags;
+import io.clusterwire.node.internal.host.HostEvents;
+import io.clusterwire.node.internal.host.SaveRequests;
+import io.clusterwire.node.internal.state.KnownNode;
+import io.clusterwire.node.internal.state.NodeTable;
+import io.clusterwire.node.internal.state.OpenSlots;
+import io.clusterwire.node.internal.state.ReplicationProgress;
+import io.clusterwire.node.internal.state.SlotOwners;
+import io.clusterwire.slot.NodeId;
+import io.clusterwire.slot.SlotSet;
+import org.jspecify.annotations.Nullable;
+
+/** Changes the role of this core. Elections, manual failovers and replica migration return their outcomes to it. */
+public final class OwnRole {
+    private final SaveRequests saves;
+    private final HostEvents events;
+    private final NodeTable table;
+    private final OpenSlots openSlots;
+    private final SlotOwners owners;
+    private final ReplicationProgress progress;
+    private final Election election;
+    private final ManualFailover manualFailover;
+    private final ReplicaMigration migration;
+
+    public OwnRole(
+            SaveRequests saves,
+            HostEvents events,
+            NodeTable table,
+            OpenSlots openSlots,
+            SlotOwners owners,
+            ReplicationProgress progress,
+            Election election,
+            ManualFailover manualFailover,
+            ReplicaMigration migration) {
+        this.saves = saves;
+        this.events = events;
+        this.table = table;
+        this.openSlots = openSlots;
+        this.owners = owners;
+        this.progress = progress;
+        this.election = election;
+        this.manualFailover = manualFailover;
+        this.migration = migration;
+    }
+
+    /** Performs the steps of a failover that have become possible. */
+    public void step() {
+        if (manualFailover.step()) {
+            election.reset();
+        }
+        if (election.step(manualFailover.state())) {
+            takeOver();
+        }
+    }
+
+    public void tick() {
+        manualFailover.tick();
+        KnownNode orphan = migration.tick();
+        if (orphan != null) {
+            replicate(orphan);
+        }
+    }
+
+    /** Returns whether something can become due at any tick. */
+    public boolean isWaiting() {
+        return manualFailover.state() != ManualFailover.State.IDLE || election.isAutomatic() || migration.isWaiting();
+    }
+
+    /** Starts a manual failover. */
+    public void failOver(boolean forced) {
+        manualFailover.begin(forced);
+        if (forced) {
+            election.reset();
+        }
+    }
+
+    /** A replica whose primary has become a replica follows the primary of that one. */
+    public void followPrimary() {
+        KnownNode primary = table.self().primary();
+        if (primary != null && primary.isReplica() && primary.primary() != null && primary.primary() != table.self()) {
+            replicate(primary.primary());
+        }
+    }
+
+    /** Makes this core a replica. It owns no slot any more. */
+    public void replicate(KnownNode primary) {
+        KnownNode self = table.self();
+        if (!self.isInShardOf(primary)) {
+            openSlots.closeAll();
+        }
+        if (self.isPrimary()) {
+            self.change(NodeFlags.MASTER | NodeFlags.MIGRATE_TO, NodeFlags.SLAVE);
+        }
+        table.setPrimary(self, primary);
+        self.shard(primary.shard());
+        changed();
+    }
+
+    /** Makes this core the primary of its shard, with all slots of the old one. */
+    public void takeOver() {
+        KnownNode old = table.self().primary();
+        becomePrimary();
+        if (old != null) {
+            owners.assign(old.slots(), table.self());
+        }
+    }
+
+    /** Makes this core the primary of a new shard. A replica loses its keys. */
+    public void leaveShard(@Nullable NodeId newShard) {
+        if (table.self().isReplica()) {
+            becomePrimary();
+            events.drop(SlotSet.ALL);
+        }
+        manualFailover.reset();
+        table.self().shard(newShard);
+        saves.saveDurably();
+    }
+
+    private void becomePrimary() {
+        table.becomePrimary(table.self());
+        progress.promoted();
+        changed();
+    }
+
+    private void changed() {
+        manualFailover.reset();
+        election.reset();
+        saves.saveDurably();
+        table.announce();
+        events.replicationChanged();
+    }
+}

@@ -1,0 +1,88 @@
+package io.clusterwire.node.internal.failover;
+
+import io.clusterwire.bus.BusMessageType;
+import io.clusterwire.bus.MessageFlags;
+import io.clusterwire.node.internal.host.Clock;
+import io.clusterwire.node.internal.host.HostEvents;
+import io.clusterwire.node.internal.membership.SlotClaims;
+import io.clusterwire.node.internal.state.Epochs;
+import io.clusterwire.node.internal.state.KnownNode;
+import io.clusterwire.node.internal.state.NodeTable;
+import io.clusterwire.node.internal.state.ReleaseRules;
+import io.clusterwire.node.internal.state.ServingState;
+import io.clusterwire.node.internal.state.Settings;
+import io.clusterwire.node.internal.wire.Frame;
+import io.clusterwire.node.internal.wire.Outbox;
+import org.jspecify.annotations.Nullable;
+
+/** Decides as a primary whether a replica gets the vote of this core: one in each epoch. */
+public final class Voter {
+    private final Settings settings;
+    private final Clock clock;
+    private final HostEvents events;
+    private final NodeTable table;
+    private final Epochs epochs;
+    private final ServingState serving;
+    private final Outbox outbox;
+    private final SlotClaims claims;
+
+    public Voter(
+            Settings settings,
+            Clock clock,
+            HostEvents events,
+            NodeTable table,
+            Epochs epochs,
+            ServingState serving,
+            Outbox outbox,
+            SlotClaims claims) {
+        this.settings = settings;
+        this.clock = clock;
+        this.events = events;
+        this.table = table;
+        this.epochs = epochs;
+        this.serving = serving;
+        this.outbox = outbox;
+        this.claims = claims;
+    }
+
+    /** Handles a request for a vote. The requester gets no refusal, only an UPDATE if its view of the slots is old. */
+    public void requested(KnownNode requester, Frame frame) {
+        if (!table.self().isVoter()) {
+            return;
+        }
+        String refusal = refusal(requester, frame);
+        if (refusal == null && claims.correct(requester, frame)) {
+            refusal = "it claims a slot whose owner has a greater config epoch";
+        }
+        if (refusal == null) {
+            epochs.vote(requester);
+            outbox.send(requester.outbound(), BusMessageType.FAILOVER_AUTH_ACK);
+        }
+        events.notice("vote for " + requester.id() + " in epoch " + Long.toUnsignedString(frame.currentEpoch)
+                + (refusal == null ? " granted" : " refused: " + refusal));
+    }
+
+    private @Nullable String refusal(KnownNode requester, Frame frame) {
+        ReleaseRules rules = settings.rules;
+        KnownNode primary = requester.primary();
+        if (rules.waitsBeforeVoting && !serving.isPastStart()) {
+            return "this node started less than two seconds ago";
+        }
+        if (Epochs.isLess(frame.currentEpoch, epochs.current())) {
+            return "the current epoch is " + Long.toUnsignedString(epochs.current());
+        }
+        if (epochs.lastVote() == epochs.current()) {
+            return "this node has voted in this epoch";
+        }
+        if (!requester.isReplica() || primary == null) {
+            return "it is not a replica of a known primary";
+        }
+        if (!primary.hasFailed() && (frame.messageFlags & MessageFlags.FORCEACK) == 0) {
+            return "its primary has not failed";
+        }
+        boolean votedRecently = rules.limitsVotesPerPrimary
+                && primary.votedTime() != 0
+                && clock.now() - primary.votedTime() <= 2 * settings.nodeTimeout;
+        return votedRecently ? "a replica of its primary got a vote within two node timeouts" : null;
+    }
+}

@@ -1,0 +1,136 @@
+package io.clusterwire.node.internal.membership;
+
+import io.clusterwire.bus.BusMessageType;
+import io.clusterwire.bus.NodeFlags;
+import io.clusterwire.node.internal.host.Clock;
+import io.clusterwire.node.internal.state.FailureReports;
+import io.clusterwire.node.internal.state.KnownNode;
+import io.clusterwire.node.internal.state.NodeTable;
+import io.clusterwire.node.internal.state.ServingState;
+import io.clusterwire.node.internal.state.Settings;
+import io.clusterwire.node.internal.wire.Outbox;
+import java.util.BitSet;
+
+/** Decides which nodes have failed: PFAIL is the suspicion of this core, FAIL the agreement of a majority of the voting primaries. */
+public final class FailureDetector {
+
+    private final Settings settings;
+    private final Clock clock;
+    private final NodeTable table;
+    private final ServingState serving;
+    private final Outbox outbox;
+    private final BitSet suspected = new BitSet();
+
+    public FailureDetector(Settings settings, Clock clock, NodeTable table, ServingState serving, Outbox outbox) {
+        this.settings = settings;
+        this.clock = clock;
+        this.table = table;
+        this.serving = serving;
+        this.outbox = outbox;
+    }
+
+    /** The positions of the nodes that are PFAIL. */
+    BitSet suspected() {
+        return suspected;
+    }
+
+    /** Called when a node has been silent for longer than the node timeout. */
+    public void suspect(KnownNode member) {
+        member.change(0, NodeFlags.PFAIL);
+        suspected.set(member.index);
+        promote(member);
+    }
+
+    /** Called when a node has replied to a ping. */
+    public void answered(KnownNode member) {
+        member.pongReceived(clock.now());
+        member.pingSent(0);
+        if (member.is(KnownNode.SUSPECTED_OR_FAILED)) {
+            boolean mayBeReplaced = member.isVoter() && clock.now() - member.failTime() <= reportValidity();
+            if (member.is(NodeFlags.PFAIL) || !mayBeReplaced) {
+                clear(member);
+            }
+        }
+    }
+
+    /** Called when the gossip of a node reports that another one is failing. */
+    public void reported(KnownNode reporter, KnownNode member) {
+        if (member.hasFailed() || member == table.self()) {
+            return;
+        }
+        if (reporter.isVoter()) {
+            FailureReports reports = member.reports();
+            if (reports == null) {
+                reports = new FailureReports(table.end());
+                member.reports(reports);
+            }
+            reports.add(reporter, clock.now());
+        }
+        promote(member);
+    }
+
+    /** Called when the gossip of a node reports that another one is alive. */
+    public void withdrawn(KnownNode reporter, KnownNode member) {
+        FailureReports reports = member.reports();
+        if (reports != null) {
+            reports.remove(reporter);
+            dropOld(member);
+        }
+    }
+
+    /** Returns the number of valid reports about a node. */
+    public int reports(KnownNode member) {
+        return member.reports() == null ? 0 : member.reports().count(clock.now(), reportValidity());
+    }
+
+    /** PFAIL becomes FAIL if a majority agrees. */
+    private void promote(KnownNode member) {
+        if (!member.is(NodeFlags.PFAIL)) {
+            return;
+        }
+        int needed = serving.majority() - (table.self().isVoter() ? 1 : 0);
+        FailureReports reports = member.reports();
+        boolean enough = needed <= 0;
+        if (!enough && reports != null && reports.atMost() >= needed) {
+            enough = reports(member) >= needed;
+        }
+        if (enough) {
+            fail(member);
+            outbox.broadcast(BusMessageType.FAIL, member);
+        }
+    }
+
+    /** Marks a node as FAIL: by agreement, or after a FAIL frame. */
+    public void fail(KnownNode member) {
+        clear(member);
+        member.fail(clock.now());
+        member.reports(null);
+    }
+
+    /** Removes the reports of and about a removed node. */
+    public void removed(KnownNode member) {
+        clear(member);
+        for (int i = 0; i < table.end(); i++) {
+            KnownNode other = table.at(i);
+            if (other != null && other.reports() != null) {
+                other.reports().remove(member);
+            }
+        }
+    }
+
+    private void clear(KnownNode member) {
+        suspected.clear(member.index);
+        member.change(KnownNode.SUSPECTED_OR_FAILED, 0);
+    }
+
+    private void dropOld(KnownNode member) {
+        FailureReports reports = member.reports();
+        if (reports != null && reports.areOld(clock.now(), reportValidity())) {
+            member.reports(null);
+        }
+    }
+
+    private long reportValidity() {
+        return 2 * settings.nodeTimeout;
+    }
+}

@@ -1,0 +1,156 @@
+package io.clusterwire.node.internal.membership;
+
+import io.clusterwire.bus.BusMessageType;
+import io.clusterwire.bus.NodeFlags;
+import io.clusterwire.node.internal.host.Clock;
+import io.clusterwire.node.internal.host.Randomness;
+import io.clusterwire.node.internal.state.Address;
+import io.clusterwire.node.internal.state.CheckSchedule;
+import io.clusterwire.node.internal.state.KnownNode;
+import io.clusterwire.node.internal.state.Link;
+import io.clusterwire.node.internal.state.Links;
+import io.clusterwire.node.internal.state.NodeTable;
+import io.clusterwire.node.internal.state.Settings;
+import io.clusterwire.node.internal.wire.Frame;
+import io.clusterwire.node.internal.wire.Outbox;
+import org.jspecify.annotations.Nullable;
+
+/** Adds nodes by MEET, and updates their ids and addresses. Until a node has sent its id, it has a random one. */
+public final class Handshakes {
+    private final Settings settings;
+    private final Clock clock;
+    private final Randomness random;
+    private final CheckSchedule schedule;
+    private final NodeTable table;
+    private final Links links;
+    private final Outbox outbox;
+    private final FailureDetector failures;
+    private final Removals removals;
+
+    public Handshakes(
+            Settings settings,
+            Clock clock,
+            Randomness random,
+            CheckSchedule schedule,
+            NodeTable table,
+            Links links,
+            Outbox outbox,
+            FailureDetector failures,
+            Removals removals) {
+        this.settings = settings;
+        this.clock = clock;
+        this.random = random;
+        this.schedule = schedule;
+        this.table = table;
+        this.links = links;
+        this.outbox = outbox;
+        this.failures = failures;
+        this.removals = removals;
+    }
+
+    /**
+     * Starts a handshake, unless there is one with the same address.
+     *
+     * @param flags {@link NodeFlags#MEET} if the other node is to add this core
+     */
+    public void start(Address address, int flags) {
+        for (int i = 0; i < table.end(); i++) {
+            KnownNode other = table.at(i);
+            if (other != null
+                    && other.isInHandshake()
+                    && other.address().ip().equals(address.ip())
+                    && other.address().busPort() == address.busPort()) {
+                return;
+            }
+        }
+        if (!table.isFull()) {
+            KnownNode member = table.add(random.id(), NodeFlags.HANDSHAKE | flags);
+            member.address(address);
+            schedule.check(member.index, clock.now());
+        }
+    }
+
+    /** Handles a MEET. */
+    public void met(Link link, @Nullable KnownNode sender, Frame frame) {
+        if (sender == null) {
+            Address address = frame.address.orFrom(link.remoteHost);
+            if (address.isKnown()) {
+                start(address, 0);
+            }
+        } else if (clock.now() - sender.created() > settings.handshakeTimeout()) {
+            // The sender does not see this core: a new connection introduces it.
+            links.close(sender.outbound(), "the node has sent MEET again");
+        }
+    }
+
+    /**
+     * Handles the id of a node that was known only by its address.
+     *
+     * @param known the node that has this id already, if there is one
+     * @return whether the node is a new member
+     */
+    public boolean complete(KnownNode member, @Nullable KnownNode known, Frame frame) {
+        if (known != null) {
+            if (known != table.self() && !known.isInHandshake()) {
+                move(known, member.address());
+            }
+            removals.remove(member, "the node at this address is known already");
+            return false;
+        }
+        table.rename(member, frame.sender);
+        member.change(NodeFlags.HANDSHAKE | NodeFlags.MEET, frame.flags & NodeFlags.SLAVE);
+        member.change(0, member.isReplica() ? 0 : NodeFlags.MASTER);
+
+        schedule.check(member.index, clock.now());
+        return true;
+    }
+
+    /** Called when another node replies at the address of this one: removes the address and marks the node as failed. */
+    public void replaced(KnownNode member) {
+        links.close(member.outbound(), "a node with another id has replied");
+        member.change(0, NodeFlags.NOADDR);
+        member.address(Address.UNKNOWN);
+        if (!member.hasFailed()) {
+            failures.fail(member);
+            outbox.broadcast(BusMessageType.FAIL, member);
+        }
+    }
+
+    /** Adopts the address in the header of a PING. */
+    @SuppressWarnings("ReferenceEquality") // usually it is the same object
+    public void observeAddress(Link link, KnownNode sender, Frame frame) {
+        if (!link.inbound || sender.address() == frame.address) {
+            return;
+        }
+        if (!sender.address().isShownBy(frame.address, link.remoteHost)) {
+            Address address = frame.address.orFrom(link.remoteHost);
+            if (address.isKnown()) {
+                move(sender, address);
+            }
+        } else if (frame.address.isKnown()) {
+            sender.address(frame.address); // one object for all cores that share it
+        }
+    }
+
+    public void move(KnownNode member, Address address) {
+        if (address.equals(member.address())) {
+            return;
+        }
+        member.address(address);
+        member.change(NodeFlags.NOADDR, 0);
+        links.close(member.outbound(), "the node has another address");
+        schedule.check(member.index, clock.now());
+    }
+
+    /** A core that announces no address learns it from the connections on which it is addressed. */
+    public void observeOwnAddress(Link link, Frame frame) {
+        Address own = table.self().address();
+        boolean isUnknown = own.ip().isEmpty() || frame.type == BusMessageType.MEET;
+        if (settings.address.ip().isEmpty()
+                && isUnknown
+                && !link.localHost.isEmpty()
+                && !link.localHost.equals(own.ip())) {
+            table.self().address(new Address(link.localHost, own.port(), own.otherPort(), own.busPort()));
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package io.clusterwire.node.internal.membership;
+
+import io.clusterwire.node.internal.host.HostEvents;
+import io.clusterwire.node.internal.state.Epochs;
+import io.clusterwire.node.internal.state.KnownNode;
+import io.clusterwire.node.internal.state.NodeTable;
+import io.clusterwire.node.internal.state.OpenSlots;
+import io.clusterwire.node.internal.state.Settings;
+import io.clusterwire.node.internal.state.SlotOwners;
+import io.clusterwire.node.internal.wire.Frame;
+import io.clusterwire.node.internal.wire.Outbox;
+import io.clusterwire.slot.SlotHash;
+import io.clusterwire.slot.SlotSet;
+import org.jspecify.annotations.Nullable;
+
+/** Applies what primaries claim to own: a slot goes to the claim with the greater config epoch. */
+public final class SlotClaims {
+    private final Settings settings;
+    private final HostEvents events;
+    private final NodeTable table;
+    private final Epochs epochs;
+    private final OpenSlots openSlots;
+    private final SlotOwners owners;
+    private final Outbox outbox;
+
+    public SlotClaims(
+            Settings settings,
+            HostEvents events,
+            NodeTable table,
+            Epochs epochs,
+            OpenSlots openSlots,
+            SlotOwners owners,
+            Outbox outbox) {
+        this.settings = settings;
+        this.events = events;
+        this.table = table;
+        this.epochs = epochs;
+        this.openSlots = openSlots;
+        this.owners = owners;
+        this.outbox = outbox;
+    }
+
+    /**
+     * Handles the slots in the header of a primary, and corrects it if it claims a slot of a newer owner.
+     *
+     * @return whether this core must replicate the sender
+     */
+    public boolean observe(KnownNode sender, Frame frame, boolean wasReplica) {
+        if (!wasReplica && owners.confirm(sender, frame.slots)) {
+            return false;
+        }
+        boolean follows = apply(sender, frame.configEpoch, frame.slots);
+        correct(sender, frame);
+        return follows;
+    }
+
+    /** Sends an UPDATE if the header contains a slot of a newer owner, and returns whether it does. */
+    public boolean correct(KnownNode sender, Frame frame) {
+        KnownNode newer = newerOwner(sender, frame);
+        if (newer != null) {
+            outbox.sendUpdate(sender.outbound(), newer);
+        }
+        return newer != null;
+    }
+
+    /** The owner of a slot in the header, if its config epoch is greater than the header's. */
+    private @Nullable KnownNode newerOwner(KnownNode sender, Frame frame) {
+        SlotSet claimed = frame.slots;
+        for (int slot = claimed.nextSet(0); slot < SlotHash.SLOT_COUNT; slot = claimed.nextSet(slot + 1)) {
+            KnownNode owner = owners.owner(slot);
+            if (owner != null
+                    && owner != sender
+                    && !owners.isReleased(slot)
+                    && Epochs.isLess(frame.configEpoch, owner.configEpoch())) {
+                return owner;
+            }
+        }
+        return null;
+    }
+
+    /** Applies the claim of a node to exactly these slots. Returns whether this core must replicate the node. */
+    public boolean apply(KnownNode claimant, long epoch, SlotSet claimed) {
+        KnownNode self = table.self();
+        if (claimant == self) {
+            return false;
+        }
+        KnownNode primary = self.slotOwner();
+        boolean sameShard = claimant.isInShardOf(self);
+        SlotSet won = wonBy(claimant, epoch, claimed);
+        SlotSet orphaned =
+                won.isEmpty() || self.slots().isEmpty() ? SlotSet.EMPTY : filled(won.intersect(self.slots()));
+        boolean lost = won.intersects(primary.slots());
+        openSlots.ownerChanged(won, claimant, sameShard);
+        owners.assign(won, claimant);
+        owners.confirm(claimant, claimed);
+        release(claimant, claimed);
+        openSlots.followTarget(claimant, epoch, claimed);
+        finishImports(claimant, claimed);
+        boolean replaced = claimant.slots().isEmpty() && sameShard && Epochs.isLess(primary.configEpoch(), epoch);
+        if ((lost || replaced) && primary.slots().isEmpty() && (sameShard || settings.allowMigration)) {
+            return true;
+        }
+        if (!orphaned.isEmpty()) {
+            events.drop(orphaned);
+        }
+        return false;
+    }
+
+    private SlotSet wonBy(KnownNode claimant, long epoch, SlotSet claimed) {
+        SlotSet.Builder won = null;
+        for (int slot = claimed.nextSet(0); slot < SlotHash.SLOT_COUNT; slot = claimed.nextSet(slot + 1)) {
+            KnownNode owner = owners.owner(slot);
+            if (owner == claimant) {
+                owners.setReleased(slot, false);
+            } else if (owner == null || owners.isReleased(slot) || Epochs.isLess(owner.configEpoch(), epoch)) {
+                won = won == null ? SlotSet.builder() : won;
+                won.add(slot);
+            }
+        }
+        return won == null ? SlotSet.EMPTY : won.build();
+    }
+
+    private SlotSet filled(SlotSet slots) {
+        SlotSet.Builder filled = SlotSet.builder();
+        for (int slot = slots.nextSet(0); slot < SlotHash.SLOT_COUNT; slot = slots.nextSet(slot + 1)) {
+            if (owners.isFilled(slot)) {
+                filled.add(slot);
+            }
+        }
+        return filled.build();
+    }
+
+    /** Slots that a node no longer claims stay its own until another node claims them. */
+    private void release(KnownNode claimant, SlotSet claimed) {
+        if (settings.keepsReleasedSlots || claimed.containsAll(claimant.slots())) {
+            return;
+        }
+        SlotSet released = claimant.slots().minus(claimed);
+        for (int slot = released.nextSet(0); slot < SlotHash.SLOT_COUNT; slot = released.nextSet(slot + 1)) {
+            owners.setReleased(slot, true);
+        }
+    }
+
+    /** Takes the slots whose source has finished the migration without this core. */
+    private void finishImports(KnownNode claimant, SlotSet claimed) {
+        SlotSet imported = table.self().isPrimary() ? openSlots.finishImports(claimant, claimed) : SlotSet.EMPTY;
+        if (!imported.isEmpty()) {
+            owners.assign(imported, table.self());
+            epochs.bump();
+        }
+    }
+}

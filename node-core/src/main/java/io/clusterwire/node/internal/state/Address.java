@@ -1,0 +1,79 @@
+package io.clusterwire.node.internal.state;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+
+/**
+ * The address of a node.
+ *
+ * @param ip empty if it is unknown, or in the header of a frame: the address that the connection comes from
+ * @param port client port: the TLS port if the bus runs over TLS
+ * @param otherPort the other client port, 0 for none
+ * @param busPort port of the cluster bus
+ */
+public record Address(String ip, int port, int otherPort, int busPort) {
+    public static final Address UNKNOWN = new Address("", 0, 0, 0);
+
+    public boolean isKnown() {
+        return !ip.isEmpty() && busPort != 0;
+    }
+
+    /** Returns whether a header contains this address, given the source address of the connection. */
+    public boolean isShownBy(Address header, String remoteHost) {
+        return port == header.port
+                && otherPort == header.otherPort
+                && busPort == header.busPort
+                && ip.equals(header.ip.isEmpty() ? remoteHost : header.ip);
+    }
+
+    /** Returns this address, with the source address of the connection if the header has none. */
+    public Address orFrom(String remoteHost) {
+        return ip.isEmpty() ? new Address(remoteHost, port, otherPort, busPort) : this;
+    }
+
+    /** Returns whether a text from a peer can be an address. Such texts are written to files and replies. */
+    public static boolean isPlain(CharSequence text) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            char letter = (char) (c | 0x20);
+            boolean isPlain = (letter >= 'a' && letter <= 'z') || (c >= '0' && c <= '9');
+            if (!isPlain && ".:-_%".indexOf(c) < 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns this address with the two client ports exchanged. */
+    public Address swapped() {
+        return new Address(ip, otherPort, port, busPort);
+    }
+
+    /** Spells an IPv6 address as servers do (RFC 5952, without a zone). Other texts are returned unchanged. */
+    public static String canonical(String text) {
+        if (text.indexOf(':') < 0) {
+            return text;
+        }
+        int zone = text.indexOf('%');
+        InetAddress parsed;
+        try {
+            // A text in brackets is never looked up.
+            parsed = InetAddress.getAllByName("[" + (zone < 0 ? text : text.substring(0, zone)) + "]")[0];
+        } catch (UnknownHostException notAnAddress) {
+            return text;
+        }
+        if (parsed.getAddress().length == 4) {
+            return "::ffff:" + parsed.getHostAddress();
+        }
+        String groups = ":" + parsed.getHostAddress() + ":";
+        for (int zeros = 8; zeros >= 2; zeros--) {
+            int start = groups.indexOf(":0".repeat(zeros) + ":");
+            if (start >= 0) {
+                int last = groups.length() - 1;
+                return groups.substring(Math.min(1, start), start) + "::"
+                        + groups.substring(Math.min(start + 2 * zeros + 1, last), last);
+            }
+        }
+        return parsed.getHostAddress();
+    }
+}

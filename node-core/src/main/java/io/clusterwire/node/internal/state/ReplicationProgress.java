@@ -1,0 +1,92 @@
+package io.clusterwire.node.internal.state;
+
+import io.clusterwire.node.internal.host.Clock;
+import io.clusterwire.node.internal.host.HostEvents;
+import org.jspecify.annotations.Nullable;
+
+/** How much of the history of its shard this node has, as the host reports it. */
+public final class ReplicationProgress {
+    /** Added to the maximum age of the data: {@code repl-ping-replica-period}. */
+    private static final long PING_PERIOD = 10_000;
+
+    private final Settings settings;
+    private final Clock clock;
+    private final HostEvents events;
+
+    /** Unsigned. */
+    private long offset;
+
+    /** Until when the data is known to be current, 0 if there has been no synchronisation. */
+    private long dataTime;
+
+    /** The same as the host reported it. It is converted once, because the clock of the host can be set later. */
+    private long reportedTime;
+
+    /** Why the data must not be promoted, null if it is a copy of the primary's. */
+    private @Nullable String defect;
+
+    private long defectTime;
+
+    public ReplicationProgress(Settings settings, Clock clock, HostEvents events) {
+        this.settings = settings;
+        this.clock = clock;
+        this.events = events;
+    }
+
+    public long offset() {
+        return defect == null ? offset : 0;
+    }
+
+    public boolean isUsable() {
+        return defect == null;
+    }
+
+    /**
+     * Adopts a report. After a defect, only the report of a new synchronisation counts.
+     *
+     * @param namesPrimary whether the host has named the present primary as the source of the data
+     */
+    public void report(long newOffset, long timeOfDay, boolean namesPrimary) {
+        long time = clock.fromTimeOfDay(timeOfDay);
+        if (defect != null && (timeOfDay == 0 || !(namesPrimary || isAfterDefect(newOffset, timeOfDay, time)))) {
+            return;
+        }
+        defect = null;
+        offset = newOffset;
+        if (timeOfDay != reportedTime || time == clock.now()) {
+            reportedTime = timeOfDay;
+            dataTime = Math.min(time, clock.now());
+        }
+    }
+
+    private boolean isAfterDefect(long newOffset, long timeOfDay, long time) {
+        boolean isLater = time == defectTime ? newOffset != offset : time > defectTime && timeOfDay != reportedTime;
+        return isLater && time <= clock.now() && !events.isReplicationChangePending();
+    }
+
+    public void invalidate(String reason) {
+        defect = reason;
+        defectTime = clock.now();
+    }
+
+    /** Called when this node becomes a primary: whatever it has is the history of its shard now. */
+    public void promoted() {
+        offset = offset();
+        defect = null;
+    }
+
+    /** Returns why the data does not allow an automatic failover, null if it does. */
+    public @Nullable String obstacle() {
+        int factor = settings.validityFactor;
+        if (defect != null || factor == 0) {
+            return defect;
+        }
+        if (dataTime == 0) {
+            return "this replica has not synchronised with its primary";
+        }
+        long timeout = settings.nodeTimeout;
+        long age = clock.now() - dataTime;
+        boolean isOld = (age > timeout ? age - timeout : age) > PING_PERIOD + timeout * factor;
+        return isOld ? "the data is older than the validity factor allows" : null;
+    }
+}

@@ -1,0 +1,62 @@
+package io.clusterwire.node.internal.state;
+
+import io.clusterwire.nodes.ServerVersion;
+import io.clusterwire.nodes.reply.ReplyWriter.PreferredEndpoint;
+
+/** The values of the options; times in milliseconds. The parts of a core share one copy, which they only read. */
+public final class Settings {
+    public final ServerVersion version;
+    public final ReleaseRules rules;
+    public Address address = new Address("", 6379, 0, 16_379);
+    public Announcements texts = Announcements.NONE;
+    public long nodeTimeout = 15_000;
+    public long pingInterval;
+    public int gossipPercent = 10;
+    public boolean noFailover;
+    public boolean requireFullCoverage = true;
+    public boolean allowMigration = true;
+    public int migrationBarrier = 1;
+    public int validityFactor = 10;
+    public long manualFailoverTimeout = 5000;
+    public long forgetTime = 60_000;
+    public boolean countsOldVotes;
+    public boolean keepsReleasedSlots;
+    public boolean tls;
+    public PreferredEndpoint preferredEndpoint = PreferredEndpoint.IP;
+
+    public Settings(ServerVersion version) {
+        this.version = version;
+        rules = new ReleaseRules(version);
+    }
+
+    public Settings(Settings from) {
+        version = from.version;
+        rules = from.rules;
+        copyFrom(from);
+    }
+
+    /** Adopts all values but the release. */
+    public void copyFrom(Settings from) {
+        address = from.address;
+        texts = from.texts;
+        nodeTimeout = from.nodeTimeout;
+        pingInterval = from.pingInterval;
+        gossipPercent = from.gossipPercent;
+        noFailover = from.noFailover;
+        requireFullCoverage = from.requireFullCoverage;
+        allowMigration = from.allowMigration;
+        migrationBarrier = from.migrationBarrier;
+        validityFactor = from.validityFactor;
+        manualFailoverTimeout = from.manualFailoverTimeout;
+        forgetTime = from.forgetTime;
+        countsOldVotes = from.countsOldVotes;
+        keepsReleasedSlots = from.keepsReleasedSlots;
+        tls = from.tls;
+        preferredEndpoint = from.preferredEndpoint;
+    }
+
+    /** Returns the time within which a new node must send its id. */
+    public long handshakeTimeout() {
+        return Math.max(nodeTimeout, 1000);
+    }
+}

@@ -1,0 +1,63 @@
+package io.clusterwire.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.bus.BusMessageType;
+import io.clusterwire.slot.SlotSet;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which replica moves to an orphaned primary. Node 0 has the replicas 3 and 5; the only replica of node 1 fails. */
+class ReplicaMigrationTest extends TestNode {
+    ReplicaMigrationTest() {
+        super(0);
+    }
+
+    private boolean moves(int position, String change, long wait) {
+        int other = 8 - position;
+        NodeOptions options = LargeCluster.OPTIONS.migration(
+                !change.equals("migration is off"), change.equals("barrier of 2") ? 2 : 1);
+        start(position, options.requireFullCoverage(change.equals("cluster is down")));
+        if (position == 5) {
+            core.commands().replicate(id(0), now);
+        } else {
+            follow(5, 0);
+        }
+        int silent = Map.of("own primary suspected", 0, "other replica suspected", other)
+                .getOrDefault(change, position);
+        IntStream.range(0, 6).filter(i -> i != position && i != silent).forEach(this::connect);
+        advanceTo(15_100);
+        receive(BusMessageType.FAIL, 2, fail -> fail.subject = id(4));
+        switch (change) {
+            case "orphan failed" -> receive(BusMessageType.FAIL, 2, fail -> fail.subject = id(1));
+            case "orphan without slots" -> core.slotCommands().delete(at(1).slots(), now);
+            case "cluster is down" -> core.slotCommands().delete(SlotSet.of(5), now);
+            case "replica was removed" -> forget(4);
+            default -> {}
+        }
+        advanceTo(16_000);
+        advanceTo(16_000 + wait);
+        return id(1).equals(core.state().primary());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "none, 5001, true",
+        "none, 5000, false",
+        "barrier of 2, 5001, false",
+        "migration is off, 5001, false",
+        "own primary suspected, 5001, false",
+        "other replica suspected, 5001, false",
+        "orphan failed, 5001, false",
+        "orphan without slots, 5001, false",
+        "cluster is down, 5001, false",
+        "replica was removed, 5001, false"
+    })
+    void shouldMoveTheReplicaWithTheSmallestId(String change, long wait, boolean moves) {
+        int smaller = id(3).compareTo(id(5)) < 0 ? 3 : 5;
+        assertThat(moves(smaller, change, wait)).isEqualTo(moves);
+        assertThat(moves(8 - smaller, change, wait)).as("the other replica").isFalse();
+    }
+}
