@@ -72,7 +72,7 @@ public final class NodeCommands {
      */
     public @Nullable String meet(String host, int port, int busPort, long now) {
         boolean inRange = port > 0 && port <= MAX_PORT && busPort > 0 && busPort <= MAX_PORT;
-        if (!inRange || host.isEmpty() || !Address.isPlain(host)) {
+        if (!inRange || host.isEmpty() || host.length() > Address.MAX_IP_LENGTH || !Address.isPlain(host)) {
             return "Invalid node address specified: " + host + ":" + port;
         }
         cycle.begin(now);

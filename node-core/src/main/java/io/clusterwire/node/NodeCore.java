@@ -6,6 +6,7 @@ import io.clusterwire.node.internal.state.Address;
 import io.clusterwire.node.internal.state.KnownNode;
 import io.clusterwire.node.internal.state.Link;
 import io.clusterwire.node.internal.state.ReleaseRules;
+import io.clusterwire.node.internal.state.Settings;
 import io.clusterwire.node.internal.wire.Frame;
 import io.clusterwire.node.internal.wire.FrameReader;
 import io.clusterwire.node.internal.wire.FrameWriter;
@@ -35,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * callAdvanceAt(core.deadline());
  * }</pre>
  *
- * <p>{@code now} is always the time in milliseconds since 1970: nodes compare the times of replies. The same seed and the same
+ * <p>{@code now} is always the time in milliseconds since 1970: nodes compare the times of replies. It may be set back.
+ * The same seed and the same
  * calls lead to the same results. Not thread-safe; other threads may use the result of {@link NodeState#view}.
  */
 public final class NodeCore {
@@ -54,7 +56,7 @@ public final class NodeCore {
         OPEN,
         /** Close {@link #link}; then call {@link #closed}. */
         CLOSE,
-        /** Replicate the node {@link NodeState#primary}; stop replicating if it is null. */
+        /** Replicate the node {@link NodeState#primary}; stop if it is null. Repeated when its address changes. */
         REPLICATE,
         /** Delete all keys in {@link #slots}: another node owns them. */
         DROP,
@@ -217,7 +219,8 @@ public final class NodeCore {
     }
 
     /**
-     * Reports the progress of replication.
+     * Reports the progress of replication. After a change of shard or {@link #copyUnusable}, reports are ignored until
+     * {@code dataTime} is later than that. Prefer {@link #replicated(NodeId, long, long, long)}.
      *
      * @param offset bytes of the replication stream that this node has produced as a primary or processed as a replica, unsigned; 0 for none
      * @param dataTime until when the data is known to be current: {@code now} while the connection to the primary works, then the time at which it
@@ -274,18 +277,20 @@ public final class NodeCore {
 
     /**
      * Reports that the data of an earlier run is loaded, after {@link #filled} for each slot with keys. A primary takes the slots that have no owner; the
-     * keys in slots of other owners must be deleted.
+     * keys in slots of other owners must be deleted. The two seconds in which a primary does not serve start now.
      *
      * @param now the time
      */
     public void loaded(long now) {
         parts.cycle.begin(now);
         parts.owners.adoptFilled();
+        parts.serving.restart();
         parts.cycle.finish();
     }
 
     /**
-     * Sends a message of a client to the other nodes.
+     * Sends a message of a client to the other nodes. While 16 MiB of messages wait for a durable save, further ones are
+     * dropped, and {@link #nextNotice} reports it.
      *
      * @param type {@link io.clusterwire.bus.BusMessageType#PUBLISH}, or PUBLISHSHARD for the nodes of this shard
      * @param channel not changed afterwards
@@ -296,15 +301,15 @@ public final class NodeCore {
     }
 
     /**
-     * Changes the settings. The ports and the release do not change.
+     * Changes the settings. The ports, {@link NodeOptions#tls} and the release do not change.
      *
      * @param options made from those with which the node was created
      * @param now the time
      */
     public void reconfigure(NodeOptions options, long now) {
         parts.cycle.begin(now);
-        this.options = options;
-        parts.settings.copyFrom(options.settings);
+        parts.settings.reconfigure(options.settings);
+        this.options = new NodeOptions(new Settings(parts.settings));
         parts.table.configure(parts.settings);
         parts.cycle.finish();
     }
@@ -343,7 +348,7 @@ public final class NodeCore {
         if (link != null) {
             return link.isClosing() ? Event.CLOSE : Event.OPEN;
         }
-        if (!parts.saves.holdsFrames() && parts.outbox.next()) {
+        if (parts.outbox.next()) {
             link = parts.outbox.link();
             return Event.SEND;
         }

@@ -114,7 +114,7 @@ public final class NodeOptions {
      * @param ip IPv4 or IPv6 address; empty (the default) to let peers use the address that connections come from
      */
     public NodeOptions ip(String ip) {
-        if (ip.length() > 45 || !Address.isPlain(ip)) {
+        if (ip.length() > Address.MAX_IP_LENGTH || !Address.isPlain(ip)) {
             throw new IllegalArgumentException("ip: " + ip + " (expected: an IPv4 or IPv6 address)");
         }
         return with(copy -> copy.address = new Address(
@@ -220,7 +220,9 @@ public final class NodeOptions {
      * again, so that a replica can promote itself without asking.
      *
      * @param value true to bring it back
+     * @deprecated unsafe in a real cluster; to test a property, cause faults in a simulation instead
      */
+    @Deprecated
     public NodeOptions countOldVotes(boolean value) {
         return with(copy -> copy.countsOldVotes = value);
     }
@@ -230,7 +232,9 @@ public final class NodeOptions {
      * a newer epoch stays the owner for those who hear that first.
      *
      * @param value true to bring it back
+     * @deprecated unsafe in a real cluster; to test a property, cause faults in a simulation instead
      */
+    @Deprecated
     public NodeOptions keepReleasedSlots(boolean value) {
         return with(copy -> copy.keepsReleasedSlots = value);
     }

@@ -24,7 +24,7 @@ public final class SlotCommands {
         OPERATOR,
         /** An operator; accepted commands change nothing. */
         CHECK,
-        /** The primary, in its replication stream. */
+        /** The primary, in its replication stream. It has checked the command, and can know more than this node. */
         PRIMARY
     }
 
@@ -162,6 +162,9 @@ public final class SlotCommands {
         if (member == null) {
             return "Unknown node " + owner;
         }
+        if (source == Source.PRIMARY) {
+            return accept(() -> follow(slot, member));
+        }
         if (!member.isPrimary()) {
             return "Target node is not a master";
         }
@@ -179,7 +182,7 @@ public final class SlotCommands {
             return refusal;
         }
         KnownNode self = table.self().slotOwner();
-        if ((owners.owner(slot) == self) != asOwner) {
+        if (source != Source.PRIMARY && (owners.owner(slot) == self) != asOwner) {
             return otherwise + slot;
         }
         KnownNode member = table.find(other);
@@ -189,7 +192,7 @@ public final class SlotCommands {
         if (member == self) {
             return "Target node is myself";
         }
-        if (!member.isPrimary()) {
+        if (source != Source.PRIMARY && !member.isPrimary()) {
             return "Target node is not a master";
         }
         return accept(() -> {
@@ -201,14 +204,21 @@ public final class SlotCommands {
         });
     }
 
+    /** An owner that this node still knows as a replica gets the slot with its own claim. */
+    private void follow(int slot, KnownNode owner) {
+        openSlots.setTarget(slot, null);
+        openSlots.setSource(slot, null);
+        if (owner.isPrimary()) {
+            owners.assign(SlotSet.of(slot), owner);
+        }
+    }
+
     private void assign(int slot, KnownNode owner, boolean leaves) {
         if (!owners.isFilled(slot)) {
             openSlots.setTarget(slot, null);
         }
         owners.assign(SlotSet.of(slot), owner);
-        if (source == Source.PRIMARY) {
-            openSlots.setSource(slot, null);
-        } else if (owner == table.self() && openSlots.source(slot) != null) {
+        if (owner == table.self() && openSlots.source(slot) != null) {
             openSlots.setSource(slot, null);
             epochs.bump();
             table.announce();

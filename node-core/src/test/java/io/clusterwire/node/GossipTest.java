@@ -80,4 +80,14 @@ class GossipTest extends TestNode {
         assertThat(at(2).pongReceived()).isEqualTo(now);
         assertThat(replyTo(1).gossipNode).containsOnlyOnce(id(2));
     }
+
+    /** Only a pong of its own clears the flag, so this node must go on pinging. */
+    @Test
+    void shouldNotAdoptThePongsOfAFailedNode() {
+        fail(2);
+        connect(2);
+        now += 1000;
+        gossip(1, id(2), NodeFlags.MASTER, at(2).address(), now);
+        assertThat(at(2).pongReceived()).isEqualTo(NOW);
+    }
 }

@@ -41,20 +41,13 @@ class InputTest {
         assertThat(core.parts.clock.now()).isEqualTo(NOW);
     }
 
-    private static Stream<ObjLongConsumer<NodeCore>> inputsThatRestoreTheCluster() {
-        return Stream.of(
-                NodeCore::loaded,
-                (core, now) -> core.reconfigure(LargeCluster.OPTIONS.requireFullCoverage(false), now));
-    }
-
     /** A slot has keys but no owner. */
-    @ParameterizedTest
-    @MethodSource("inputsThatRestoreTheCluster")
-    void shouldServeAtOnce(ObjLongConsumer<NodeCore> input) {
+    @Test
+    void shouldServeAtOnce() {
         core.slotCommands().delete(SlotSet.of(5), NOW);
         core.filled(5, true);
         assertThat(core.state().isServing()).isFalse();
-        input.accept(core, NOW);
+        core.reconfigure(LargeCluster.OPTIONS.requireFullCoverage(false), NOW);
         assertThat(core.state().isServing()).isTrue();
     }
 

@@ -216,6 +216,7 @@ class ManualFailoverTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation")
     void shouldBringTheOldFaultBackOnRequest() {
         TestCluster cluster = TestCluster.of(
                 ServerVersion.redis(7, 2, 0),

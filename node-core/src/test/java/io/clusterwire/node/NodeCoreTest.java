@@ -5,20 +5,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.clusterwire.bus.BusMessageType;
+import io.clusterwire.bus.ExtensionType;
 import io.clusterwire.bus.MessageFlags;
 import io.clusterwire.bus.NodeFlags;
 import io.clusterwire.node.NodeCommands.Failover;
 import io.clusterwire.node.NodeCore.Event;
+import io.clusterwire.node.internal.state.Address;
+import io.clusterwire.node.internal.state.Announcements;
 import io.clusterwire.node.internal.state.FailureReports;
 import io.clusterwire.node.internal.state.ForgottenNodes;
 import io.clusterwire.node.internal.state.KnownNode;
+import io.clusterwire.node.internal.wire.Frame;
 import io.clusterwire.node.internal.wire.FrameWriter;
 import io.clusterwire.nodes.ClusterInfo;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.SlotSet;
+import io.clusterwire.testing.Allocation;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -274,5 +281,78 @@ class NodeCoreTest extends TestNode {
         assertThat(info.get("cluster_slots_ok")).isEqualTo("5461");
         assertThat(info.get("cluster_slots_fail")).isEqualTo("5461");
         assertThat(info.get("cluster_slots_pfail")).isEqualTo("5462");
+    }
+
+    @Test
+    void shouldKeepPortsAndReleaseWhenReconfigured() {
+        core.reconfigure(options("redis-7.0.0", 99).port(1).tls(true).ip("10.9.9.9"), now);
+        assertThat(replyTo(1).address).isEqualTo(new Address("10.9.9.9", 6379, 0, 16_379));
+        assertThat(core.options().version()).isEqualTo(LargeCluster.OPTIONS.version());
+        assertThat(core.options().isTls()).isFalse();
+        assertThat(core.options().nodeTimeout()).isEqualTo(99);
+    }
+
+    @Test
+    void shouldBumpAnEpochBelowTheCurrentOne() {
+        start(2, LargeCluster.OPTIONS);
+        pong(1, pong -> pong.currentEpoch = 9);
+        assertThat(core.commands().bumpEpoch(now)).isEqualTo("BUMPED 10");
+    }
+
+    @Test
+    void shouldSaveEachChangeOfTheFile() {
+        List<Consumer<Frame>> changes = List.of(
+                pong -> pong.flags |= NodeFlags.NOFAILOVER,
+                pong -> pong.currentEpoch++,
+                pong -> pong.texts = Announcements.NONE.with(ExtensionType.HOSTNAME, "a"));
+        for (Consumer<Frame> change : changes) {
+            pong(4, change);
+            assertThat(events()).contains("SAVE");
+        }
+    }
+
+    @Test
+    void shouldSayWhyItRefusesAVote() {
+        int type = BusMessageType.FAILOVER_AUTH_REQUEST;
+        receive(type, 4, request -> request.currentEpoch = 2);
+        receive(frame(type, 1));
+        receive(frame(type, 4));
+        fail(1);
+        receive(type, 4, request -> request.configEpoch = 1);
+        receive(frame(type, 4));
+        receive(frame(type, 4));
+        assertThat(notices())
+                .extracting(line -> line.replaceFirst(".*? in epoch ", ""))
+                .containsExactly(
+                        "2 refused: the current epoch is 3",
+                        "3 refused: it is not a replica of a known primary",
+                        "3 refused: its primary has not failed",
+                        "3 refused: it claims a slot whose owner has a greater config epoch",
+                        "3 granted",
+                        "3 refused: this node has voted in this epoch");
+        for (int i = 0; i < 100; i++) {
+            requestVote(4);
+        }
+        assertThat(notices()).hasSize(64).last().asString().endsWith("103 granted");
+    }
+
+    @Test
+    void shouldReadManyForgottenNodesWithLinearMemory() {
+        Frame ping = frame(BusMessageType.PING, 1);
+        ping.forgotten = Collections.nCopies(20_000, new ForgottenNodes.Entry(id(5), 60));
+        ByteBuf bytes = Unpooled.buffer();
+        new FrameWriter(core.options().settings.rules).write(ping, bytes);
+        int link = core.accepted("10.0.0.2", "10.0.0.1", now);
+        assertThat(Allocation.bytesOf(() -> core.received(link, bytes, now))).isLessThan(20L * bytes.writerIndex());
+        assertThat(core.state().view().nodes()).hasSize(5);
+    }
+
+    @Test
+    void shouldFindAllNodesThatAreLeftAfterRemovals() {
+        start(new LargeCluster(500).view(0), LargeCluster.OPTIONS, 100);
+        for (int i = 1; i < 500; i++) {
+            forget(i);
+        }
+        assertThat(core.state().view().nodes()).hasSize(1);
     }
 }

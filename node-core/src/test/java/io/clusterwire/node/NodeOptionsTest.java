@@ -22,6 +22,7 @@ class NodeOptionsTest {
 
     /** Each change copies the options that were set before it. */
     @Test
+    @SuppressWarnings("deprecation")
     void shouldKeepWhatWasSetBefore() {
         NodeOptions options = DEFAULTS.ports(1, 2, 3)
                 .ip("192.0.2.1")
@@ -72,6 +73,7 @@ class NodeOptionsTest {
         assertRejected(
                 "manual failover timeout: 0 (expected: 1..2147483647)", options -> options.manualFailoverTimeout(0));
         assertRejected("forget time: -1 (expected: 0..2147483647)", options -> options.forgetTime(-1));
+        assertRejected("port: x (expected: 0..65535)", options -> options.announce(ExtensionType.CLIENT_PORT, "x"));
         assertRejected("ip: a b (expected: an IPv4 or IPv6 address)", options -> options.ip("a b"));
         assertRejected(
                 "extension type: 3 (expected: one with a text)",

@@ -57,4 +57,13 @@ class ReplicaTest extends TestNode {
         ping.replicationOffset = offset;
         receive(ping);
     }
+
+    @Test
+    void shouldFollowTheSlotCommandsOfItsPrimaryBeforeTheBusConfirmsThem() {
+        assertThat(core.replicatedSlotCommands().setMigrating(6000, id(5), now)).isNull();
+        assertThat(core.state().migratingTo(6000)).isEqualTo(id(5));
+        assertThat(core.replicatedSlotCommands().setOwner(6000, id(5), now)).isNull();
+        assertThat(core.state().migratingTo(6000)).isNull();
+        assertThat(core.state().owner(6000)).as("not a replica").isEqualTo(id(1));
+    }
 }

@@ -89,12 +89,13 @@ class SlotOwnershipTest {
         Host target = cluster.host(0);
         Host emptied = cluster.host(2);
         Host follower = cluster.host(6);
+        emptied.offset += 1000;
+        cluster.run(500);
         emptied.isCutFromPrimary = true;
         follower.isCutFromPrimary = true;
         move(cluster, emptied.core.state().slots(), emptied, target);
         cluster.await("both follow the target", () -> emptied.replicates(target) && follower.replicates(target));
-        emptied.core.replicated(0, 0, cluster.now);
-        follower.core.replicated(0, 0, cluster.now);
+
         target.stop();
         cluster.await("the old replica takes over", cluster.host(4)::isPrimary);
         assertThat(emptied.isPrimary() || follower.isPrimary()).isFalse();

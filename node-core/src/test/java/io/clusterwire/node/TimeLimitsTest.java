@@ -237,4 +237,12 @@ class TimeLimitsTest extends TestNode {
         connect(1);
         assertThat(core.state().view().nodes().get(1).pongReceived()).isEqualTo(now);
     }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "1999, false", "2000, true"})
+    void shouldWaitAfterLoadingBeforeAPrimaryServes(long age, boolean serving) {
+        core.loaded(now);
+        advanceTo(age);
+        assertThat(core.state().isServing()).isEqualTo(serving);
+    }
 }

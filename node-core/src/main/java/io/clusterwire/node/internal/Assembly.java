@@ -76,10 +76,11 @@ public final class Assembly {
         progress = new ReplicationProgress(settings, clock, events);
         serving = new ServingState(settings, clock, events, table, owners);
 
-        outbox = new Outbox(table);
+        outbox = new Outbox(saves, events, table);
         failures = new FailureDetector(settings, clock, table, serving, outbox);
         removals = new Removals(schedule, table, links, openSlots, owners, forgotten, failures);
-        handshakes = new Handshakes(settings, clock, random, schedule, table, links, outbox, failures, removals);
+        handshakes =
+                new Handshakes(events, settings, clock, random, schedule, table, links, outbox, failures, removals);
         Gossip gossip = new Gossip(settings, clock, random, schedule, table, forgotten, failures, handshakes);
         heartbeat = new Heartbeat(settings, clock, random, schedule, table, links, outbox, failures, removals);
         PeerRoles peerRoles = new PeerRoles(table, epochs, openSlots, owners);
@@ -127,7 +128,7 @@ public final class Assembly {
         if (saved == null) {
             table.add(random.id(), NodeFlags.MASTER | NodeFlags.MYSELF);
         } else {
-            new ViewLoader(clock, schedule, table, epochs, openSlots, owners).load(saved);
+            new ViewLoader(settings, clock, schedule, table, epochs, openSlots, owners).load(saved);
         }
         if (table.self().shard() == null) {
             table.self().shard(settings.rules.newShard(random));

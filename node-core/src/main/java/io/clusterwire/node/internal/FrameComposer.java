@@ -87,6 +87,7 @@ public final class FrameComposer {
                 }
             }
             case BusMessageType.FAILOVER_AUTH_REQUEST -> composeRequest(out);
+            case BusMessageType.FAILOVER_AUTH_ACK -> out.currentEpoch = link.voteEpoch();
             default -> composePublished(out, link, outbox.published());
         }
     }

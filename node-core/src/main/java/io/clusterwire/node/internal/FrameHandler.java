@@ -23,7 +23,6 @@ import io.clusterwire.node.internal.wire.Frame;
 import io.clusterwire.node.internal.wire.FrameCounts;
 import io.clusterwire.node.internal.wire.Outbox;
 import java.util.ArrayDeque;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Handles received frames in the order of the servers. */
@@ -183,6 +182,7 @@ public final class FrameHandler {
         if (!peerRoles.observe(sender, frame)) {
             return;
         }
+        role.observeShard(sender, frame.shard);
         if (sender.isPrimary()) {
             if (claims.observe(sender, frame, wasReplica)) {
                 role.replicate(sender);
@@ -197,12 +197,7 @@ public final class FrameHandler {
 
     private void observeExtensions(KnownNode sender, Frame frame) {
         sender.texts(frame.texts);
-        if (frame.shard != null && !Objects.equals(frame.shard, sender.shard())) {
-            sender.shard(frame.shard);
-            if (table.self().primary() == sender) {
-                table.self().shard(frame.shard);
-            }
-        }
+
         if (!frame.forgotten.isEmpty()) {
             removals.observe(frame.forgotten);
         }

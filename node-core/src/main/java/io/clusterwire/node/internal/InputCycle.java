@@ -58,6 +58,7 @@ public final class InputCycle {
             }
             role.step();
         } while (serving.isStale());
+        table.endSuccession();
         if (table.takeAnnouncement()) {
             outbox.broadcast(BusMessageType.PONG, null);
         }

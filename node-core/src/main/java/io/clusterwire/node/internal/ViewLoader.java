@@ -10,14 +10,17 @@ import io.clusterwire.node.internal.state.Epochs;
 import io.clusterwire.node.internal.state.KnownNode;
 import io.clusterwire.node.internal.state.NodeTable;
 import io.clusterwire.node.internal.state.OpenSlots;
+import io.clusterwire.node.internal.state.Settings;
 import io.clusterwire.node.internal.state.SlotOwners;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.NodeId;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Fills the state of a new core from a saved view. */
 public final class ViewLoader {
+    private final Settings settings;
     private final Clock clock;
     private final CheckSchedule schedule;
     private final NodeTable table;
@@ -26,12 +29,14 @@ public final class ViewLoader {
     private final SlotOwners owners;
 
     public ViewLoader(
+            Settings settings,
             Clock clock,
             CheckSchedule schedule,
             NodeTable table,
             Epochs epochs,
             OpenSlots openSlots,
             SlotOwners owners) {
+        this.settings = settings;
         this.clock = clock;
         this.schedule = schedule;
         this.table = table;
@@ -46,10 +51,11 @@ public final class ViewLoader {
      * @throws IllegalArgumentException if no line or several have the flag {@code myself}
      */
     public void load(ClusterView saved) {
+        boolean swapsPorts = saved.myself().filter(this::hasOtherPortFirst).isPresent();
         KnownNode self = null;
         for (ClusterNode line : saved.nodes()) {
             if (!line.hasFlag(ClusterNode.HANDSHAKE)) {
-                KnownNode member = add(line);
+                KnownNode member = add(line, swapsPorts);
                 if (line.isMyself()) {
                     require(self == null, "several nodes with the flag myself");
                     self = member;
@@ -76,7 +82,25 @@ public final class ViewLoader {
         epochs.restore(saved.currentEpoch().orElse(0), saved.lastVoteEpoch().orElse(0));
     }
 
-    private KnownNode add(ClusterNode line) {
+    /**
+     * Returns whether {@code tls-cluster} has changed since the file was written. The name of the field does not prove it:
+     * older files call the other port {@code tls-port} even if it is the plain one.
+     */
+    private boolean hasOtherPortFirst(ClusterNode own) {
+        return own.aux().containsKey(settings.tls ? ViewBuilder.TLS_PORT : ViewBuilder.TCP_PORT)
+                && address(own).otherPort() == settings.address.port();
+    }
+
+    private static Address address(ClusterNode line) {
+        String other = line.aux().getOrDefault(ViewBuilder.TCP_PORT, line.aux().get(ViewBuilder.TLS_PORT));
+        return new Address(
+                Address.canonical(Objects.requireNonNullElse(line.host(), "")),
+                line.port(),
+                other == null ? 0 : Address.parsePort(other),
+                Math.max(0, line.busPort()));
+    }
+
+    private KnownNode add(ClusterNode line, boolean swapsPorts) {
         require(table.find(line.id()) == null, "two nodes with the id " + line.id());
         boolean isReplica = line.hasFlag(ClusterNode.SLAVE);
         boolean isLost = line.hasFlag(ClusterNode.NOADDR);
@@ -86,11 +110,7 @@ public final class ViewLoader {
                 | (line.isMyself() ? NodeFlags.MYSELF : 0)
                 | (line.hasFlag(ClusterNode.NOFAILOVER) ? NodeFlags.NOFAILOVER : 0);
         KnownNode member = table.add(line.id(), flags);
-        String otherPort =
-                line.aux().getOrDefault(ViewBuilder.TCP_PORT, line.aux().getOrDefault(ViewBuilder.TLS_PORT, "0"));
-        String host = line.host();
-        member.address(new Address(
-                host == null ? "" : host, line.port(), Integer.parseInt(otherPort), Math.max(0, line.busPort())));
+        member.address(swapsPorts ? address(line).swapped() : address(line));
         epochs.restore(member, isReplica ? 0 : line.configEpoch());
         if (hasFailed) {
             member.fail(clock.now());

@@ -120,6 +120,9 @@ public final class Election {
             notice("given up: another node has taken the epoch");
         }
         if (!mayRun(manual == ManualFailover.State.READY)) {
+            if (state == State.REQUESTED && outbox.cancelVoteRequests()) {
+                reset();
+            }
             return false;
         }
         boolean isManual = manual != ManualFailover.State.IDLE;
@@ -135,14 +138,14 @@ public final class Election {
             request();
         }
         if (state == State.REQUESTED && isLate) {
-            state = State.EXPIRED;
+            enter(State.EXPIRED);
             notice("expired: " + voters.size() + " votes (expected: " + serving.majority() + " in time)");
         }
         return state == State.REQUESTED && count();
     }
 
     private void schedule(boolean isManual) {
-        state = State.SCHEDULED;
+        enter(State.SCHEDULED);
         voters.clear();
         rank = 0;
         primaryRank = 0;
@@ -219,7 +222,7 @@ public final class Election {
 
     private void request() {
         epoch = epochs.startElection();
-        state = State.REQUESTED;
+        enter(State.REQUESTED);
         outbox.broadcast(BusMessageType.FAILOVER_AUTH_REQUEST, null);
         notice("started");
     }
@@ -251,8 +254,13 @@ public final class Election {
         if (settings.countsOldVotes) {
             return false;
         }
-        state = State.IDLE;
+        enter(State.IDLE);
         return true;
+    }
+
+    private void enter(State next) {
+        outbox.cancelVoteRequests();
+        state = next;
     }
 
     private void notice(String outcome) {

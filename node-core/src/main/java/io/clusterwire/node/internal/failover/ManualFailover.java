@@ -53,6 +53,9 @@ public final class ManualFailover {
     /** While CATCHING_UP: the final offset of the primary. */
     private long offset;
 
+    /** The connection on which MFSTART may still wait. */
+    private @Nullable Link requestedOn;
+
     public ManualFailover(
             Settings settings,
             Clock clock,
@@ -78,7 +81,8 @@ public final class ManualFailover {
     void begin(boolean forced) {
         start(forced ? State.READY : State.AWAITING_OFFSET);
         if (!forced) {
-            outbox.send(table.self().slotOwner().outbound(), BusMessageType.MFSTART);
+            requestedOn = table.self().slotOwner().outbound();
+            outbox.send(requestedOn, BusMessageType.MFSTART);
         }
     }
 
@@ -131,6 +135,10 @@ public final class ManualFailover {
 
     /** Ends the failover, completed or not. */
     void reset() {
+        if (requestedOn != null) {
+            requestedOn.cancel(BusMessageType.MFSTART);
+            requestedOn = null;
+        }
         state = State.IDLE;
         replica = null;
         events.pause(0);

@@ -10,6 +10,7 @@ import io.clusterwire.node.internal.state.ReplicationProgress;
 import io.clusterwire.node.internal.state.SlotOwners;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Changes the role of this core. Elections, manual failovers and replica migration return their outcomes to it. */
@@ -84,11 +85,30 @@ public final class OwnRole {
         }
     }
 
+    /** Adopts the shard id of a node. A replica is always in the shard of its primary. */
+    public void observeShard(KnownNode sender, @Nullable NodeId shard) {
+        if (shard == null || Objects.equals(shard, sender.shard())) {
+            return;
+        }
+        if (sender == table.self().primary()) {
+            if (sender.shard() != null) {
+                leaveHistory();
+            }
+            table.self().shard(shard);
+        }
+        sender.shard(shard);
+    }
+
+    private void leaveHistory() {
+        openSlots.closeAll();
+        progress.shardChanged(table.self().isReplica());
+    }
+
     /** Makes this core a replica. It owns no slot any more. */
     public void replicate(KnownNode primary) {
         KnownNode self = table.self();
         if (!self.isInShardOf(primary)) {
-            openSlots.closeAll();
+            leaveHistory();
         }
         if (self.isPrimary()) {
             self.change(NodeFlags.MASTER | NodeFlags.MIGRATE_TO, NodeFlags.SLAVE);
@@ -110,6 +130,7 @@ public final class OwnRole {
     /** Makes this core the primary of a new shard. A replica loses its keys. */
     public void leaveShard(@Nullable NodeId newShard) {
         if (table.self().isReplica()) {
+            leaveHistory();
             becomePrimary();
             events.drop(SlotSet.ALL);
         }

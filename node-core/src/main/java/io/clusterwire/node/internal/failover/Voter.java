@@ -1,6 +1,5 @@
 package io.clusterwire.node.internal.failover;
 
-import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.MessageFlags;
 import io.clusterwire.node.internal.host.Clock;
 import io.clusterwire.node.internal.host.HostEvents;
@@ -56,7 +55,7 @@ public final class Voter {
         }
         if (refusal == null) {
             epochs.vote(requester);
-            outbox.send(requester.outbound(), BusMessageType.FAILOVER_AUTH_ACK);
+            outbox.sendVote(requester.outbound(), epochs.lastVote());
         }
         events.notice("vote for " + requester.id() + " in epoch " + Long.toUnsignedString(frame.currentEpoch)
                 + (refusal == null ? " granted" : " refused: " + refusal));

@@ -21,6 +21,9 @@ public final class FailureDetector {
     private final Outbox outbox;
     private final BitSet suspected = new BitSet();
 
+    /** The positions of the nodes about which there have been reports. */
+    private final BitSet reported = new BitSet();
+
     public FailureDetector(Settings settings, Clock clock, NodeTable table, ServingState serving, Outbox outbox) {
         this.settings = settings;
         this.clock = clock;
@@ -63,6 +66,7 @@ public final class FailureDetector {
             if (reports == null) {
                 reports = new FailureReports(table.end());
                 member.reports(reports);
+                reported.set(member.index);
             }
             reports.add(reporter, clock.now());
         }
@@ -110,7 +114,8 @@ public final class FailureDetector {
     /** Removes the reports of and about a removed node. */
     public void removed(KnownNode member) {
         clear(member);
-        for (int i = 0; i < table.end(); i++) {
+        reported.clear(member.index);
+        for (int i = reported.nextSetBit(0); i >= 0; i = reported.nextSetBit(i + 1)) {
             KnownNode other = table.at(i);
             if (other != null && other.reports() != null) {
                 other.reports().remove(member);

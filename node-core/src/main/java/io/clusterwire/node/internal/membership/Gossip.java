@@ -135,7 +135,8 @@ public final class Gossip {
                 && message.gossipAddress[i].isKnown()) {
             handshakes.move(member, message.gossipAddress[i]);
         }
-        if (!member.is(KnownNode.IS_PINGED | KnownNode.IS_REPORTED)) {
+        // Only a pong to this core clears a failure, and adopted pongs would postpone its pings.
+        if (!member.is(SPECIAL)) {
             adoptPong(member.index, message.gossipPong[i]);
         }
     }

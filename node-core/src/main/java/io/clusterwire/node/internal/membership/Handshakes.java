@@ -3,6 +3,7 @@ package io.clusterwire.node.internal.membership;
 import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.NodeFlags;
 import io.clusterwire.node.internal.host.Clock;
+import io.clusterwire.node.internal.host.HostEvents;
 import io.clusterwire.node.internal.host.Randomness;
 import io.clusterwire.node.internal.state.Address;
 import io.clusterwire.node.internal.state.CheckSchedule;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Adds nodes by MEET, and updates their ids and addresses. Until a node has sent its id, it has a random one. */
 public final class Handshakes {
+    private final HostEvents events;
     private final Settings settings;
     private final Clock clock;
     private final Randomness random;
@@ -28,6 +30,7 @@ public final class Handshakes {
     private final Removals removals;
 
     public Handshakes(
+            HostEvents events,
             Settings settings,
             Clock clock,
             Randomness random,
@@ -37,6 +40,7 @@ public final class Handshakes {
             Outbox outbox,
             FailureDetector failures,
             Removals removals) {
+        this.events = events;
         this.settings = settings;
         this.clock = clock;
         this.random = random;
@@ -110,6 +114,9 @@ public final class Handshakes {
         links.close(member.outbound(), "a node with another id has replied");
         member.change(0, NodeFlags.NOADDR);
         member.address(Address.UNKNOWN);
+        if (member == table.self().primary()) {
+            events.changed();
+        }
         if (!member.hasFailed()) {
             failures.fail(member);
             outbox.broadcast(BusMessageType.FAIL, member);
@@ -139,6 +146,9 @@ public final class Handshakes {
         member.address(address);
         member.change(NodeFlags.NOADDR, 0);
         links.close(member.outbound(), "the node has another address");
+        if (member == table.self().primary()) {
+            events.replicationChanged();
+        }
         schedule.check(member.index, clock.now());
     }
 

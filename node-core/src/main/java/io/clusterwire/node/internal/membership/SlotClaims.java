@@ -89,6 +89,9 @@ public final class SlotClaims {
         SlotSet won = wonBy(claimant, epoch, claimed);
         SlotSet orphaned =
                 won.isEmpty() || self.slots().isEmpty() ? SlotSet.EMPTY : filled(won.intersect(self.slots()));
+        // Without shard ids, a node that claims exactly the slots of this shard is its successor, as in Redis 7.0.
+        boolean hasIds = claimant.shard() != null && self.shard() != null;
+        boolean succeeds = sameShard || (!hasIds && claimed.equals(primary.slots()));
         boolean lost = won.intersects(primary.slots());
         openSlots.ownerChanged(won, claimant, sameShard);
         owners.assign(won, claimant);
@@ -96,8 +99,9 @@ public final class SlotClaims {
         release(claimant, claimed);
         openSlots.followTarget(claimant, epoch, claimed);
         finishImports(claimant, claimed);
-        boolean replaced = claimant.slots().isEmpty() && sameShard && Epochs.isLess(primary.configEpoch(), epoch);
-        if ((lost || replaced) && primary.slots().isEmpty() && (sameShard || settings.allowMigration)) {
+        boolean replaced =
+                hasIds && claimant.slots().isEmpty() && sameShard && Epochs.isLess(primary.configEpoch(), epoch);
+        if ((lost || replaced) && primary.slots().isEmpty() && (succeeds || settings.allowMigration)) {
             return true;
         }
         if (!orphaned.isEmpty()) {

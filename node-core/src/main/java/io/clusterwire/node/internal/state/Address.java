@@ -14,6 +14,19 @@ import java.net.UnknownHostException;
 public record Address(String ip, int port, int otherPort, int busPort) {
     public static final Address UNKNOWN = new Address("", 0, 0, 0);
 
+    /** The longest address that fits into a frame. */
+    public static final int MAX_IP_LENGTH = 45;
+
+    public static int parsePort(String text) {
+        int port = !text.isEmpty() && text.length() <= 5 && text.chars().allMatch(c -> c >= '0' && c <= '9')
+                ? Integer.parseInt(text)
+                : -1;
+        if (port < 0 || port > 65_535) {
+            throw new IllegalArgumentException("port: " + text + " (expected: 0..65535)");
+        }
+        return port;
+    }
+
     public boolean isKnown() {
         return !ip.isEmpty() && busPort != 0;
     }

@@ -35,6 +35,9 @@ public final class Announcements {
 
     /** These texts with one more; an empty one removes it. */
     public Announcements with(int type, String text) {
+        if (isPort(type) && !text.isEmpty()) {
+            Address.parsePort(text);
+        }
         @Nullable String[] copy = byType.clone();
         copy[type] = text.isEmpty() ? null : text;
         Announcements changed = new Announcements(copy);

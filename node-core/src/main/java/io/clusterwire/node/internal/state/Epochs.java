@@ -81,6 +81,7 @@ public final class Epochs {
                 return false;
             }
             current = epoch;
+            saves.save();
         }
         if (isPrimary && isLess(sender.configEpoch(), configEpoch)) {
             setConfigEpoch(sender, configEpoch);
@@ -110,12 +111,12 @@ public final class Epochs {
     }
 
     /**
-     * Takes a new config epoch without votes, unless the own one is the greatest.
+     * Takes a new config epoch without votes, unless the own one is the current epoch and no other node has it.
      *
      * @return whether it took one
      */
     public boolean bump() {
-        if (table.self().configEpoch() != 0 && isGreatest(table.self().configEpoch())) {
+        if (table.self().configEpoch() != 0 && table.self().configEpoch() == current && isGreatest(current)) {
             return false;
         }
         takeNext();

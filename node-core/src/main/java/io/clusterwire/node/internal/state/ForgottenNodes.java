@@ -26,11 +26,14 @@ public final class ForgottenNodes {
 
     public void add(NodeId id, long millis) {
         until.put(id, clock.now() + millis);
+        // Each ping lists all entries, and has room for 65,535 extensions.
+        if (until.size() > NodeTable.MAX) {
+            until.remove(until.keySet().iterator().next());
+        }
     }
 
     public boolean contains(NodeId id) {
-        removeOld();
-        return until.containsKey(id);
+        return until.getOrDefault(id, 0L) > clock.now();
     }
 
     public void clear() {

@@ -338,7 +338,7 @@ public final class KnownNode {
         if (shard != null && other.shard != null) {
             return shard.equals(other.shard);
         }
-        return slotOwner() == other.slotOwner();
+        return slotOwner() == other.slotOwner() || table.isSuccession(slotOwner(), other.slotOwner());
     }
 
     public int healthyReplicas() {

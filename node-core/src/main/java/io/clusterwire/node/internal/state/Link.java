@@ -29,6 +29,9 @@ public final class Link {
 
     /** Waiting frames: bit n is set for message type n. */
     private int queued;
+
+    /** The epoch in which the waiting vote was given. */
+    private long voteEpoch;
     /** The owner that a waiting UPDATE describes. */
     private @Nullable KnownNode updateAbout;
 
@@ -101,6 +104,18 @@ public final class Link {
 
     public void updateAbout(KnownNode owner) {
         updateAbout = owner;
+    }
+
+    public long voteEpoch() {
+        return voteEpoch;
+    }
+
+    public void voteEpoch(long epoch) {
+        voteEpoch = epoch;
+    }
+
+    public void cancel(int type) {
+        queued &= ~(1 << type);
     }
 
     public boolean hasQueued() {

@@ -38,6 +38,11 @@ public final class NodeTable {
     private int version;
     private boolean announces;
 
+    // The replica that the present input has promoted, and its old primary. Without shard ids, nothing else relates
+    // them.
+    private @Nullable KnownNode promoted;
+    private @Nullable KnownNode predecessor;
+
     public NodeTable(SaveRequests saves, Clock clock) {
         this.saves = saves;
         this.clock = clock;
@@ -223,11 +228,25 @@ public final class NodeTable {
 
     /** Marks a node as primary, without slots of another. */
     public void becomePrimary(KnownNode member) {
+        promoted = member;
+        predecessor = member.primary();
         if (member.primary() != null && member != self) {
             member.change(0, NodeFlags.MIGRATE_TO);
         }
         removePrimary(member);
         member.change(NodeFlags.SLAVE, NodeFlags.MASTER);
+    }
+
+    boolean isSuccession(KnownNode one, KnownNode other) {
+        return (one == promoted && other == predecessor) || (other == promoted && one == predecessor);
+    }
+
+    /** Called after each input: from now on, a promoted node is related only to the nodes that follow it. */
+    public void endSuccession() {
+        if (promoted != null) {
+            promoted = null;
+            predecessor = null;
+        }
     }
 
     public void setPrimary(KnownNode replica, KnownNode primary) {

@@ -48,20 +48,38 @@ public final class ReplicationProgress {
      */
     public void report(long newOffset, long timeOfDay, boolean namesPrimary) {
         long time = clock.fromTimeOfDay(timeOfDay);
-        if (defect != null && (timeOfDay == 0 || !(namesPrimary || isAfterDefect(newOffset, timeOfDay, time)))) {
+        if (defect != null && !namesPrimary && events.isReplicationChangePending()) {
+            // The host still describes its old primary.
+            defectTime = clock.now();
+            offset = newOffset;
+            reportedTime = timeOfDay;
             return;
         }
+        if (defect != null && !isAfterDefect(newOffset, timeOfDay, namesPrimary)) {
+            return;
+        }
+        boolean wasDefective = defect != null;
         defect = null;
         offset = newOffset;
-        if (timeOfDay != reportedTime || time == clock.now()) {
+        if (wasDefective || timeOfDay != reportedTime || time == clock.now()) {
             reportedTime = timeOfDay;
             dataTime = Math.min(time, clock.now());
         }
     }
 
-    private boolean isAfterDefect(long newOffset, long timeOfDay, long time) {
-        boolean isLater = time == defectTime ? newOffset != offset : time > defectTime && timeOfDay != reportedTime;
-        return isLater && time <= clock.now() && !events.isReplicationChangePending();
+    /** A report that names no primary must also differ from the last one before the defect. */
+    private boolean isAfterDefect(long newOffset, long timeOfDay, boolean namesPrimary) {
+        long time = clock.fromTimeOfDay(timeOfDay);
+        boolean differs = time == defectTime ? newOffset != offset : timeOfDay != reportedTime;
+        return time >= defectTime && time <= clock.now() && (namesPrimary || differs);
+    }
+
+    /** Called when this node leaves its shard: its progress says nothing about the next one. */
+    public void shardChanged(boolean wasReplica) {
+        if (offset != 0 || (wasReplica && dataTime != 0)) {
+            invalidate("the data is that of another shard");
+        }
+        dataTime = 0;
     }
 
     public void invalidate(String reason) {

@@ -15,7 +15,7 @@ public final class ServingState {
     private final HostEvents events;
     private final NodeTable table;
     private final SlotOwners owners;
-    private final long started;
+    private long started;
     private int evaluated = -1;
     private boolean ok;
     private int voters;
@@ -32,6 +32,16 @@ public final class ServingState {
         this.table = table;
         this.owners = owners;
         started = clock.now();
+    }
+
+    /** Begins the start delay again: it is for hearing from other nodes, which a host cannot do while it loads data. */
+    public void restart() {
+        started = clock.now();
+        if (ok && table.self().isPrimary()) {
+            ok = false;
+            events.changed();
+        }
+        evaluate();
     }
 
     public boolean isOk() {

@@ -35,8 +35,16 @@ public final class Settings {
         copyFrom(from);
     }
 
-    /** Adopts all values but the release. */
-    public void copyFrom(Settings from) {
+    /** Adopts all values but the release, the ports and their kinds. */
+    public void reconfigure(Settings from) {
+        Address ports = address;
+        boolean wasTls = tls;
+        copyFrom(from);
+        address = new Address(from.address.ip(), ports.port(), ports.otherPort(), ports.busPort());
+        tls = wasTls;
+    }
+
+    private void copyFrom(Settings from) {
         address = from.address;
         texts = from.texts;
         nodeTimeout = from.nodeTimeout;

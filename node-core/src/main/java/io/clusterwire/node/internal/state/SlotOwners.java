@@ -46,13 +46,12 @@ public final class SlotOwners {
 
     /** Returns the slots that a node still claims, for an UPDATE. */
     public SlotSet claimedBy(KnownNode member) {
-        SlotSet claimed = member.slots();
-        for (int slot = released.nextSetBit(0); slot >= 0; slot = released.nextSetBit(slot + 1)) {
-            if (claimed.contains(slot)) {
-                claimed = claimed.minus(SlotSet.of(slot));
-            }
+        if (released.isEmpty()) {
+            return member.slots();
         }
-        return claimed;
+        SlotSet.Builder unclaimed = SlotSet.builder();
+        released.stream().forEach(unclaimed::add);
+        return member.slots().minus(unclaimed.build());
     }
 
     public void setFilled(int slot, boolean value) {

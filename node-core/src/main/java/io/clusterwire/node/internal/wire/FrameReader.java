@@ -124,7 +124,7 @@ public final class FrameReader {
         while (extension.next()) {
             int type = extension.type();
             if (extension.form() == Form.FORGOTTEN_NODE) {
-                into.forgotten = new ArrayList<>(into.forgotten);
+                into.forgotten = into.forgotten.isEmpty() ? new ArrayList<>() : into.forgotten;
                 into.forgotten.add(new ForgottenNodes.Entry(extension.id().toNodeId(), extension.ttl()));
             } else if (type == ExtensionType.SHARD_ID) {
                 NodeId known = sender == null ? null : sender.shard();
