@@ -47,13 +47,14 @@ public final class Cluster {
             long seed,
             Network.Quality quality) {
         this.seed = seed;
-        network = new Network(timeline, seed, quality);
         safety = new SafetyRules(this, view.nodes().size());
+        network = new Network(timeline, seed, quality, safety);
         voters =
                 (int) view.nodes().stream().filter(node -> node.slotCount() > 0).count();
         for (ClusterNode member : view.nodes()) {
-            NodeOptions own = options.apply(
-                    defaults.ports(member.port(), 0, member.busPort()).ip(SimulatedNode.host(member)));
+            NodeOptions own = options.apply(defaults.ports(member.port(), 0, member.busPort())
+                    .ip(SimulatedNode.host(member))
+                    .noFailover(member.hasFlag(ClusterNode.NOFAILOVER)));
             SimulatedNode node = new SimulatedNode(this, nodes.size(), member, own, ownView(view, member));
             nodes.add(node);
             byId.put(member.id(), node);
@@ -184,6 +185,35 @@ public final class Cluster {
     }
 
     /**
+     * Sets how long each later save of a node's nodes.conf takes. In a cluster of up to 64 nodes, a save is lost if the
+     * node stops before it is complete.
+     *
+     * @param number of the node
+     * @param millis 0 (the default) or more
+     */
+    public void slowDisk(int number, long millis) {
+        node(number).disk.delay(duration(millis));
+    }
+
+    /**
+     * Sets how long a node takes to load data from now on: after {@link #start}, when it does not run until it has
+     * finished, and from a new primary.
+     *
+     * @param number of the node
+     * @param millis 0 (the default) or more
+     */
+    public void slowLoading(int number, long millis) {
+        node(number).delayLoading(duration(millis));
+    }
+
+    private static long duration(long millis) {
+        if (millis < 0) {
+            throw new IllegalArgumentException("duration: " + millis + " (expected: 0 or more milliseconds)");
+        }
+        return Math.min(millis, Long.MAX_VALUE / 2);
+    }
+
+    /**
      * Blocks the network in one direction. Nothing is lost: what is sent arrives after {@link #heal}, unless its connection is closed before.
      *
      * @param from number of the sender
@@ -230,12 +260,7 @@ public final class Cluster {
         if (!node.isRunning()) {
             return "the node is not running";
         }
-        if (mode == NodeCommands.Failover.TAKEOVER) {
-            safety.takesOver(node);
-        }
-        String refusal = node.core().commands().failover(mode, node.time());
-        node.drain();
-        return refusal;
+        return execute(node, (commands, now) -> commands.failover(mode, now), mode == NodeCommands.Failover.TAKEOVER);
     }
 
     /**
@@ -247,10 +272,14 @@ public final class Cluster {
      */
     public @Nullable String command(int number, BiFunction<NodeCommands, Long, @Nullable String> command) {
         SimulatedNode node = node(number);
-        if (!node.isRunning()) {
-            return null;
-        }
+        return node.isRunning() ? execute(node, command, true) : null;
+    }
+
+    private @Nullable String execute(
+            SimulatedNode node, BiFunction<NodeCommands, Long, @Nullable String> command, boolean mayTakeOver) {
+        long epoch = node.state().currentEpoch();
         String reply = command.apply(node.core().commands(), node.time());
+        safety.commanded(node, epoch, mayTakeOver);
         node.drain();
         return reply;
     }

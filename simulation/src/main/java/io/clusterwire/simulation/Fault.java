@@ -1,9 +1,11 @@
 package io.clusterwire.simulation;
 
 import io.clusterwire.node.NodeCommands;
+import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -14,7 +16,10 @@ import java.util.function.Consumer;
  * @param end the same; {@code start} if nothing is undone
  */
 record Fault(String name, long start, long end, Consumer<Cluster> begin, Consumer<Cluster> finish) {
-    private static final int KINDS = 8;
+    private static final int KINDS = 14;
+    private static final long DAY = 86_400_000;
+    private static final int OVERLAPPING_COMMANDS = 5;
+    private static final int OVERLAP_MILLIS = 300;
     private static final int MOVED_SLOTS = 10;
 
     static Fault of(String name, long time, Consumer<Cluster> action) {
@@ -58,14 +63,68 @@ record Fault(String name, long start, long end, Consumer<Cluster> begin, Consume
             case 5 -> new Fault("fail over to " + node, start, start, c -> c.failover(node, failover(other)), c -> {});
             case 6 ->
                 new Fault("move slots of " + node + " to " + other, start, start, c -> move(c, node, other), c -> {});
-            default ->
+            case 7 -> clock(node, end - start, start, end);
+            case 8 -> clock(node, Seeds.mix(start, other) % (2 * DAY) - DAY, start, end);
+            case 9 ->
                 new Fault(
-                        "clock of " + node,
+                        "slow disk of " + node,
                         start,
                         end,
-                        c -> c.shiftClock(node, end - start),
-                        c -> c.shiftClock(node, start - end));
+                        c -> c.slowDisk(node, (end - start) / 2),
+                        c -> c.slowDisk(node, 0));
+            case 10 ->
+                new Fault(
+                        "slow disks of the primaries",
+                        start,
+                        end,
+                        c -> c.nodes().stream()
+                                .filter(SimulatedNode::isPrimary)
+                                .forEach(each -> c.slowDisk(each.index, (end - start) / 8)),
+                        c -> c.nodes().forEach(each -> c.slowDisk(each.index, 0)));
+            case 11 -> new Fault("overlapping failovers", start, end, c -> overlap(c, end - start), c -> {});
+            case 12 ->
+                slowly("slow restart of " + node, node, start, end, c -> {
+                    c.stop(node);
+                    c.start(node);
+                });
+            default ->
+                slowly("move " + node + " to the shard of " + other, node, start, end, c -> join(c, node, other));
         };
+    }
+
+    private static Fault clock(int node, long shift, long start, long end) {
+        return new Fault(
+                "clock of " + node + " by " + shift,
+                start,
+                end,
+                c -> c.shiftClock(node, shift),
+                c -> c.shiftClock(node, -shift));
+    }
+
+    /** An action after which a node loads data until the end of the fault. */
+    private static Fault slowly(String name, int node, long start, long end, Consumer<Cluster> action) {
+        Consumer<Cluster> begin = cluster -> {
+            cluster.slowLoading(node, end - start);
+            action.accept(cluster);
+            cluster.slowLoading(node, 0);
+        };
+        return new Fault(name, start, end, begin, cluster -> {});
+    }
+
+    private static void join(Cluster cluster, int node, int other) {
+        SimulatedNode member = cluster.node(other);
+        NodeId primary = Objects.requireNonNullElse(member.state().primary(), member.id());
+        cluster.command(node, (commands, now) -> commands.replicate(primary, now));
+    }
+
+    /** Orders failovers at random nodes, without waiting for the ones before. */
+    private static void overlap(Cluster cluster, long millis) {
+        for (int i = 0; i < OVERLAPPING_COMMANDS; i++) {
+            long seed = Seeds.mix(cluster.seed, cluster.elapsed(), i);
+            int node = (int) (Seeds.mix(seed, 0) % cluster.members().size());
+            long delay = Seeds.mix(seed, 1) % Math.min(millis, OVERLAP_MILLIS);
+            cluster.timeline.add(cluster.now() + delay, () -> cluster.failover(node, failover((int) seed)));
+        }
     }
 
     private static void move(Cluster cluster, int from, int to) {

@@ -11,6 +11,7 @@ import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The members of a cluster at its start, as all of them know it. */
 final class Members {
@@ -61,9 +62,15 @@ final class Members {
             boolean isReplica = node.primaryId() != null;
             List<String> flags = new ArrayList<>();
             flags.add(isReplica ? ClusterNode.SLAVE : ClusterNode.MASTER);
-            if (node.hasFlag(ClusterNode.FAIL) || node.hasFlag(ClusterNode.NOADDR) || node.port() == 0) {
+            if (node.hasFlag(ClusterNode.FAIL)
+                    || node.hasFlag(ClusterNode.NOADDR)
+                    || node.hasFlag(ClusterNode.HANDSHAKE)
+                    || node.port() == 0) {
                 flags.add(ClusterNode.FAIL);
             }
+            Stream.of(ClusterNode.SUSPECTED, ClusterNode.NOFAILOVER)
+                    .filter(node::hasFlag)
+                    .forEach(flags::add);
             nodes.add(ClusterNode.builder(node.id())
                     .host(node.host())
                     .port(node.port() == 0 ? PORT : node.port())
@@ -72,6 +79,7 @@ final class Members {
                     .primaryId(node.primaryId())
                     .aux(shard(node.primaryId() == null ? node.id() : node.primaryId(), release))
                     .configEpoch(node.configEpoch() == 0 && !isReplica ? nodes.size() + 1L : node.configEpoch())
+                    .replicationOffset(node.replicationOffset())
                     .slots(node.slots())
                     .build());
             epoch = Math.max(epoch, nodes.get(nodes.size() - 1).configEpoch());

@@ -1,5 +1,6 @@
 package io.clusterwire.simulation;
 
+import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.node.NodeCore;
 import io.clusterwire.simulation.Connection.Frame;
 import io.netty.buffer.ByteBuf;
@@ -20,6 +21,7 @@ final class Network {
     private final Timeline timeline;
     private final long seed;
     private final Quality quality;
+    private final SafetyRules safety;
 
     private final Map<String, List<SimulatedNode>> byHost = new HashMap<>();
     private int size;
@@ -47,7 +49,8 @@ final class Network {
         static final Quality DEFAULT = new Quality(1, 2, 64, 1);
     }
 
-    Network(Timeline timeline, long seed, Quality quality) {
+    Network(Timeline timeline, long seed, Quality quality, SafetyRules safety) {
+        this.safety = safety;
         this.timeline = timeline;
         this.seed = seed;
         this.quality = quality;
@@ -64,13 +67,15 @@ final class Network {
         return quality.minLatency + (range == 1 ? 0 : Seeds.mix(seed, from.index, to.index, timeline.now()) % range);
     }
 
+    /** A dump can list a node that is gone at the address of one that runs. */
     private @Nullable SimulatedNode find(String host, int busPort) {
+        SimulatedNode found = null;
         for (SimulatedNode node : byHost.getOrDefault(host, List.of())) {
-            if (node.busPort == busPort) {
-                return node;
+            if (node.busPort == busPort && (found == null || found.isStopped())) {
+                found = node;
             }
         }
-        return null;
+        return found;
     }
 
     void open(SimulatedNode from, int link, String host, int port) {
@@ -112,12 +117,16 @@ final class Network {
         Connection near = from.connections.get(core.link());
         Connection far = near == null ? null : near.peer;
         Frame frame = freeFrames.isEmpty() ? new Frame(this) : freeFrames.pop();
-        if (frames++ % quality.codecInterval == 0) {
+        boolean isVote = core.messageType() == BusMessageType.FAILOVER_AUTH_ACK;
+        if (frames++ % quality.codecInterval == 0 || isVote) {
             ByteBuf bytes = freeBuffers.isEmpty() ? Unpooled.buffer() : freeBuffers.pop();
             core.writeTo(bytes);
             frame.bytes = bytes;
             encodedFrames++;
             encodedBytes += bytes.readableBytes();
+            if (isVote && far != null) {
+                safety.votes(from, far.owner, bytes);
+            }
         } else {
             core.writeTo(frame.message);
         }

@@ -1,9 +1,11 @@
 package io.clusterwire.simulation;
 
+import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.slot.NodeId;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The data of a simulated node: the writes that it has executed as a primary or copied as a replica. */
 final class Replication {
@@ -21,6 +23,16 @@ final class Replication {
     private int length;
 
     private long offset = 1;
+
+    /** The shard whose data this is, named after its primary at the start. */
+    private NodeId shard;
+
+    /** The shard of which this node was last the primary. */
+    private NodeId ledShard;
+
+    /** The primary from which this node was loading when the cluster was dumped: it never completes that copy. */
+    private final @Nullable NodeId loadingFrom;
+
     private long synchronisedAt;
 
     /** Writes in their order. A primary and its replicas share it; who writes something else than the others continues with a copy. */
@@ -29,15 +41,28 @@ final class Replication {
         private int size;
     }
 
-    Replication(Cluster cluster, SimulatedNode node) {
+    Replication(Cluster cluster, SimulatedNode node, ClusterNode member) {
         this.cluster = cluster;
         this.node = node;
         synchronisedAt = cluster.now();
+        shard = Objects.requireNonNullElse(member.primaryId(), member.id());
+        ledShard = shard;
+        loadingFrom = member.replicationOffset() == 0 ? member.primaryId() : null;
+    }
+
+    boolean hasDataOf(SimulatedNode primary) {
+        return shard.equals(primary.replication.ledShard);
+    }
+
+    /** The node replaces a primary: whatever it has is the data of that shard now. */
+    void succeed(SimulatedNode primary) {
+        shard = primary.replication.ledShard;
+        ledShard = shard;
     }
 
     /** The node has another primary, or has started: it copies all data before it can follow the stream. */
-    void restart() {
-        synchronisedAt = cluster.now() + SYNC_MILLIS;
+    void restart(long loadMillis) {
+        synchronisedAt = cluster.now() + SYNC_MILLIS + loadMillis;
     }
 
     /** Tells the core how far the data is. */
@@ -70,6 +95,7 @@ final class Replication {
     private void receive(SimulatedNode primary, Log sent, int sentLength, long sentOffset) {
         boolean isNews = sentOffset > offset || log != sent;
         if (isNews && primary.replication.log == sent && isConnected(primary)) {
+            shard = primary.replication.shard;
             log = sent;
             length = sentLength;
             offset = sentOffset;
@@ -98,6 +124,7 @@ final class Replication {
         if (id == null && node.core().pausedUntil() == 0) {
             offset += Seeds.mix(cluster.seed, node.index, cluster.now()) % 100;
         } else if (primary != null && isConnected(primary)) {
+            shard = primary.replication.shard;
             log = primary.replication.log;
             length = primary.replication.length;
             offset = primary.replication.offset;
@@ -110,6 +137,7 @@ final class Replication {
     private boolean isConnected(SimulatedNode primary) {
         return node.isRunning()
                 && primary.isRunning()
+                && !Objects.equals(primary.id(), loadingFrom)
                 && cluster.now() >= synchronisedAt
                 && Objects.equals(primary.id(), node.state().primary())
                 && !cluster.network.isBlocked(primary, node)

@@ -1,13 +1,14 @@
 package io.clusterwire.simulation;
 
-import io.clusterwire.bus.BusMessageType;
-import io.clusterwire.node.NodeCore;
+import io.clusterwire.bus.BusFrame;
+import io.clusterwire.bus.BusReceiver;
 import io.clusterwire.node.NodeState;
+import io.clusterwire.slot.NodeId;
+import io.netty.buffer.ByteBuf;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Properties that hold in every cluster, regardless of failures. Checked after each event, for its node:
@@ -15,6 +16,7 @@ import java.util.Set;
  * <ul>
  *   <li>a node votes for one candidate in an epoch, restarts included
  *   <li>a replica that becomes a primary by an election has the votes of a majority, and nobody has won in its epoch before
+ *   <li>an elected replica has the data of its own shard, unless an operator has forced the election
  *   <li>the epochs that a running node knows never decrease, and its own config epoch is not above the current epoch
  *   <li>a replica owns no slots, and no node replicates itself
  * </ul>
@@ -23,41 +25,60 @@ final class SafetyRules {
     private final Cluster cluster;
     private final long[] currentEpoch;
     private final long[] lastVoteEpoch;
-    private final boolean[] wasReplica;
+    private final long[] sentVoteEpoch;
+
+    /** By node: its primary at the last check. */
+    private final @Nullable NodeId[] primaries;
+
     private final Map<Long, Map<Integer, Integer>> votes = new HashMap<>();
     private final Map<Long, Integer> winners = new HashMap<>();
-    private final Set<Integer> forced = new HashSet<>();
+
+    /** By node: whether an operator has forced an election since it has this primary. */
+    private final boolean[] forced;
 
     SafetyRules(Cluster cluster, int size) {
         this.cluster = cluster;
         currentEpoch = new long[size];
         lastVoteEpoch = new long[size];
-        wasReplica = new boolean[size];
+        sentVoteEpoch = new long[size];
+        primaries = new NodeId[size];
+        forced = new boolean[size];
     }
 
-    /** Called when an operator orders a takeover without votes. */
-    void takesOver(SimulatedNode node) {
-        forced.add(node.index);
+    /** Called after a command of an operator: TAKEOVER needs no votes, and neither it nor FORCE needs data. */
+    void commanded(SimulatedNode node, long epochBefore, boolean mayTakeOver) {
+        SimulatedNode old = primaryBefore(node);
+        if (mayTakeOver && old != null && node.isPrimary()) {
+            node.replication.succeed(old);
+            primaries[node.index] = null;
+        }
+        forced[node.index] |= node.state().currentEpoch() != epochBefore;
     }
 
-    /** A node starts from its file, which contains its last vote, but perhaps not the last epoch that it received. */
+    private @Nullable SimulatedNode primaryBefore(SimulatedNode node) {
+        NodeId id = primaries[node.index];
+        return id == null ? null : cluster.find(id);
+    }
+
+    /** A node starts from its file, which contains the last vote that it sent, but perhaps not the last epoch that it received. */
     void starts(SimulatedNode node) {
         currentEpoch[node.index] = 0;
+        lastVoteEpoch[node.index] = sentVoteEpoch[node.index];
+        primaries[node.index] = null;
     }
 
-    void sending(SimulatedNode node, NodeCore core) {
-        if (core.messageType() != BusMessageType.FAILOVER_AUTH_ACK) {
-            return;
-        }
-        Connection connection = node.connections.get(core.link());
-        if (connection != null && connection.peer != null) {
-            long epoch = core.state().lastVoteEpoch();
-            int candidate = connection.peer.owner.index;
-            Integer earlier =
-                    votes.computeIfAbsent(epoch, any -> new HashMap<>()).put(node.index, candidate);
-            if (earlier != null && earlier != candidate) {
-                fail("one vote in an epoch", node, "voted in epoch " + epoch + " for " + earlier + " and " + candidate);
-            }
+    /** Called when a vote is sent. It counts for the epoch in its frame, as it does for the candidate. */
+    void votes(SimulatedNode node, SimulatedNode candidate, ByteBuf bytes) {
+        BusFrame frame = new BusFrame();
+        frame.wrap(bytes, 0, bytes.readableBytes(), BusReceiver.STRICT);
+        long epoch = frame.currentEpoch();
+        sentVoteEpoch[node.index] = node.state().lastVoteEpoch();
+        Integer earlier = votes.computeIfAbsent(epoch, any -> new HashMap<>()).put(node.index, candidate.index);
+        if (earlier != null && earlier != candidate.index) {
+            fail(
+                    "one vote in an epoch",
+                    node,
+                    "voted in epoch " + epoch + " for " + earlier + " and " + candidate.index);
         }
     }
 
@@ -77,16 +98,29 @@ final class SafetyRules {
             fail("replicas own no slots", node, "owns " + state.slots());
         } else if (!isReplica && state.configEpoch() > epoch) {
             fail("config epochs are known", node, "has epoch " + state.configEpoch() + ", knows " + epoch);
-        } else if (!isReplica && wasReplica[i] && !state.slots().isEmpty()) {
+        } else if (!isReplica && primaries[i] != null && !state.slots().isEmpty()) {
             checkWinner(node, state.configEpoch());
+            checkData(node);
         }
-        wasReplica[i] = isReplica;
+        forced[i] &= Objects.equals(primaries[i], state.primary());
+        primaries[i] = state.primary();
+    }
+
+    private void checkData(SimulatedNode node) {
+        SimulatedNode old = primaryBefore(node);
+        if (old != null) {
+            if (!forced[node.index] && !node.replication.hasDataOf(old)) {
+                fail(
+                        "winners have the data of their shard",
+                        node,
+                        "replaced node " + old.index + " with the data of another shard");
+            }
+            node.replication.succeed(old);
+        }
     }
 
     private void checkWinner(SimulatedNode node, long epoch) {
-        if (forced.remove(node.index)) {
-            return;
-        }
+
         Integer other = winners.put(epoch, node.index);
         if (other != null) {
             fail("an epoch is won once", node, "won epoch " + epoch + ", which node " + other + " had won before");

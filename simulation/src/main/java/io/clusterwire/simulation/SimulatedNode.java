@@ -10,7 +10,6 @@ import io.clusterwire.simulation.Connection.Frame;
 import io.clusterwire.slot.NodeId;
 import java.util.ArrayDeque;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /** A server process of a simulated cluster, with its {@link NodeCore}. Read from here what it knows; {@link Cluster} has the methods that change it. */
 public final class SimulatedNode {
@@ -22,14 +21,17 @@ public final class SimulatedNode {
     final int busPort;
     final Replication replication;
     final ClientPort clientPort;
+    final SimulatedDisk disk;
     final ConnectionTable connections = new ConnectionTable();
 
     private final Cluster cluster;
     private final NodeOptions options;
     private final ArrayDeque<Runnable> backlog = new ArrayDeque<>();
     private NodeCore core;
-    /** The state on disk; null if the last save is the current state. */
-    private @Nullable ClusterView saved;
+    /** How long the data takes to load, at a start and from a primary. */
+    private long loadMillis;
+
+    private boolean loading;
 
     private int starts;
     private boolean stopped;
@@ -48,7 +50,8 @@ public final class SimulatedNode {
         busPort = member.busPort();
         this.options = options;
         core = NodeCore.restore(options.gossipPercent(0), saved, Seeds.mix(cluster.seed, index), cluster.now());
-        replication = new Replication(cluster, this);
+        replication = new Replication(cluster, this, member);
+        disk = new SimulatedDisk(cluster, this);
         clientPort = new ClientPort(cluster, this, options.version());
     }
 
@@ -155,14 +158,11 @@ public final class SimulatedNode {
     void drain() {
         for (Event event = core.next(); event != Event.NONE; event = core.next()) {
             switch (event) {
-                case SAVE -> save();
+                case SAVE -> disk.save(core);
                 case OPEN -> cluster.network.open(this, core.link(), core.host(), core.port());
                 case CLOSE -> close(core.link());
-                case SEND -> {
-                    cluster.safety.sending(this, core);
-                    cluster.network.send(this, core);
-                }
-                case REPLICATE -> replication.restart();
+                case SEND -> cluster.network.send(this, core);
+                case REPLICATE -> replication.restart(loadMillis);
                 case PAUSE -> {
                     replication.report();
                     cluster.timeline.add(cluster.now() + 1, () -> Replication.refreshAll(cluster));
@@ -181,14 +181,6 @@ public final class SimulatedNode {
             cluster.network.close(connection);
         }
         core.closed(link, time());
-    }
-
-    /** Small clusters keep what was saved; for large ones the state of the moment has to do. */
-    private void save() {
-        if (cluster.keepsFiles()) {
-            saved = core.state().view();
-        }
-        core.saved(time());
     }
 
     private void scheduleWakeUp() {
@@ -225,30 +217,48 @@ public final class SimulatedNode {
     }
 
     void stop() {
+        loading = false;
         if (stopped) {
             return;
         }
         stopped = true;
         paused = false;
         backlog.clear();
-        if (saved == null) {
-            saved = core.state().view();
-        }
+
         connections.removeAll().forEach(cluster.network::close);
         clientPort.close();
     }
 
     void start() {
-        if (stopped && saved != null) {
+        if (!stopped || loading) {
+            return;
+        }
+        int start = ++starts;
+        loading = true;
+        core = NodeCore.restore(options, disk.read(), Seeds.mix(cluster.seed, index, start), time());
+        if (loadMillis == 0) {
+            loaded(start);
+        } else {
+            cluster.timeline.add(cluster.now() + loadMillis, () -> loaded(start));
+        }
+    }
+
+    /** Opens the ports, unless the process has ended meanwhile. */
+    private void loaded(int start) {
+        if (loading && start == starts) {
+            loading = false;
             stopped = false;
-            starts++;
             wakeUp = NEVER;
             cluster.safety.starts(this);
-            core = NodeCore.restore(options, saved, Seeds.mix(cluster.seed, index, starts), time());
-            saved = cluster.keepsFiles() ? saved : null;
-            replication.restart();
+            core.loaded(time());
+            replication.restart(0);
             drain();
+            cluster.changed();
         }
+    }
+
+    void delayLoading(long millis) {
+        loadMillis = millis;
     }
 
     void shiftClock(long millis) {

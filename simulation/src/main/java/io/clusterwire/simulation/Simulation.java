@@ -18,9 +18,11 @@ import org.jspecify.annotations.Nullable;
  * again. Times are in virtual milliseconds since the start. Not thread-safe.
  *
  * <p>Besides the properties that are given here, some hold in every cluster and are checked after each event: one vote of a node in an epoch, one winner
- * of an epoch, who has the votes of a majority; epochs that never decrease; replicas without slots.
+ * of an epoch, who has the votes of a majority and the data of its shard; epochs that never decrease; replicas without slots.
  */
 public final class Simulation {
+    private static final int MAX_NODES = 16_384;
+
     private final @Nullable ClusterView view;
     private final int primaries;
     private final int replicas;
@@ -43,6 +45,10 @@ public final class Simulation {
     private final List<Property> eventually = new ArrayList<>();
 
     private Simulation(@Nullable ClusterView view, int primaries, int replicas) {
+        long size = view == null ? primaries * (1L + replicas) : view.nodes().size();
+        if (size > MAX_NODES) {
+            throw new IllegalArgumentException("cluster: " + size + " nodes (expected: at most " + MAX_NODES + ")");
+        }
         this.view = view;
         this.primaries = primaries;
         this.replicas = replicas;
@@ -64,7 +70,9 @@ public final class Simulation {
     }
 
     /**
-     * A cluster as a node describes it. Members that have failed there do not run.
+     * A cluster as a node describes it. Members that are failed, suspected or in a handshake there do not run.
+     * A replica with {@code nofailover} starts no election; one with the replication offset 0 is loading, and never gets
+     * the data of that primary.
      *
      * @param view members with distinct ids and addresses; numbered in its order
      * @return the description
@@ -186,7 +194,8 @@ public final class Simulation {
     }
 
     /**
-     * Draws faults from the seed: stopped and paused processes, partitions, one-way blocks, wrong clocks, manual failovers. All are over at the end.
+     * Draws faults from the seed: stopped and paused processes, partitions, one-way blocks, slow disks, slow loading,
+     * clock jumps, overlapping manual failovers, moves of slots and of replicas. None begins after the end.
      *
      * @param from when the first can start
      * @param to when the last has ended
@@ -268,7 +277,8 @@ public final class Simulation {
                 view == null ? Members.create(seed, primaries, replicas, release) : Members.complete(view, release);
         Cluster cluster = new Cluster(members, options, defaults, seed, quality);
         for (int i = 0; i < members.nodes().size(); i++) {
-            if (members.nodes().get(i).hasFlag(ClusterNode.FAIL)) {
+            ClusterNode member = members.nodes().get(i);
+            if (member.hasFlag(ClusterNode.FAIL) || member.hasFlag(ClusterNode.SUSPECTED)) {
                 cluster.stop(i);
             }
         }

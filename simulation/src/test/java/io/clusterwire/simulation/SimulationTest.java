@@ -120,6 +120,7 @@ class SimulationTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation")
     void shouldFindThatOldVotesCountAgain() {
         Simulation simulation = repeatedFailover()
                 .release(ServerVersion.redis(7, 0, 15))
@@ -142,6 +143,7 @@ class SimulationTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation")
     void shouldFindThatAnOldOwnerComesBack() {
         Simulation simulation = movedSlot().options(options -> options.keepReleasedSlots(true));
 
