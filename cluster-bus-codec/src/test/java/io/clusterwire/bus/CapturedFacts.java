@@ -47,6 +47,9 @@ final class CapturedFacts {
                     true,
                     row.get("sender_port").isEmpty());
             skip("sender: not known");
+        } else if (row.get("current_epoch").isEmpty()) {
+            sender(row, frame);
+            skip("state: not sampled");
         } else {
             sender(row, frame);
             state(row, frame);
@@ -230,6 +233,10 @@ final class CapturedFacts {
 
     private void body(Corpus.Row row, BusFrame frame) {
         String note = row.get("note");
+        if (note.equals("sender not known")) {
+            skip("body: no note");
+            return;
+        }
         switch (frame.messageType()) {
             case BusMessageType.FAIL ->
                 check(row, "failed node", true, note.contains(frame.body().failedNode() + " killed"));

@@ -31,8 +31,8 @@ class CapturedFramesTest {
                 rebuilt++;
             }
         }
-        assertThat(FRAMES).hasSize(1135);
-        assertThat(rebuilt).isEqualTo(2 * 1135);
+        assertThat(FRAMES).hasSize(1402);
+        assertThat(rebuilt).isEqualTo(2 * 1402);
     }
 
     @Test
@@ -67,23 +67,23 @@ class CapturedFramesTest {
                         "valkey-8.0.1/bus/ping-07.bin cluster_state, changing: fail",
                         "valkey-8.0.1/bus/pong-09.bin cluster_state, changing: fail");
         assertThat(facts.compared())
-                .hasToString("{bytes=1135, cluster_state=638, cluster_state, changing=477, current_epoch=638, "
-                        + "current_epoch, changing=477, failed node=33, gossip address=1089, gossip flags=1093, "
-                        + "gossip nodename=1093, gossip, changing: as at another time=43, gossip, changing: as sampled=558, module message=25, my_epoch=638, my_epoch, changing=477, myself=1115, "
-                        + "primary_slots=151, primary_slots, changing=94, published=86, repl_offset=1115, "
-                        + "sender_bus_port=972, sender_flags=638, sender_flags, changing=477, sender_id=1115, "
-                        + "sender_id known by port only=1, sender_port=1115, sender_primary_id=638, "
-                        + "sender_primary_id, changing=477, sender_slots=487, sender_slots, changing=383, "
-                        + "sender_tls_port=61, type=1135, type_code=1135}");
+                .hasToString("{bytes=1402, cluster_state=699, cluster_state, changing=477, current_epoch=699, "
+                        + "current_epoch, changing=477, failed node=33, gossip address=1128, gossip flags=1132, "
+                        + "gossip nodename=1132, gossip, changing: as at another time=43, gossip, changing: as sampled=558, module message=25, my_epoch=699, my_epoch, changing=477, myself=1176, "
+                        + "primary_slots=170, primary_slots, changing=94, published=93, repl_offset=1176, "
+                        + "sender_bus_port=1053, sender_flags=699, sender_flags, changing=477, sender_id=1196, "
+                        + "sender_id known by port only=182, sender_port=1196, sender_primary_id=699, "
+                        + "sender_primary_id, changing=477, sender_slots=529, sender_slots, changing=383, "
+                        + "sender_tls_port=61, type=1402, type_code=1402}");
         assertThat(facts.notApplicable())
                 .hasToString(
-                        "{gossip address: clients are told another one=4, published: a and b, of which the note does not tell=9, sender: light header=19, "
-                                + "sender: not known=1, sender_bus_port: not in V0=143, sender_tls_port: none=1054}");
+                        "{body: no note=183, gossip address: clients are told another one=4, published: a and b, of which the note does not tell=9, sender: light header=24, "
+                                + "sender: not known=182, sender_bus_port: not in V0=143, sender_tls_port: none=1135, state: not sampled=20}");
     }
 
     @Test
     void shouldSplitEveryStreamAtEveryCut() {
-        assertThat(STREAMS).hasSize(17);
+        assertThat(STREAMS).hasSize(21);
         BusFrame frame = new BusFrame();
         for (Corpus.Row row : STREAMS) {
             List<Integer> expected = frameLengths(row);
@@ -100,7 +100,7 @@ class CapturedFramesTest {
         String note = row.get("note");
         int start = note.indexOf("frame lengths ") + "frame lengths ".length();
         List<Integer> lengths = new ArrayList<>();
-        for (String length : note.substring(start, note.indexOf(';', start)).split(",", -1)) {
+        for (String length : note.substring(start).split(";", 2)[0].split(",", -1)) {
             lengths.add(Integer.parseInt(length));
         }
         return lengths;

@@ -12,7 +12,7 @@ import java.util.Objects;
 /** Frames captured from real servers, and what was known of their senders from elsewhere: see {@code corpus-bus.zip}. */
 final class Corpus {
     /** Captured files, index files and CLUSTER NODES texts. */
-    private static final NavigableMap<String, byte[]> FILES = TestData.unzip(Corpus.class, "corpus-bus.zip", 2138);
+    private static final NavigableMap<String, byte[]> FILES = TestData.unzip(Corpus.class, "corpus-bus.zip", 2439);
 
     private Corpus() {}
 
