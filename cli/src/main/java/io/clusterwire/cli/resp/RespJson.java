@@ -8,7 +8,6 @@ import io.clusterwire.resp.RespScalar;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -101,7 +100,11 @@ final class RespJson {
 
     private void text(RespText text) throws IOException {
         switch (text.type()) {
-            case BIG_NUMBER -> json.writeNumberField("value", new BigInteger(text.text()));
+            case BIG_NUMBER -> {
+                // The digits are canonical already, and converting them takes quadratic time.
+                json.writeFieldName("value");
+                json.writeNumber(text.text());
+            }
             case VERBATIM_STRING -> {
                 json.writeStringField("format", text.format());
                 json.writeStringField("text", EscapedText.show(text.toByteArray()));
