@@ -6,6 +6,7 @@ import io.clusterwire.bus.BusLayout;
 import io.clusterwire.bus.BusReceiver;
 import io.clusterwire.bus.BusVerdict;
 import io.clusterwire.bus.Family;
+import io.clusterwire.cli.capture.CaptureInput;
 import io.clusterwire.cli.console.CliException;
 import io.clusterwire.cli.console.EscapedText;
 import io.clusterwire.cli.console.ExitStatus;
@@ -25,13 +26,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code clusterwire bus}: decodes the frames of a cluster bus stream. */
+/** {@code clusterwire bus}: decodes the frames of a packet capture or of a cluster bus stream. */
 @Command(
         name = "bus",
-        description = "Decodes consecutive cluster bus frames. Each FILE is a separate stream.",
+        description = "Decodes cluster bus frames. Each FILE is a packet capture (pcap, pcapng) or a raw stream.",
         footer = {
             "",
             "Exit status: 0 success; 1 a frame was dropped; 2 a link would be closed; 3 the input ends inside a frame.",
+            "Captures also: 1 packets are cut or missing; 2 no bus traffic; 3 the file is truncated.",
             "",
             "Example: printf 'RCmb\\0\\0\\0\\41\\0\\1\\0\\0\\200\\4\\0\\0\\0\\0\\0\\4\\0\\0\\0\\5newshello' | clusterwire bus"
         },
@@ -63,7 +65,10 @@ public final class BusCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Parameters(paramLabel = "FILE", arity = "0..*", description = "File with frames. - or no FILE: standard input.")
+    @Parameters(
+            paramLabel = "FILE",
+            arity = "0..*",
+            description = "Capture, or file with frames. - or no FILE: standard input.")
     private List<String> files = new ArrayList<>();
 
     @Option(
@@ -92,6 +97,16 @@ public final class BusCommand implements Callable<Integer> {
             description = "One of: ${COMPLETION-CANDIDATES} (default: text).")
     private Format format = Format.text;
 
+    @Option(
+            names = "--timeline",
+            description = "Print only what changed in the cluster: failures, votes, slots. Needs a capture.")
+    private boolean timeline;
+
+    @Option(
+            names = "--show-secrets",
+            description = "Do not mask the internal secret of Redis in text and hex. JSON always contains it.")
+    private boolean showSecrets;
+
     /** Creates a command that reads from and writes to {@code terminal}. */
     public BusCommand(Terminal terminal) {
         this.terminal = terminal;
@@ -99,13 +114,16 @@ public final class BusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (timeline && format == Format.hex) {
+            throw CliException.usage("--timeline: expected --format text or json, found hex");
+        }
         BusReceiver receiver = receiver();
         List<String> names = files.isEmpty() ? List.of(Input.STANDARD_INPUT) : files;
         int status = ExitStatus.OK;
         for (String name : names) {
             int outcome;
             try {
-                outcome = stream(name, receiver, names.size() > 1);
+                outcome = read(name, receiver, names.size() > 1);
             } catch (CliException e) {
                 terminal.out().flush();
                 terminal.complain(e.complaint());
@@ -145,39 +163,60 @@ public final class BusCommand implements Callable<Integer> {
         };
     }
 
-    private int stream(String name, BusReceiver receiver, boolean several) {
+    private int read(String name, BusReceiver receiver, boolean several) {
         String shown = EscapedText.show(name);
         BusReport report = switch (format) {
-            case text -> new BusText(terminal.out(), several ? shown + ": " : "");
-            case hex -> new BusHex(terminal.out(), several ? shown + ": " : "");
+            case text -> new BusText(terminal.out(), several ? shown + ": " : "", showSecrets);
+            case hex -> new BusHex(terminal.out(), several ? shown + ": " : "", showSecrets);
             case json -> new BusJson(terminal.out(), name, receiver);
         };
+        try (InputStream in = Input.open(name, terminal)) {
+            CaptureInput input = new CaptureInput(name, in, terminal);
+            if (input.isCapture()) {
+                return input.decode(new BusCapture(
+                        receiver,
+                        timeline
+                                ? new Timeline(
+                                        new TimelineOutput(terminal.out(), name, format == Format.json),
+                                        input::complain)
+                                : report));
+            }
+            if (timeline) {
+                throw CliException.unreadable(
+                        shown
+                                + ": not a packet capture (expected for --timeline: pcap or pcapng). Record one: tcpdump -i any -w bus.pcap 'tcp port 16379'");
+            }
+            return stream(shown, input.raw(), receiver, report);
+        } catch (IOException e) {
+            throw Input.unreadable(name, e);
+        }
+    }
+
+    private int stream(String shown, InputStream in, BusReceiver receiver, BusReport report) throws IOException {
         ByteBuf buf = Unpooled.buffer(CHUNK_BYTES);
         BusFrameSplitter splitter = new BusFrameSplitter(receiver);
         BusFrame frame = new BusFrame();
         long discarded = 0;
         int status = ExitStatus.OK;
-        try (InputStream in = Input.open(name, terminal)) {
-            while (buf.writeBytes(in, CHUNK_BYTES) >= 0) {
-                int index = buf.readerIndex();
-                int verdict = splitter.next(buf, frame);
-                while (verdict != BusVerdict.NEED_MORE) {
-                    report.frame(discarded + index, buf, index, verdict, frame);
-                    if (BusVerdict.action(verdict) == BusVerdict.CLOSE_LINK) {
-                        terminal.out().flush();
-                        terminal.complain(shown + ": byte " + (discarded + index) + ": " + closed(verdict, buf, index));
-                        return ExitStatus.UNREADABLE;
-                    }
-                    status = verdict == BusVerdict.ACCEPT ? status : ExitStatus.FINDINGS;
-                    index = buf.readerIndex();
-                    verdict = splitter.next(buf, frame);
+
+        while (buf.writeBytes(in, CHUNK_BYTES) >= 0) {
+            int index = buf.readerIndex();
+            int verdict = splitter.next(buf, frame);
+            while (verdict != BusVerdict.NEED_MORE) {
+                report.frame(new Place(discarded + index, null), buf, index, verdict, frame);
+                if (BusVerdict.action(verdict) == BusVerdict.CLOSE_LINK) {
+                    terminal.out().flush();
+                    terminal.complain(shown + ": byte " + (discarded + index) + ": " + closed(verdict, buf, index));
+                    return ExitStatus.UNREADABLE;
                 }
-                discarded += index;
-                buf.discardReadBytes();
+                status = verdict == BusVerdict.ACCEPT ? status : ExitStatus.FINDINGS;
+                index = buf.readerIndex();
+                verdict = splitter.next(buf, frame);
             }
-        } catch (IOException e) {
-            throw Input.unreadable(name, e);
+            discarded += index;
+            buf.discardReadBytes();
         }
+
         if (buf.isReadable()) {
             terminal.out().flush();
             terminal.complain(shown + ": byte " + discarded + ": expected " + missing(buf) + ", found the end after "

@@ -3,14 +3,17 @@ package io.clusterwire.cli.bus;
 import io.clusterwire.bus.BusField;
 import io.clusterwire.bus.BusFrame;
 import io.clusterwire.bus.BusVerdict;
+import io.clusterwire.bus.PingExtension;
 import io.clusterwire.cli.console.EscapedText;
 import io.clusterwire.cli.console.Output;
 import io.clusterwire.slot.SlotSet;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.Set;
 
 /** An annotated hex dump: a heading per frame, then a line per field: offset in the frame, bytes, name, value. */
 final class BusHex implements BusReport {
@@ -19,24 +22,46 @@ final class BusHex implements BusReport {
 
     private final Output out;
     private final String prefix;
+    private final boolean showSecrets;
 
-    BusHex(Output out, String prefix) {
+    BusHex(Output out, String prefix, boolean showSecrets) {
         this.out = out;
         this.prefix = prefix;
+        this.showSecrets = showSecrets;
     }
 
     @Override
-    public void frame(long at, ByteBuf buf, int index, int verdict, BusFrame frame) {
-        out.line("# " + prefix + BusText.line(at, verdict, frame).strip());
+    public void frame(Place place, ByteBuf buf, int index, int verdict, BusFrame frame) {
+        out.line(
+                "# " + prefix + BusText.line(place, verdict, frame, showSecrets).strip());
         if (verdict == BusVerdict.ACCEPT) {
+            Set<Integer> secrets = showSecrets ? Set.of() : secrets(frame);
             BusField.forEach(frame, field -> {
                 int start = field.index();
-                String value = value(buf, field.kind(), start, field.length());
-                String bytes = bytes(buf, start, field.length());
+                boolean masked = secrets.contains(start);
+                String value = masked ? "" : value(buf, field.kind(), start, field.length());
+                String bytes = masked ? BusText.MASK : bytes(buf, start, field.length());
                 String line = String.format(Locale.ROOT, "%06x  %-32s  %s", start - index, bytes, name(field));
                 out.line(value.isEmpty() ? line : line + " = " + value);
             });
         }
+    }
+
+    @Override
+    public void cutFrame(Place place, FrameStart start) {
+        out.line("# " + prefix + BusText.line(place, start));
+    }
+
+    /** The indexes at which secrets start. */
+    private static Set<Integer> secrets(BusFrame frame) {
+        Set<Integer> indexes = new HashSet<>();
+        PingExtension extension = frame.extensions();
+        while (extension.next()) {
+            if (BusReport.isSecret(extension) && !extension.payload().isEmpty()) {
+                indexes.add(extension.payload().index());
+            }
+        }
+        return indexes;
     }
 
     /** The name that the JSON output uses too, with the number of the gossip entry or extension. */
@@ -76,7 +101,7 @@ final class BusHex implements BusReport {
                 String slots = SlotSet.ofBitmap(bytesOf(buf, start, length), 0).toString(",");
                 yield slots.isEmpty() ? "-" : shortened(slots);
             }
-            case BYTES -> shortened(EscapedText.quote(bytesOf(buf, start, length)));
+            case BYTES -> shortened(EscapedText.quote(bytesOf(buf, start, Math.min(length, SHOWN_CHARACTERS))));
             case RESERVED -> "";
         };
     }

@@ -33,11 +33,10 @@ final class BusJson implements BusReport {
     }
 
     @Override
-    public void frame(long at, ByteBuf buf, int index, int verdict, BusFrame frame) {
+    public void frame(Place place, ByteBuf buf, int index, int verdict, BusFrame frame) {
         out.json(json -> {
             json.writeStartObject();
-            json.writeStringField("file", file);
-            json.writeNumberField("at", at);
+            place(json, place);
             json.writeStringField("verdict", BusVerdict.toString(verdict));
             framing(json, buf, index, verdict);
             if (verdict == BusVerdict.ACCEPT) {
@@ -46,6 +45,41 @@ final class BusJson implements BusReport {
             }
             json.writeEndObject();
         });
+    }
+
+    @Override
+    public void cutFrame(Place place, FrameStart start) {
+        out.json(json -> {
+            json.writeStartObject();
+            place(json, place);
+            json.writeStringField("verdict", "cut");
+            json.writeStringField("layout", start.layout());
+            json.writeNumberField("totlen", start.length());
+            json.writeNumberField("captured", start.captured());
+            json.writeNumberField("ver", start.version());
+            json.writeNumberField("type", start.type());
+            json.writeStringField("typeName", start.typeName());
+            if (start.currentEpoch() != null) {
+                unsigned(json, "currentEpoch", start.currentEpoch());
+            }
+            if (start.configEpoch() != null) {
+                unsigned(json, "configEpoch", start.configEpoch());
+            }
+            if (start.sender() != null) {
+                json.writeStringField("sender", start.sender());
+            }
+            json.writeEndObject();
+        });
+    }
+
+    private void place(JsonGenerator json, Place place) throws IOException {
+        json.writeStringField("file", file);
+        json.writeNumberField("at", place.at());
+        Place.Packet packet = place.packet();
+        if (packet != null) {
+            packet.stamp().write(json);
+            packet.flow().write(json);
+        }
     }
 
     /** Layout and total length, unless the verdict means that they are unknown. */
@@ -204,7 +238,7 @@ final class BusJson implements BusReport {
         json.writeEndArray();
     }
 
-    private static void unsigned(JsonGenerator json, String name, long value) throws IOException {
+    static void unsigned(JsonGenerator json, String name, long value) throws IOException {
         json.writeFieldName(name);
         json.writeNumber(new BigInteger(Long.toUnsignedString(value)));
     }

@@ -4,46 +4,78 @@ import io.clusterwire.bus.BusBody;
 import io.clusterwire.bus.BusFrame;
 import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.BusVerdict;
+import io.clusterwire.bus.GossipEntry;
 import io.clusterwire.bus.MessageFlags;
+import io.clusterwire.bus.NodeFlags;
 import io.clusterwire.bus.PingExtension;
 import io.clusterwire.bus.SlotBitmap;
+import io.clusterwire.cli.capture.Address;
 import io.clusterwire.cli.console.EscapedText;
 import io.clusterwire.cli.console.Output;
 import io.netty.buffer.ByteBuf;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.Objects;
 
 /** Prints a line per frame: position, layout, type, sender, content. */
 final class BusText implements BusReport {
+    static final String MASK = "(masked)";
+
     private static final int SHOWN_CHARACTERS = 64;
 
     private final Output out;
     private final String prefix;
+    private final boolean showSecrets;
 
-    BusText(Output out, String prefix) {
+    BusText(Output out, String prefix, boolean showSecrets) {
         this.out = out;
         this.prefix = prefix;
+        this.showSecrets = showSecrets;
     }
 
     @Override
-    public void frame(long at, ByteBuf buf, int index, int verdict, BusFrame frame) {
-        out.line(prefix + line(at, verdict, frame));
+    public void frame(Place place, ByteBuf buf, int index, int verdict, BusFrame frame) {
+        out.line(prefix + line(place, verdict, frame, showSecrets));
     }
 
-    static String line(long at, int verdict, BusFrame frame) {
+    @Override
+    public void cutFrame(Place place, FrameStart start) {
+        out.line(prefix + line(place, start));
+    }
+
+    static String line(Place place, FrameStart start) {
+        StringBuilder text = new StringBuilder();
+        if (start.configEpoch() != null && start.currentEpoch() != null) {
+            add(
+                    text,
+                    "epoch " + Long.toUnsignedString(start.configEpoch()) + "/"
+                            + Long.toUnsignedString(start.currentEpoch()));
+        }
+        add(text, "cut after " + start.captured() + " of " + start.length() + " bytes");
+        String type = Objects.requireNonNullElse(start.typeName(), "type " + start.type());
+        return columns(place, start.layout(), type, Objects.requireNonNullElse(start.sender(), "-"), text.toString());
+    }
+
+    static String line(Place place, int verdict, BusFrame frame, boolean showSecrets) {
         if (verdict != BusVerdict.ACCEPT) {
-            return columns(at, "-", "-", "-", BusVerdict.toString(verdict));
+            return columns(place, "-", "-", "-", BusVerdict.toString(verdict));
         }
         String name = BusReport.typeName(frame);
         String sender = frame.layout().hasSender() ? String.valueOf(BusReport.text(frame.sender())) : "-";
-        return columns(at, frame.layout().label(), name == null ? "type " + frame.type() : name, sender, says(frame));
+        return columns(
+                place,
+                frame.layout().label(),
+                name == null ? "type " + frame.type() : name,
+                sender,
+                says(frame, showSecrets));
     }
 
-    private static String columns(long at, String layout, String type, String sender, String says) {
-        return String.format(Locale.ROOT, "%8d  %-6s  %-21s  %-40s  %s", at, layout, type, sender, says);
+    private static String columns(Place place, String layout, String type, String sender, String says) {
+        return String.format(Locale.ROOT, "%s  %-6s  %-21s  %-40s  %s", place.columns(), layout, type, sender, says);
     }
 
-    private static String says(BusFrame frame) {
+    private static String says(BusFrame frame, boolean showSecrets) {
         StringBuilder text = new StringBuilder();
         if (frame.layout().hasSender()) {
             header(frame, text);
@@ -53,7 +85,7 @@ final class BusText implements BusReport {
         if (!frame.layout().knows(type)) {
             add(text, "body of " + body.bytes().length() + " bytes");
         } else if (BusMessageType.isPing(type)) {
-            ping(frame, text);
+            ping(frame, text, showSecrets);
         } else if (type == BusMessageType.FAIL) {
             add(text, "failed " + BusReport.text(body.failedNode()));
         } else if (type == BusMessageType.UPDATE) {
@@ -93,12 +125,24 @@ final class BusText implements BusReport {
         }
     }
 
-    private static void ping(BusFrame frame, StringBuilder text) {
+    private static void ping(BusFrame frame, StringBuilder text, boolean showSecrets) {
         add(text, "gossip " + frame.gossipCount());
+        for (int i = 0; i < frame.gossipCount(); i++) {
+            GossipEntry entry = frame.gossip(i);
+            int failing = entry.flags() & (NodeFlags.PFAIL | NodeFlags.FAIL);
+            if (failing != 0) {
+                String ip = BusReport.text(entry.ip());
+                add(
+                        text,
+                        String.join(",", BusReport.flagNames(failing)) + " "
+                                + (ip == null ? BusReport.text(entry.node()) : new Address(ip, entry.port())));
+            }
+        }
         PingExtension extension = frame.extensions();
         while (extension.next()) {
             String name = extension.name();
-            add(text, (name == null ? "ext-" + extension.type() : name) + " " + value(extension));
+            String value = !showSecrets && BusReport.isSecret(extension) ? MASK : value(extension);
+            add(text, (name == null ? "ext-" + extension.type() : name) + " " + value);
         }
     }
 
@@ -119,7 +163,7 @@ final class BusText implements BusReport {
     }
 
     private static String quoted(byte[] bytes) {
-        return shortened(EscapedText.quote(bytes));
+        return shortened(EscapedText.quote(Arrays.copyOf(bytes, Math.min(bytes.length, SHOWN_CHARACTERS))));
     }
 
     private static String shortened(String text) {

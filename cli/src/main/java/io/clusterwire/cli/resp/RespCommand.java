@@ -1,5 +1,6 @@
 package io.clusterwire.cli.resp;
 
+import io.clusterwire.cli.capture.CaptureInput;
 import io.clusterwire.cli.console.ExitStatus;
 import io.clusterwire.cli.console.Input;
 import io.clusterwire.cli.console.Terminal;
@@ -22,13 +23,17 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code clusterwire resp}: prints the items of a RESP stream. */
+/** {@code clusterwire resp}: prints the items of a RESP stream, or the commands and replies of a packet capture. */
 @Command(
         name = "resp",
-        description = "Decodes a RESP stream: replies and pushes, or requests with --request.",
+        description = {
+            "Decodes a RESP stream: replies and pushes, or requests with --request.",
+            "In a packet capture (pcap, pcapng), pairs commands with replies and counts redirections."
+        },
         footer = {
             "",
             "Exit status: 0 success; 2 the input is not RESP or exceeds a limit; 3 it ends inside an item.",
+            "Captures also: 1 packets are cut or missing; 2 no RESP traffic; 3 the file is truncated.",
             "",
             "Example: printf '*2\\r\\n:1\\r\\n+OK\\r\\n' | clusterwire resp"
         },
@@ -52,13 +57,16 @@ public final class RespCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "FILE",
             arity = "0..1",
-            description = "File with a RESP stream. - or no FILE: standard input.")
+            description = "Capture, or file with a RESP stream. - or no FILE: standard input.")
     private String file = Input.STANDARD_INPUT;
 
-    @Option(names = "--protocol", paramLabel = "2|3", description = "Protocol of the replies (default: 3).")
+    @Option(
+            names = "--protocol",
+            paramLabel = "2|3",
+            description = "Protocol of the replies in a raw stream (default: 3).")
     private int protocol = 3;
 
-    @Option(names = "--request", description = "Decode requests instead of replies.")
+    @Option(names = "--request", description = "Decode a raw stream as requests instead of replies.")
     private boolean request;
 
     @Option(names = "--unauthenticated", description = "With --request: the client has not authenticated yet.")
@@ -68,14 +76,17 @@ public final class RespCommand implements Callable<Integer> {
             names = "--limit",
             paramLabel = "NAME=N",
             description =
-                    "A limit, repeatable. NAME: depth, bulk, elements, line, number, double, inline or arguments.")
-    private Map<String, Integer> limits = new LinkedHashMap<>();
+                    "A limit, repeatable. NAME: depth, bulk, elements, line, number, double, inline, arguments or reply.")
+    private Map<String, Long> limits = new LinkedHashMap<>();
 
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
             description = "One of: ${COMPLETION-CANDIDATES} (default: notation). tree prints like redis-cli.")
     private Format format = Format.notation;
+
+    @Option(names = "--show-secrets", description = "Do not mask passwords in a capture. Raw streams are never masked.")
+    private boolean showSecrets;
 
     /** Creates a command that reads from and writes to {@code terminal}. */
     public RespCommand(Terminal terminal) {
@@ -91,12 +102,17 @@ public final class RespCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--unauthenticated needs --request");
         }
         RespLimits all = RespLimits.DEFAULT;
-        for (Map.Entry<String, Integer> limit : limits.entrySet()) {
+        for (Map.Entry<String, Long> limit : limits.entrySet()) {
             all = limited(all, limit.getKey(), limit.getValue());
         }
         Stream stream = request ? new RequestLines(terminal.out(), format, all, !unauthenticated) : new Replies(all);
         try (InputStream in = Input.open(file, terminal)) {
-            return decode(in, stream);
+            CaptureInput input = new CaptureInput(file, in, terminal);
+            if (!input.isCapture()) {
+                return decode(input.raw(), stream);
+            }
+            RespLimits shown = limits.containsKey("reply") ? all : all.withReply(RespCapture.DEFAULT_SHOWN_BYTES);
+            return input.decode(new RespCapture(shown, new ExchangeOutput(terminal.out(), format, showSecrets)));
         } catch (IOException e) {
             throw Input.unreadable(file, e);
         }
@@ -133,7 +149,13 @@ public final class RespCommand implements Callable<Integer> {
         return ExitStatus.ENDS_EARLY;
     }
 
-    private RespLimits limited(RespLimits all, String name, int value) {
+    private RespLimits limited(RespLimits all, String name, long number) {
+        int value = (int) number;
+        if (value != number && !name.equals("reply")) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--limit " + name + ": " + number + " (expected: 0 to " + Integer.MAX_VALUE + ")");
+        }
         try {
             return switch (name) {
                 case "depth" -> all.withDepth(value);
@@ -144,11 +166,12 @@ public final class RespCommand implements Callable<Integer> {
                 case "double" -> all.withDoubleLine(value);
                 case "inline" -> all.withInline(value);
                 case "arguments" -> all.withArguments(value);
+                case "reply" -> all.withReply(number);
                 default ->
                     throw new ParameterException(
                             spec.commandLine(),
                             "--limit " + name
-                                    + ": no such limit (expected: depth, bulk, elements, line, number, double, inline or arguments)");
+                                    + ": no such limit (expected: depth, bulk, elements, line, number, double, inline, arguments or reply)");
             };
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), "--limit " + e.getMessage(), e);

@@ -81,7 +81,7 @@ class BusCommandTest {
     @ParameterizedTest
     @MethodSource("wellFormed")
     void shouldDumpEveryByteOfTheVectors(BusVectors.Row row) {
-        CliRun run = CliRun.with(row.bytes(), row.arguments("--format", "hex"));
+        CliRun run = CliRun.with(row.bytes(), row.arguments("--format", "hex", "--show-secrets"));
         String[] lines = run.lines();
         assertThat(lines[0]).startsWith("# 0  " + row.layout());
         int covered = 0;
@@ -279,11 +279,12 @@ class BusCommandTest {
     @Test
     void shouldTakeTheFamilyThatItIsTold() {
         byte[] frame = vector("ping-redis8-ext").bytes();
-        assertThat(CliRun.with(frame, "bus").out()).contains("internal-secret 5555");
-        assertThat(CliRun.with(frame, "bus", "--family", "redis").out()).contains("internal-secret 5555");
+        assertThat(CliRun.with(frame, "bus", "--show-secrets").out()).contains("internal-secret 5555");
+        assertThat(CliRun.with(frame, "bus", "--family", "redis").out()).contains("internal-secret (masked)");
         CliRun valkey = CliRun.with(frame, "bus", "--family", "valkey");
         assertThat(valkey.out()).endsWith("drop:strict-nul\n");
-        assertThat(CliRun.with(frame, "bus", "--family", "valkey", "--lenient").out())
+        assertThat(CliRun.with(frame, "bus", "--family", "valkey", "--show-secrets", "--lenient")
+                        .out())
                 .contains("client-ipv4 5555");
     }
 

@@ -1,0 +1,23 @@
+package io.clusterwire.cli.capture;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
+
+/** One direction of a TCP connection. */
+public record Flow(Address from, Address to) {
+    /** Returns the other direction. */
+    public Flow reversed() {
+        return new Flow(to, from);
+    }
+
+    /** Writes the members {@code from} and {@code to}. */
+    public void write(JsonGenerator json) throws IOException {
+        json.writeStringField("from", from.toString());
+        json.writeStringField("to", to.toString());
+    }
+
+    @Override
+    public String toString() {
+        return from + " > " + to;
+    }
+}

@@ -1,0 +1,54 @@
+package io.clusterwire.cli.resp;
+
+import io.clusterwire.cli.capture.Stamp;
+import io.clusterwire.resp.RespAggregate;
+import io.clusterwire.resp.RespText;
+import io.clusterwire.resp.RespType;
+import io.clusterwire.resp.RespValue;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * A command, reply or push in a capture.
+ *
+ * @param value the message; if it is not whole, an aggregate of the strings at its start, which can be empty
+ * @param whole false if it was cut or is too large
+ * @param memory an estimate of the bytes that it takes
+ */
+record Message(RespValue value, boolean whole, Stamp stamp, long memory) {
+    private static final int OVERHEAD = 64;
+
+    static Message of(RespValue value, boolean whole, Stamp stamp, int length) {
+        int parts =
+                value instanceof RespAggregate aggregate ? aggregate.children().size() : 0;
+        return new Message(value, whole, stamp, length + OVERHEAD * (3L + parts));
+    }
+
+    /** Returns the elements: the name and the arguments, if this is a command. */
+    List<RespValue> words() {
+        return value instanceof RespAggregate aggregate ? aggregate.children() : List.of();
+    }
+
+    /** Returns an element in lower case; empty if it is absent or not a string. */
+    String word(int index) {
+        return index < words().size() ? lowerCase(words().get(index)) : "";
+    }
+
+    static String lowerCase(RespValue value) {
+        return value instanceof RespText text ? text.text().toLowerCase(Locale.ROOT) : "";
+    }
+
+    boolean is(String name, String subcommand) {
+        return word(0).equals(name) && word(1).equals(subcommand);
+    }
+
+    boolean hasCommandShape() {
+        return value.type() == RespType.ARRAY
+                && !words().isEmpty()
+                && words().stream().allMatch(word -> word instanceof RespText && word.type() == RespType.BULK_STRING);
+    }
+
+    Message with(RespValue other) {
+        return new Message(other, whole, stamp, memory);
+    }
+}
