@@ -1,0 +1,72 @@
+package io.clusterwire.node;
+
+import static io.clusterwire.node.RequestFixture.NOW;
+import static io.clusterwire.node.RequestFixture.words;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.resp.command.CommandCursor;
+import io.clusterwire.resp.command.CommandTable;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RequestRouterTest {
+    /** The slot of {b} moves from node 0 to node 1. The key {b}1 exists everywhere. */
+    private static RequestFixture node(int index) {
+        RequestFixture node = new RequestFixture(index, "valkey 9.1.0");
+        node.stored.add("{b}1");
+        String open = "SETSLOT 3300 " + (index % 3 == 0 ? "MIGRATING #1" : "IMPORTING #0");
+        if (index < 3) {
+            assertThat(node.cluster(open)).isEqualTo("+OK");
+        } else {
+            assertThat(node.commands.executeFromPrimary(words("CLUSTER " + open), NOW))
+                    .isNull();
+        }
+        return node;
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        0, -, GET a, MOVED 15495 127.0.0.1:7002
+        0, -, MGET a b, CROSSSLOT
+        0, -, GET {b}1, null
+        0, -, GET b, ASK 3300 127.0.0.1:7001
+        0, -, MGET {b}1 b, TRYAGAIN
+        0, -, SPUBLISH b x, null
+        0, -, MIGRATE h 1 b 0 0, null
+        0, -, MIGRATE h 1 a 0 0, MOVED
+        0, -, FLUSHALL, null
+        1, -, GET b, MOVED 3300
+        1, asking, MGET b b, null
+        1, asking, MGET {b}1 b, TRYAGAIN
+        1, -, RESTORE-ASKING b 0 x, null
+        1, -, MIGRATE h 1 b 0 0, null
+        3, -, GET {b}1, MOVED 3300
+        3, readonly, GET {b}1, null
+        3, readonly, GET b, ASK 3300
+        3, readonly, SET {b}1 x, MOVED 3300
+        3, readonly, EVAL x 1 {b}1, MOVED 3300
+        3, readonly, EVAL_RO x 1 {b}1, null
+        3, -, MIGRATE h 1 {b}1 0 0, MOVED 3300
+        3, -, SSUBSCRIBE b, null
+        3, -, FLUSHALL, READONLY
+        3, -, NOSUCH, null
+        4, asking, SET b x, MOVED 3300
+        """)
+    void shouldDecideAboutCommands(int index, String mode, String request, String refusal) {
+        RequestFixture node = node(index);
+        CommandCursor command = new CommandCursor(CommandTable.builtIn()).read(words(request));
+        assertThat(String.valueOf(
+                        node.router.refusal(command, node.client, mode.equals("asking"), mode.equals("readonly"))))
+                .startsWith(refusal);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, {b}1 {b}1, null", "0, {b}1 b, TRYAGAIN", "0, b a, CROSSSLOT", "3, {b}1, MOVED", "3, , READONLY"})
+    void shouldDecideAboutTransactionsThatWrite(int index, String keys, String refusal) {
+        RequestFixture node = node(index);
+        List<byte[]> all = keys == null ? List.of() : List.of(words(keys));
+        assertThat(String.valueOf(node.router.refusal(all, true, node.client, false, true)))
+                .startsWith(refusal);
+    }
+}
