@@ -24,10 +24,6 @@
       <artifactId>clusterwire-node-core</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.clusterwire</groupId>
-      <artifactId>clusterwire-netty-resp</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
     </dependency>

@@ -1,0 +1,272 @@
+package io.clusterwire.netty.node;
+
+import io.clusterwire.node.NodeCommands;
+import io.clusterwire.node.NodeCore;
+import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.slot.NodeId;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.EventLoop;
+import io.netty.util.NetUtil;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A member of a Redis or Valkey cluster around a {@link Store}. It runs the cluster bus, keeps {@code nodes.conf}, authenticates and redirects clients, and
+ * executes HELLO, CLUSTER, publish and subscribe. The store gets the commands that are left.
+ *
+ * <pre>{@code
+ * NettyNode node = NettyNode.builder(store).port(7006).folder(Path.of("node7006")).start();
+ * node.meet("127.0.0.1", 7000);
+ * }</pre>
+ *
+ * <p>Thread-safe. Everything runs on one event loop, and a method that is called from another thread waits for it. Methods that need a running node throw
+ * {@link IllegalStateException} before its start and after its end.
+ */
+public final class NettyNode implements AutoCloseable {
+    private final Store store;
+    private final NodeLog log;
+    private final Settings settings;
+    private final CommandCatalog catalog;
+    private final Network network;
+    private final Listeners listeners;
+    private final NodeFolder folder;
+    private final Lifetime lifetime;
+    private @Nullable Member member;
+    private @Nullable ClientPort clients;
+
+    NettyNode(NodeBuilder builder) throws IOException {
+        store = builder.store;
+        catalog = new CommandCatalog(store);
+        network = new Network(builder);
+        log = new NodeLog(builder.logger);
+        lifetime = new Lifetime(network, log);
+        try {
+            folder = NodeFolder.lock(builder.folder);
+            lifetime.onEnd(save -> folder.unlock());
+            listeners = new Listeners(builder, network);
+            log.name(listeners.address());
+            settings = new Settings(
+                    builder, listeners.announce(builder), listeners.address().getPort());
+        } catch (IOException | RuntimeException e) {
+            lifetime.endAndWait(false);
+            throw e;
+        }
+    }
+
+    /**
+     * {@return a builder for a node on free ports of the loopback address, without a folder, a password or TLS}
+     *
+     * @param store the data; it belongs to one node at a time
+     */
+    public static NodeBuilder builder(Store store) {
+        return new NodeBuilder(store);
+    }
+
+    /**
+     * Starts a node from {@link NodeBuilder#bind}. If that fails, the node is closed.
+     *
+     * @param cluster the members of a new cluster, this one with the flag {@code myself}: it serves at once, without the two seconds that a restarted primary
+     *     waits. Null for a node that knows no other. Ignored if the folder has a {@code nodes.conf}
+     * @return this node
+     * @throws IOException if {@code nodes.conf} is malformed or cannot be written, or the store cannot load its data
+     * @throws IllegalStateException if the node has been started before
+     */
+    public NettyNode start(@Nullable ClusterView cluster) throws IOException {
+        if (lifetime.call(() -> member != null)) {
+            throw new IllegalStateException("node " + address() + " has been started before");
+        }
+        try {
+            lifetime.run(() -> begin(cluster));
+            return this;
+        } catch (RuntimeException e) {
+            lifetime.endAndWait(false);
+            if (e instanceof UncheckedIOException failure) {
+                throw failure.getCause();
+            }
+            throw e;
+        }
+    }
+
+    private void begin(@Nullable ClusterView cluster) {
+        try {
+            Subscriptions subscriptions = new Subscriptions();
+            Member started =
+                    new Member(settings.options, cluster, store, folder, network, lifetime, subscriptions, log);
+            member = started;
+            clients = new ClientPort(started, catalog, settings, subscriptions, network, lifetime, log);
+            store.start(this);
+            lifetime.onEnd(store::stop);
+            started.start();
+            listeners.accept(clients::accept, started.bus::accept);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** {@return where clients connect} */
+    public InetSocketAddress address() {
+        return listeners.address();
+    }
+
+    /** {@return the port on which the node listens for other nodes} */
+    public int busPort() {
+        return listeners.busPort();
+    }
+
+    /** {@return the loop on which the node calls its store} */
+    public EventLoop eventLoop() {
+        return network.loop;
+    }
+
+    /** {@return the id of this node; it changes with CLUSTER RESET HARD} */
+    public NodeId id() {
+        return call(core -> core.state().id());
+    }
+
+    /** {@return the cluster as this node sees it now} */
+    public ClusterView view() {
+        return call(core -> core.state().view());
+    }
+
+    /** {@return whether the node reports the cluster state ok} */
+    public boolean isServing() {
+        return call(core -> core.state().isServing());
+    }
+
+    /**
+     * Introduces this node to another one, and so to its cluster. Returns before the other node has replied: {@link #view} shows the result.
+     *
+     * @param host address or name of the other node, looked up in the calling thread
+     * @param port its client port; its bus port must be 10000 above. Otherwise use {@link NodeCommands#meet} in {@link #call}
+     * @throws IllegalArgumentException if the name is unknown or the port is out of range
+     */
+    public void meet(String host, int port) {
+        InetAddress ip = new InetSocketAddress(host, port).getAddress();
+        String refusal = ip == null
+                ? "unknown host: " + host
+                : this.<@Nullable String>call(core -> core.commands()
+                        .meet(
+                                NetUtil.toAddressString(ip),
+                                port,
+                                port + Listeners.BUS_PORT_INCREMENT,
+                                System.currentTimeMillis()));
+        if (refusal != null) {
+            throw new IllegalArgumentException(refusal);
+        }
+    }
+
+    /**
+     * Uses the core on the event loop. Before that, the core gets the store's progress; afterwards its events are executed, which can call the store.
+     *
+     * @param <T> type of the result
+     * @param use reads the state or gives commands, with {@link System#currentTimeMillis} as the time; its exceptions reach the caller
+     * @return what it returns
+     */
+    public <T extends @Nullable Object> T call(Function<NodeCore, T> use) {
+        return lifetime.call(() -> started(member).call(use));
+    }
+
+    /**
+     * Changes {@code requirepass} and {@code masterauth}. Clients that have authenticated stay connected.
+     *
+     * @param password empty for none
+     */
+    public void password(String password) {
+        lifetime.run(() -> settings.password(password));
+    }
+
+    /** {@return {@code masterauth}, the password that a replicating store sends to its primary; empty for none} */
+    public String primaryPassword() {
+        return lifetime.call(settings::primaryPassword);
+    }
+
+    /**
+     * {@return whether a replica is about to take over from this primary} Writes of clients wait during this time, and the store must make no change of its
+     * own, such as deleting an expired key.
+     */
+    public boolean isFailingOver() {
+        return lifetime.call(() -> started(member).pauses.isFailingOver());
+    }
+
+    /**
+     * Makes the writes of all clients wait, for example while keys are copied to another node. Reads continue.
+     *
+     * @param until ends the pause when it completes, normally or not, in any thread
+     */
+    public void pauseWrites(CompletionStage<?> until) {
+        lifetime.run(() -> started(member).pauses.hold(until));
+    }
+
+    /**
+     * Connects to another node, for replication or to move keys: on this node's loop, from its address, and with its {@link NodeBuilder#clusterTls}. The
+     * connection is closed when the node ends or is isolated.
+     *
+     * @param remote the other node
+     * @param handler added to the pipeline
+     * @return the attempt; if it fails, its channel is closed
+     */
+    public ChannelFuture connect(InetSocketAddress remote, ChannelHandler handler) {
+        return lifetime.call(() -> network.connect(remote, handler));
+    }
+
+    /**
+     * Cuts this node off from the other nodes, or ends that. Connections of the bus, of replicas and from {@link #connect} are closed and refused. Clients stay.
+     *
+     * @param isolated false to let the nodes connect again
+     */
+    public void isolate(boolean isolated) {
+        lifetime.run(() -> network.isolate(isolated));
+    }
+
+    /** Closes the connections of all clients, subscribers included, but not those of replicas. */
+    public void closeClients() {
+        lifetime.run(() -> started(clients).closeClients());
+    }
+
+    /** {@return false once the node has begun to end} */
+    public boolean isRunning() {
+        return lifetime.isRunning();
+    }
+
+    /**
+     * {@return a future that completes when the node has ended and its ports and folder are free} It fails with the cause if the node ended by itself, for
+     * example because {@code nodes.conf} could not be written, or if {@link Store#stop} failed.
+     */
+    public CompletableFuture<@Nullable Void> ended() {
+        return lifetime.ended();
+    }
+
+    /** Ends the node as {@link #close} does, except that the store is not asked to save. No request is executed after it has returned. */
+    public void kill() {
+        lifetime.endAndWait(false);
+    }
+
+    /**
+     * Closes all connections, stops the store, and frees the ports and the folder. On the event loop, the ports become free after the method has returned.
+     * Further calls only wait for the end.
+     *
+     * @throws UncheckedIOException if the store could not save
+     */
+    @Override
+    public void close() {
+        Throwable failure = lifetime.endAndWait(true);
+        if (failure != null) {
+            throw new UncheckedIOException(
+                    failure.getMessage(), failure instanceof IOException cause ? cause : new IOException(failure));
+        }
+    }
+
+    private <T> T started(@Nullable T part) {
+        if (part == null) {
+            throw new IllegalStateException("node " + address() + " has not been started");
+        }
+        return part;
+    }
+}

@@ -1,0 +1,52 @@
+package io.clusterwire.netty.node;
+
+import io.clusterwire.node.ClusterHandler;
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.slot.NodeId;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A store that can hold a copy of another node's data, and so can be elected when that node fails. How the data is copied is up to the store. A node with
+ * any other store refuses CLUSTER REPLICATE.
+ */
+public interface ReplicatingStore extends Store {
+    /**
+     * How far the data of a node is.
+     *
+     * @param source the primary with which the data was last synchronised; null for a primary, and before the first copy is complete
+     * @param offset position in the history of changes, unsigned. A replica with all changes has exactly the offset of its primary. Clients are told of a
+     *     replica only if its offset is not 0
+     * @param dataTime until when a replica's data is known to be current, in milliseconds since 1970: the present while it follows its primary; 0 for never
+     */
+    record Progress(@Nullable NodeId source, long offset, long dataTime) {}
+
+    /**
+     * Starts to copy the data of a primary, or stops. Called after {@link #start}, and whenever the primary or its address changes.
+     *
+     * @param primary its id, host and client port; null if this node is a primary
+     */
+    void follow(@Nullable ClusterNode primary);
+
+    /**
+     * Returns the progress. Called at least every 100 milliseconds, and before frames of other nodes are handled. The offset of a primary includes the writes
+     * whose replies are outstanding, and must not change while {@link NettyNode#isFailingOver}.
+     *
+     * @return the progress; null if this replica's copy is unusable: it then starts no election by itself and serves no reads
+     */
+    @Nullable
+    Progress progress();
+
+    /**
+     * Sends a CLUSTER SETSLOT to the replicas, which pass it to {@link ClusterHandler#executeFromPrimary}. Called if the node follows Valkey 8.0 or later.
+     * The default sends nothing, as Redis does: a successor then does not know which slots were moving.
+     *
+     * @param command name and arguments; not to be changed
+     * @param timeoutMillis how long the replicas may take, 0 for no limit
+     * @return whether they have confirmed it in time; only then this node executes the command
+     */
+    default CompletionStage<Boolean> sendToReplicas(byte[][] command, long timeoutMillis) {
+        return CompletableFuture.completedStage(true);
+    }
+}

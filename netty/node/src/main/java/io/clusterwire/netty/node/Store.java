@@ -1,0 +1,74 @@
+package io.clusterwire.netty.node;
+
+import io.clusterwire.node.SlotKeys;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The data behind a {@link NettyNode}. All methods except {@link #commands} are called on the node's event loop, one at a time, and must not block it for
+ * long: other nodes take a node that is silent for the node timeout as failed.
+ *
+ * <p>An exception during a request is logged, and its client gets an error. An exception at any other time ends the node.
+ *
+ * @see ReplicatingStore
+ * @see TransactionalStore
+ */
+public interface Store extends SlotKeys {
+    /**
+     * Executes a command, and replies exactly once. The client has authenticated, this node serves the keys, and writes are not paused.
+     *
+     * @param request the command and the destination of the reply
+     */
+    void execute(Request request);
+
+    /**
+     * Deletes all keys of a slot, because another node owns it now.
+     *
+     * @param slot 0..16383
+     */
+    void drop(int slot);
+
+    /**
+     * Declares the commands of this store. The node then refuses other commands and wrong numbers of arguments, lists the commands in its reply to COMMAND, and
+     * finds the keys of those that servers do not have. A declared command replaces one of the node with the same name. Called once, by the builder.
+     *
+     * @return the commands; empty (the default) to receive every command that the node does not execute itself
+     */
+    default List<CommandDescription> commands() {
+        return List.of();
+    }
+
+    /**
+     * Loads the data. The folder is locked, and no connection has been accepted yet. Afterwards the node drops the keys of slots that other nodes own, and a
+     * primary takes the slots without an owner that have keys.
+     *
+     * @param node the node of this store
+     * @throws IOException if the data cannot be loaded; the node does not start, and {@link #stop} is not called
+     */
+    default void start(NettyNode node) throws IOException {}
+
+    /**
+     * Ends the store. All connections are closed, the folder is still locked, and no other call follows.
+     *
+     * @param save false after {@link NettyNode#kill}
+     * @throws IOException if the data cannot be saved; {@link NettyNode#close} and {@link NettyNode#ended} report it
+     */
+    default void stop(boolean save) throws IOException {}
+
+    /**
+     * Adds to the reply to INFO, or changes it.
+     *
+     * @param sections the fields by section, such as {@code Replication}; all maps are modifiable
+     */
+    default void info(Map<String, Map<String, Object>> sections) {}
+
+    /**
+     * {@return a text to append to the error for an unknown command, such as what to use instead; empty (the default) for none}
+     *
+     * @param command the name in lower case; a subcommand follows its command and a bar
+     */
+    default String explainUnknown(String command) {
+        return "";
+    }
+}

@@ -1,0 +1,144 @@
+package io.clusterwire.netty.node;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+
+/** The transaction of one client. Commands between MULTI and EXEC are queued; EXEC runs them without others in between, unless a watched key has changed. */
+final class Transaction {
+    static final String COMMANDS = """
+        multi 1 noscript,loading,stale,fast,allow_busy
+        exec 1 noscript,loading,stale,skip_slowlog
+        discard 1 noscript,loading,stale,fast,allow_busy
+        watch -2 noscript,loading,stale,fast,allow_busy 1 -1 1
+        unwatch 1 noscript,loading,stale,fast,allow_busy
+        """;
+    private static final Set<String> NOT_QUEUED = Set.of("multi", "exec", "discard", "watch", "quit", "reset");
+    private static final int ENTRY_OVERHEAD = 128;
+
+    private final LongConsumer budget;
+    private Map<ByteBuffer, Object> watched = new HashMap<>();
+    private List<Runnable> queue = new ArrayList<>();
+    private List<byte[]> keys = new ArrayList<>();
+    private long memory;
+    private boolean isOpen;
+    private boolean isRunning;
+    private boolean isWrite;
+    private boolean isFailed;
+
+    Transaction(LongConsumer budget) {
+        this.budget = budget;
+    }
+
+    /** Whether the client has sent MULTI. */
+    boolean isOpen() {
+        return isOpen;
+    }
+
+    boolean isRunning() {
+        return isRunning;
+    }
+
+    /** Whether a queued command writes. */
+    boolean isWrite() {
+        return isWrite;
+    }
+
+    /** The keys of all queued commands. */
+    List<byte[]> keys() {
+        return keys;
+    }
+
+    /** A command was refused: EXEC will not run the others. */
+    void fail() {
+        isFailed = isOpen;
+    }
+
+    boolean queues(String name) {
+        return isOpen && !NOT_QUEUED.contains(name);
+    }
+
+    void queue(Request request, Consumer<Request> handler, List<byte[]> commandKeys, boolean writes) {
+        if (!isFailed) {
+            queue.add(() -> request.client.execute(request, handler));
+            keys.addAll(commandKeys);
+            isWrite |= writes;
+            charge(request.from(0).stream()
+                    .mapToLong(word -> (long) word.length + ClientConnection.ARGUMENT_OVERHEAD)
+                    .sum());
+        }
+    }
+
+    void execute(Request request, TransactionalStore store) {
+        switch (request.name()) {
+            case "exec" -> {
+                CommandException.require(isOpen, "ERR EXEC without MULTI");
+                run(request, store);
+                return;
+            }
+            case "multi" -> {
+                CommandException.require(!isOpen, "ERR MULTI calls can not be nested");
+                isOpen = true;
+            }
+            case "discard" -> {
+                CommandException.require(isOpen, "ERR DISCARD without MULTI");
+                discard();
+            }
+            case "watch" -> {
+                CommandException.require(!isOpen, "ERR WATCH inside MULTI is not allowed");
+                for (byte[] key : request.from(1)) {
+                    if (request.channel().isOpen()
+                            && watched.putIfAbsent(ByteBuffer.wrap(key), store.version(key)) == null) {
+                        charge(key.length);
+                    }
+                }
+            }
+            default -> discard(); // UNWATCH, which never runs while commands are queued.
+        }
+        request.replyOk();
+    }
+
+    @SuppressWarnings("ByteBufferBackingArray") // Each buffer wraps a whole array.
+    private void run(Request request, TransactionalStore store) {
+        List<Runnable> commands = queue;
+        Map<ByteBuffer, Object> versions = watched;
+        boolean isAborted = isFailed;
+        discard();
+        CommandException.require(!isAborted, "EXECABORT Transaction discarded because of previous errors.");
+        if (versions.entrySet().stream()
+                .anyMatch(each ->
+                        !each.getValue().equals(store.version(each.getKey().array())))) {
+            request.reply().nullArray();
+            return;
+        }
+        request.reply().array(commands.size());
+        isRunning = true;
+        try {
+            store.transaction(() -> commands.forEach(Runnable::run));
+        } finally {
+            isRunning = false;
+        }
+    }
+
+    private void charge(long bytes) {
+        memory += bytes + ENTRY_OVERHEAD;
+        budget.accept(bytes + ENTRY_OVERHEAD);
+    }
+
+    /** Forgets the queued commands and the watched keys. */
+    void discard() {
+        queue = new ArrayList<>();
+        keys = new ArrayList<>();
+        watched = new HashMap<>();
+        budget.accept(-memory);
+        memory = 0;
+        isOpen = false;
+        isWrite = false;
+        isFailed = false;
+    }
+}

@@ -1,0 +1,11 @@
+/** A member of a Redis or Valkey cluster on Netty, around a store of your own. */
+@SuppressWarnings({"requires-automatic", "requires-transitive-automatic"}) // Netty 4.1 jars are automatic modules
+module io.clusterwire.netty.node {
+    requires transitive io.clusterwire.node;
+    requires transitive io.netty.handler;
+    requires transitive io.netty.transport;
+    requires io.netty.codec;
+    requires static transitive org.jspecify;
+
+    exports io.clusterwire.netty.node;
+}

@@ -1,0 +1,160 @@
+package io.clusterwire.netty.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.clusterwire.node.NodeOptions;
+import io.clusterwire.nodes.ServerVersion;
+import io.clusterwire.resp.RespText;
+import io.clusterwire.testing.PlainClient;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RequestsTest extends NodeFixture {
+    @Test
+    void shouldKeepRepliesInOrderWhateverTheStoreDoes() throws Exception {
+        NettyNode node = serving(builder());
+        PlainClient client = connect(node);
+        client.write("PING\r\nLATE\r\nBROKEN\r\nSILENT\r\nSET k\r\nNOSUCH x\r\nSET k v\r\n");
+        assertThat(client.read()).isEqualTo("+PONG");
+        assertThat(connect(node).call("GET k")).isEmpty();
+
+        store.late.complete(RespText.bulk("at last"));
+
+        for (String reply : List.of(
+                "at last",
+                "-ERR 'broken' failed",
+                "-ERR 'silent' failed",
+                "-ERR wrong number of arguments for 'set'",
+                "-ERR unknown command 'NOSUCH'",
+                "+OK")) {
+            assertThat(client.read()).startsWith(reply);
+        }
+        awaitLog("broken on purpose");
+    }
+
+    @Test
+    void shouldReplyWithTheErrorOfAFailedStage() throws Exception {
+        store.late.completeExceptionally(new CommandException("BUSY try\r\nlater"));
+        assertThat(connect(serving(builder())).call("LATE")).isEqualTo("-BUSY try  later");
+    }
+
+    @Test
+    void shouldRequireThePassword() throws Exception {
+        NettyNode node = serving(builder().password("\u00e4"));
+        PlainClient client = connect(node);
+        for (String command : List.of("SET k v", "NOSUCH", "CLUSTER RESET", "HELLO 3", "SUBSCRIBE a", "CONFIG GET *")) {
+            assertThat(client.call(command)).startsWith("-NOAUTH");
+        }
+        assertThat(client.call("AUTH a")).startsWith("-WRONGPASS");
+        assertThat(client.call("HELLO 3 AUTH default \u00c3\u00a4")).contains("proto, :3");
+        node.password("next");
+        assertThat(client.call("RESET")).isEqualTo("+RESET");
+        assertThat(client.call("PING")).startsWith("-NOAUTH");
+        assertThat(client.call("AUTH next")).isEqualTo("+OK");
+    }
+
+    @Test
+    void shouldNotLetANameForgeALine() throws Exception {
+        PlainClient client = connect(serving(builder()));
+        for (String command :
+                List.of("CLIENT SETNAME", "HELLO 3 SETNAME", "CLIENT SETINFO lib-name", "CLIENT SETINFO lib-ver")) {
+            assertThat(client.call(command + " a\nid=9")).contains("cannot contain spaces, newlines");
+        }
+        assertThat(client.call("CLIENT LIST")).hasLineCount(1).contains(" name= ", "resp=2");
+    }
+
+    @Test
+    void shouldRouteDeclaredCommands() throws Exception {
+        PlainClient client = connect(
+                closing(builder(declaring("mine -2 write 1 -1 1\ntime 2")).start()));
+        assertThat(client.call("MINE a")).startsWith("-CLUSTERDOWN");
+        assertThat(client.call("TIME")).startsWith("-ERR wrong number");
+        assertThat(client.call("GET a")).startsWith("-ERR unknown command");
+        assertThat(client.call("COMMAND INFO mine")).isEqualTo("[[mine, :-2, [+write], :1, :-1, :1, []]]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "mine",
+                "mine x",
+                "mine 0",
+                "mine 2 write 1",
+                "mine 2 write 1 1 0",
+                "mine 2 movablekeys",
+                "mine|set 3 write 2 2 1"
+            })
+    void shouldRefuseADeclarationThatCannotBeRouted(String line) {
+        assertThatThrownBy(builder(declaring(line))::start)
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("mine");
+    }
+
+    private static Store declaring(String table) {
+        return new TestStore() {
+            @Override
+            public List<CommandDescription> commands() {
+                return CommandDescription.parse(table);
+            }
+        };
+    }
+
+    @Test
+    void shouldHoldWritesButNotReadsDuringAPause() throws Exception {
+        NettyNode node = serving(builder());
+        CompletableFuture<Void> pause = new CompletableFuture<>();
+        node.pauseWrites(pause);
+        PlainClient writer = connect(node);
+        writer.write("PING\r\nSET k v\r\nGET k\r\n");
+        assertThat(writer.read()).isEqualTo("+PONG");
+        assertThat(connect(node).call("GET k")).isEmpty();
+        pause.cancel(false);
+        assertThat(writer.read() + writer.read()).isEqualTo("+OKv");
+    }
+
+    @Test
+    void shouldDeliverMessagesBetweenReplies() throws Exception {
+        PlainClient client = connect(serving(builder()));
+        client.call("HELLO 3");
+        assertThat(client.call("SUBSCRIBE news")).isEqualTo("[subscribe, news, :1]");
+        assertThat(client.call("PSUBSCRIBE n*")).isEqualTo("[psubscribe, n*, :2]");
+        client.call("MULTI");
+        client.call("PUBLISH news x");
+        assertThat(client.call("EXEC")).isEqualTo("[:2]");
+        assertThat(client.read() + client.read()).isEqualTo("[message, news, x][pmessage, n*, news, x]");
+        assertThat(client.call("PUNSUBSCRIBE")).isEqualTo("[punsubscribe, n*, :1]");
+        assertThat(client.call("PUBLISH nothing x")).isEqualTo(":0");
+    }
+
+    @Test
+    void shouldDropKeysAndShardChannelsOfALostSlot() throws Exception {
+        NettyNode node = serving(builder());
+        NettyNode other = joining(builder(new TestStore()), node);
+        PlainClient client = connect(node);
+        client.call("SET b 1");
+        client.call("SET a 1");
+        client.call("SSUBSCRIBE b");
+        PlainClient operator = connect(other);
+        assertThat(operator.call("CLUSTER REPLICATE " + node.id())).contains("does not replicate");
+
+        operator.call("CLUSTER SETSLOT 3300 IMPORTING " + node.id());
+        operator.call("CLUSTER SETSLOT 3300 NODE " + other.id());
+
+        assertThat(client.read()).isEqualTo("[sunsubscribe, b, :0]");
+        assertThat(client.call("GET b"))
+                .isEqualTo("-MOVED 3300 127.0.0.1:" + other.address().getPort());
+        assertThat(store.values).containsOnlyKeys("a");
+    }
+
+    @Test
+    void shouldAnnounceOtherAddresses() throws Exception {
+        NodeOptions options = NodeOptions.of(ServerVersion.valkey(9, 1, 0)).ip("127.0.0.9");
+        NettyNode node = serving(builder().options(options).announcePorts(1234, 0, 5678));
+        assertThat(node.address().getAddress().isLoopbackAddress()).isTrue();
+        assertThat(connect(node).call("CLUSTER NODES")).contains("127.0.0.9:1234@5678");
+    }
+}
