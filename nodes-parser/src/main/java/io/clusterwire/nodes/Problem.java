@@ -73,6 +73,8 @@ public record Problem(String code, int line, String place, String detail, String
     public static final String TOO_MANY_PROBLEMS = "too-many-problems";
     /** A reply in a terminal log that is no topology, or that is an error or cannot be read. It is left out. */
     public static final String SKIPPED_REPLY = "skipped-reply";
+    /** An input exceeds a limit of its reader. The problem names the limit. */
+    public static final String TOO_LARGE = "too-large";
 
     /**
      * Checks the members.

@@ -38,14 +38,14 @@ final class ClientLog {
             Pattern.compile("RedisClusterNode\\w* ?\\[uri=(.{0,300}?), ?nodeId='([^']{1,64})'(.{0,600}?)"
                     + "(?:slot count=([0-9]{1,5})|(?=RedisClusterNode|$))");
     private static final Pattern URI =
-            Pattern.compile("host='([^']*)', port=([0-9]{1,5})|//(?:[^@\\]]*@)?([^\\s/?]*):([0-9]{1,5})");
+            Pattern.compile("host='([^']*)', port=([0-9]{1,5})|//(?:[^@\\]]*+@)?+([^\\s/?]*):([0-9]{1,5})");
     private static final Pattern PRIMARY = Pattern.compile("slaveOf='([0-9a-zA-Z]{2,64})'");
     private static final Pattern EPOCH = Pattern.compile("configEpoch=([0-9]{1,18})");
     private static final Pattern FLAGS = Pattern.compile("flags=\\[([A-Z_, ]*)\\]");
     private static final Pattern RANGE = Pattern.compile("slots ([0-9]{1,5})~([0-9]{1,5}) served by |" + GO_RANGE);
     private static final Pattern GO_END = Pattern.compile("^[\\]}]|\\}\\]?\\}");
     private static final Pattern SERVED_BY =
-            Pattern.compile("(?:([0-9a-z]{40})\"?,? )?(?:Addr:\"?)?([^\\s,'\"\\[\\]{}]+:[0-9]{1,5})(?![\\w.])");
+            Pattern.compile("(?:([0-9a-z]{40})\"?,? )?(?:Addr:\"?|(?<![^\\s,'\"\\[\\]{}]))([^\\s,'\"\\[\\]{}]{1,255}:[0-9]{1,5})(?![\\w.])");
     private static final int LAST_SLOT = 16383;
 
     private ClientLog() {}

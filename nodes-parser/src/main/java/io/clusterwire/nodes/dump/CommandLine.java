@@ -2,12 +2,14 @@ package io.clusterwire.nodes.dump;
 
 import io.clusterwire.nodes.Endpoint;
 import io.clusterwire.nodes.Problem;
-import io.clusterwire.slot.internal.Escaped;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,69 +22,155 @@ import org.jspecify.annotations.Nullable;
  * $ cat nodes.conf
  * </pre>
  *
- * @param name the file that is printed, or the pod or container that runs the command; empty if there is none
+ * @param name the file that is printed, or the pod if no node is named; empty if there is neither
+ * @param pod the pod or container that runs the command; empty if there is none
  * @param queried the node that is queried; null if unknown
+ * @param client the client and its options; null inside a client that an earlier command started
+ * @param action what the command does
  */
-record CommandLine(String name, @Nullable Endpoint queried) {
-    private static final Pattern FILTER = Pattern.compile("\\| *(?:[ef]?grep|head|tail|awk|sed)\\b.*");
+record CommandLine(String name, String pod, @Nullable Endpoint queried, @Nullable ClientOptions client, Action action) {
+    /** What a command does, as far as reading depends on it. */
+    enum Action {
+        /** Prints the nodes, and then changes the cluster. */
+        LIST_THEN_CHANGE("(?:--cluster|redis-trib.rb) (?:fix|reshard|rebalance|add-node)"),
+        CHANGE("cluster (?:failover|meet|forget|replicate|reset|(?:add|del|flush|migrate)slots(?:range)?|setslot|bumpepoch"
+                + "|set-config-epoch|migration import)|(?:--cluster|redis-trib.rb) (?:create|del-node)|shutdown|debug segfault"
+                + "|p?kill|(?:docker|docker-compose|compose|systemctl) (?:stop|start|restart|pause)|delete pods?"),
+        NODES("cluster nodes"),
+        DBSIZE("dbsize"),
+        OTHER("");
 
+        private final Pattern words;
+
+        Action(String words) {
+            this.words = Pattern.compile(" (?:" + words + ") ");
+        }
+    }
+
+    static final CommandLine NONE = new CommandLine("", "", null, null, Action.OTHER);
+
+    private static final String COLLECTED = "# clusterwire nodes collect";
+    private static final String CALLING = ">>> Calling ";
+    private static final int MAX_WORDS = 10_000;
+    private static final Pattern FILTER = Pattern.compile("\\| *+(?:[ef]?grep|head|tail|awk|sed)\\b.*");
     private static final Pattern CLIENT_PROMPT =
-            Pattern.compile("(\\S{1,255}:[0-9]{1,5})(?:\\[[0-9]+\\])?(?:\\([A-Za-z ]+\\))?>(?: .*|)|not connected>.*");
-    private static final Pattern SHELL_PROMPT =
-            Pattern.compile("(?:\\S{1,100}@[^$#]{1,100}|\\[[^\\]]{1,100}\\]|\\S{0,40})\\$(?:"
-                    + " .*|)|(?:\\S{1,100}@[^$#]{1,100}|\\[[^\\]]{1,100}\\])#(?: .*|)"
-                    + "|(?:PS )?[A-Z]:\\\\[^>]{0,200}>.*");
-    private static final List<String> CLIENTS = List.of("redis-cli", "valkey-cli", "keydb-cli", "redis-trib");
-    private static final Pattern CAT = Pattern.compile("(?:.* )?cat +([^\\s|;&]+)");
-    private static final Pattern HOST = Pattern.compile("(?: -h +|://(?:[^@/ ]*@)?)([^\\s:/]+)");
-    private static final Pattern PORT = Pattern.compile("(?: -p +|://[^ ]*:)([0-9]{1,5})");
-    private static final Pattern NODE_OF_TOOL = Pattern.compile(
-            "(?:--cluster|redis-trib\\S*) +(?:check|info|fix|reshard|rebalance|call)\\b.*? (\\S+:[0-9]{1,5})\\b");
-    private static final Pattern POD = Pattern.compile(
-            " exec +(?:--?(?:n|c|u|namespace|container|user)[ =]\\S+ +|--?[a-z]+ +)*([a-zA-Z0-9][\\w./-]*)(?= |$)");
+            Pattern.compile("(\\S{1,255}:[0-9]{1,5})(?:\\[[0-9]++\\])?(?:\\([A-Za-z ]++\\))?>(?: |$)|not connected>");
+    private static final Pattern SHELL_PROMPT = Pattern.compile(
+            "(?:(?:[^\\s@]{1,100}+@[^$#]{1,100}+|\\[[^\\]]{1,100}+\\])[$#]|\\S{0,40}\\$)(?: |$)|(?:PS )?[A-Z]:\\\\[^>]{0,200}+>");
+    private static final List<String> PROMPT_ENDS = List.of("$", "#", ">");
 
-    /** The command in a line without blanks around it; null if there is none. */
-    static @Nullable CommandLine of(String line) {
-        if (line.indexOf('>') > 0) {
-            Matcher prompt = CLIENT_PROMPT.matcher(line);
-            if (prompt.matches()) {
-                return new CommandLine("", prompt.group(1) == null ? null : Addresses.parse(prompt.group(1)));
-            }
+    /** Has a group for the value of an option in quotes. Other quotes enclose whole commands, and separate words. */
+    private static final Pattern WORD = Pattern.compile(
+            "(?<=(?:-a|-pass|cert|certdir|-key) )[\"']([^\"']*+)[\"']|[^\\s\"'`|;&]++");
+
+    private static final Set<String> TOOL_COMMANDS = Set.of("check", "info", "fix", "reshard", "rebalance", "call");
+    private static final Set<String> EXEC_OPTIONS = Set.of("-n", "-c", "-u", "-e", "--namespace", "--container", "--user", "--env");
+    private static final Pattern POD = Pattern.compile("[a-zA-Z0-9][\\w./-]*+");
+    private static final Pattern PORT = Pattern.compile("[0-9]{1,5}");
+
+    /** Whether a line without blanks around it has a command. */
+    static boolean isCommand(SearchedText line) {
+        return line.containsAny(ClientOptions.PROGRAMS) || line.contains("redis-trib") || (line.containsAny(PROMPT_ENDS) && hasPrompt(line.text));
+    }
+
+    private static boolean hasPrompt(String line) {
+        return line.startsWith(COLLECTED) || line.startsWith(CALLING) || CLIENT_PROMPT.matcher(line).lookingAt() || SHELL_PROMPT.matcher(line).lookingAt();
+    }
+
+    /** Reads a line that has a command. */
+    static CommandLine of(String text) {
+        String line = text.strip();
+        List<String> words = words(line);
+        int program = 0;
+        while (program < words.size() && ClientOptions.program(words.get(program)).isEmpty()) {
+            program++;
         }
-        boolean client = CLIENTS.stream().anyMatch(line::contains);
-        if (!client && line.indexOf('$') < 0 && line.indexOf('#') < 1 && line.indexOf('>') < 1) {
-            return null;
+        String pod = pod(words);
+        // A sentence that mentions a command does not show that it was run.
+        boolean run = hasPrompt(line) || !pod.isEmpty() || (program <= 1 && line.indexOf('`') < 0);
+        Action action = action(words, run);
+        Matcher prompt = CLIENT_PROMPT.matcher(line);
+        if (prompt.lookingAt()) {
+            return new CommandLine("", "", prompt.group(1) == null ? null : Addresses.parse(prompt.group(1)), null, action);
         }
-        return client || SHELL_PROMPT.matcher(line).matches() ? ofShell(line) : null;
+        if (line.startsWith(CALLING)) {
+            return new CommandLine("", "", null, null, action);
+        }
+        List<String> call = program < words.size() ? words.subList(program, words.size()) : words;
+        Endpoint seed = nodeOfTool(call);
+        String file = seed == null && program == words.size() ? after("cat", words) : "";
+        Endpoint queried = seed != null || !file.isEmpty() ? seed : address(call);
+        return new CommandLine(file.isEmpty() && queried == null ? pod : file, pod, queried, ClientOptions.of(call), action);
     }
 
     /** The part of a command that can remove lines from its output, as a problem. */
     static Optional<Problem> filter(String command, int line) {
         Matcher filter = FILTER.matcher(command);
         return filter.find()
-                ? Optional.of(
-                        new Problem(Problem.FILTERED_OUTPUT, line, "", Escaped.of(filter.group()), "the whole output"))
+                ? Optional.of(new Problem(Problem.FILTERED_OUTPUT, line, "", Passwords.quote(filter.group()), "the whole output"))
                 : Optional.empty();
     }
 
-    private static CommandLine ofShell(String line) {
-        Matcher tool = NODE_OF_TOOL.matcher(line);
-        if (tool.find()) {
-            return new CommandLine("", Addresses.parse(tool.group(1)));
+    /** The first words of a command, without the argument of a password option. */
+    private static List<String> words(String line) {
+        List<String> words = new ArrayList<>();
+        Matcher match = WORD.matcher(line);
+        boolean secret = false;
+        while (words.size() < MAX_WORDS && match.find()) {
+            String word = secret ? "" : match.group(match.group(1) == null ? 0 : 1);
+            words.add(word);
+            secret = word.equals("-a") || word.equals("--pass");
         }
-        Matcher cat = CAT.matcher(line);
-        if (cat.find()) {
-            return new CommandLine(cat.group(1), null);
+        return words;
+    }
+
+    private static Action action(List<String> words, boolean run) {
+        String text = " " + String.join(" ", words).toLowerCase(Locale.ROOT).replace("/redis-trib", " redis-trib") + " ";
+        return (run ? Stream.of(Action.values()) : Stream.of(Action.NODES, Action.DBSIZE))
+                .filter(action -> action.words.matcher(text).find())
+                .findFirst()
+                .orElse(Action.OTHER);
+    }
+
+    private static String after(String word, List<String> words) {
+        int index = words.indexOf(word);
+        return index < 0 || index + 1 == words.size() ? "" : words.get(index + 1);
+    }
+
+    private static @Nullable Endpoint nodeOfTool(List<String> words) {
+        boolean tool = false;
+        for (int i = 1; i < words.size(); i++) {
+            String word = words.get(i);
+            Endpoint node = tool && !word.contains("@") ? Addresses.parse(word.replaceFirst("[.,:)]$", "")) : null;
+            if (node != null) {
+                return node;
+            }
+            String before = words.get(i - 1);
+            tool |= TOOL_COMMANDS.contains(word) && (before.equals("--cluster") || before.contains("redis-trib"));
         }
-        Matcher host = HOST.matcher(line);
-        Matcher port = PORT.matcher(line);
-        boolean named = host.find();
-        if (named || port.find()) {
-            String address =
-                    (named ? host.group(1) : "127.0.0.1") + ":" + (port.reset().find() ? port.group(1) : "6379");
-            return new CommandLine("", Addresses.parse(address));
+        return null;
+    }
+
+    private static @Nullable Endpoint address(List<String> words) {
+        String uri = after("-u", words);
+        if (uri.contains("://")) {
+            String authority = uri.substring(Math.max(uri.indexOf("://") + 3, uri.lastIndexOf('@') + 1)).split("/", 2)[0];
+            boolean hasPort = authority.lastIndexOf(':') > authority.lastIndexOf(']');
+            return Addresses.parse(hasPort ? authority : authority + ":6379");
         }
-        Matcher pod = POD.matcher(line);
-        return new CommandLine(pod.find() ? pod.group(1).toLowerCase(Locale.ROOT) : "", null);
+        String host = after("-h", words);
+        Matcher port = PORT.matcher(after("-p", words));
+        boolean hasPort = port.lookingAt();
+        return host.isEmpty() && !hasPort
+                ? null
+                : Addresses.parse((host.isEmpty() ? "127.0.0.1" : host) + ":" + (hasPort ? port.group() : "6379"));
+    }
+
+    private static String pod(List<String> words) {
+        int i = words.indexOf("exec") + 1;
+        while (i > 0 && i < words.size() && words.get(i).startsWith("-")) {
+            i += EXEC_OPTIONS.contains(words.get(i)) ? 2 : 1;
+        }
+        return i > 0 && i < words.size() && POD.matcher(words.get(i)).matches() ? words.get(i).toLowerCase(Locale.ROOT) : "";
     }
 }

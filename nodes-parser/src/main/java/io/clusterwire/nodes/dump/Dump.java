@@ -31,16 +31,6 @@ import org.jspecify.annotations.Nullable;
  * @param problems what could not be read; lines are counted from the beginning of the input
  */
 public record Dump(Content content, String form, Context context, List<Problem> problems) {
-    /** Problems after which a node or a slot is missing. */
-    private static final Set<String> LOSING = Set.of(
-            Problem.MISSING_FIELDS,
-            Problem.BAD_ADDRESS,
-            Problem.BAD_SLOT,
-            Problem.SLOT_OUT_OF_RANGE,
-            Problem.SLOT_RANGE_REVERSED,
-            Problem.BAD_REPLY,
-            Problem.ENDS_EARLY);
-
     /**
      * Copies the list.
      *
@@ -188,12 +178,12 @@ public record Dump(Content content, String form, Context context, List<Problem> 
 
     /** {@return whether a problem prevented a node or a slot from being read, so that nothing follows from its absence} */
     public boolean lacksParts() {
-        return problems.stream().map(Problem::code).anyMatch(LOSING::contains);
+        return UnreadText.lacksParts(this);
     }
 
     /** {@return whether the line of a node, its flags or its slots could not be read, so that the listing can hide a failure} */
     public boolean hasUnreadText() {
-        return lacksParts();
+        return UnreadText.isIn(this);
     }
 
     /** A listing as a value. A closed set. */

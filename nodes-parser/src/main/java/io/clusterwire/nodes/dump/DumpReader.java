@@ -1,21 +1,17 @@
 package io.clusterwire.nodes.dump;
 
-import io.clusterwire.nodes.ClusterInfo;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.clusterwire.nodes.ClusterView;
-import io.clusterwire.nodes.Endpoint;
 import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.TopologyException;
 import io.clusterwire.nodes.TopologyFormat;
-import io.clusterwire.nodes.internal.Problems;
-import io.clusterwire.nodes.internal.notation.TextBlock;
 import io.clusterwire.resp.RespException;
-import io.clusterwire.slot.NodeId;
-import io.clusterwire.slot.internal.Escaped;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -34,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Prefixes of container logs, syslog and journald, Markdown, prompts, progress messages and terminal colours are skipped. Lines that report trouble
  * are returned with their listing. All other lines that are not read are reported as problems. One input may hold several listings. Stateless.
+ *
+ * <p>Lines of nodes may be wrapped, joined, emphasised or followed by a remark; {@link Dump#hasUnreadText} reports what stays unreadable. An input may have
+ * 64 MiB in a line or a RESP reply, 100,000 listings, and 20,000,000 lines, of which 5,000,000 are in and next to listings.
  *
  * <p>Some notations do not contain everything that the reply had:
  *
@@ -56,18 +55,10 @@ public final class DumpReader {
             "links", "CLUSTER LINKS",
             "info", "CLUSTER INFO");
 
-    private final @Nullable String command;
-    private final Lines lines;
-    private final List<Dump> dumps = new ArrayList<>();
-    private @Nullable TopologyException failure;
+    /** So many bytes show the encoding of an input, and are quoted in messages. */
+    private static final int HEAD = 256;
 
-    /** Notes on listings that could not be read. */
-    private Listing.Notes left = new Listing.Notes();
-
-    private DumpReader(Lines lines, @Nullable String command) {
-        this.lines = lines;
-        this.command = command;
-    }
+    private DumpReader() {}
 
     /**
      * Reads the first listing of an input.
@@ -101,190 +92,88 @@ public final class DumpReader {
      *     command or file; null for all. CLUSTER NODES and nodes.conf can be read as each other
      * @return the listings in their order, at least one; a listing of {@link Dump.Empty} if the input has nothing but lines that report trouble
      * @throws TopologyException if nothing can be read: {@link Problem#EMPTY_INPUT}, {@link Problem#BAD_RESP}, {@link Problem#ENDS_EARLY}, {@link
-     *     Problem#ERROR_REPLY}, {@link Problem#UNKNOWN_LINE}, or {@link Problem#BAD_REPLY} for the output of another command
+     *     Problem#ERROR_REPLY}, {@link Problem#UNKNOWN_LINE}, {@link Problem#TOO_LARGE}, or {@link Problem#BAD_REPLY} for the output of another command
      */
     public static List<Dump> readAll(byte[] input, @Nullable String command) {
-        if (command != null && !NAMES.containsKey(command)) {
-            throw new IllegalArgumentException(
-                    "command: " + command + " (expected: one of " + new TreeSet<>(NAMES.keySet()) + ")");
+        try {
+            return read(new ByteArrayInputStream(input), command, null, false).stream().map(Observation::dump).toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e); // An array does not fail.
         }
-        if (RespDump.looksLike(input)) {
-            try {
-                return requireCommand(List.of(RespDump.read(input, command)), command, input);
-            } catch (RespException e) {
-                throw new TopologyException(new Problem(Problem.BAD_RESP, 0, "", "", String.valueOf(e.getMessage())));
-            }
-        }
-        Lines lines = Lines.of(PlainText.of(input));
-        DumpReader reader = new DumpReader(lines, command);
-        List<Listing> listings = new ArrayList<>();
-        for (Lines.Section section : lines.sections()) {
-            listings.addAll(ListingSplitter.split(lines, section, "info".equals(command)));
-        }
-        listings.sort(Comparator.comparingInt(listing -> listing.size() == 0 ? Integer.MAX_VALUE : listing.line(0)));
-        listings.forEach(reader::read);
-        List<Dump> dumps = reader.finish();
-        if (PlainText.hasMark(input) && dumps.get(0).content() instanceof Dump.Nodes) {
-            Problem mark = new Problem(
-                    Problem.BAD_NODE_ID, 1, "", "\\xef\\xbb\\xbf", "a node id, found a byte order mark before it");
-            dumps.set(0, dumps.get(0).with(List.of(), List.of(mark)));
-        }
-        return requireCommand(dumps, command, input);
     }
 
     /**
-     * Reads every listing of an input, each with the other replies of its node.
+     * Reads every listing of a stream, each with the other replies of its node: INFO replication, ROLE, DBSIZE and CONFIG GET availability-zone. Lines
+     * that are far from any listing are not kept, so the stream may be a log that does not fit into memory.
      *
      * @param input read to its end, not closed
      * @param command as for {@link #readAll}
-     * @return the observations in their order, at least one
+     * @return the observations in their order, at least one; unmodifiable
      * @throws IOException if {@code input} throws it
      * @throws TopologyException as {@link #readAll}
      */
     public static List<Observation> observe(InputStream input, @Nullable String command) throws IOException {
-        return readAll(input.readAllBytes(), command).stream()
-                .map(Observation::of)
-                .toList();
+        return observe(input, command, null);
     }
 
-    private void read(Listing listing) {
-        if (listing.size() == 0) {
-            left.addAll(listing.notes);
-            return;
+    /**
+     * Reads one of many streams about the same cluster. The result equals that of {@link #observe(InputStream, String)}, but needs less memory.
+     *
+     * @param input read to its end, not closed
+     * @param command as for {@link #readAll}
+     * @param similar a view from an earlier stream, whose ids and hosts the result uses instead of copies; null for none
+     * @return the observations in their order, at least one; unmodifiable
+     * @throws IOException if {@code input} throws it
+     * @throws TopologyException as {@link #readAll}
+     */
+    public static List<Observation> observe(InputStream input, @Nullable String command, @Nullable ClusterView similar) throws IOException {
+        return read(input, command, similar, true);
+    }
+
+    private static List<Observation> read(InputStream input, @Nullable String command, @Nullable ClusterView similar, boolean replies) throws IOException {
+        if (command != null && !NAMES.containsKey(command)) {
+            throw new IllegalArgumentException(
+                    "command: " + command + " (expected: one of " + new TreeSet<>(NAMES.keySet()) + ")");
         }
-        Problems problems = Problems.collected();
-        Map<NodeId, Dump.Counts> counts = new HashMap<>();
-        Listing.Notes notes = listing.notes;
+        byte[] head = input.readNBytes(HEAD);
+        if (RespDump.looksLike(head)) {
+            return requireCommand(List.of(Observation.of(readResp(head, input, command))), command, head);
+        }
+        List<Observation> all = new TextDumps(command, similar).read(Lines.read(new InputLines(head, input)), replies);
+        Dump first = all.get(0).dump();
+        if (PlainText.hasMark(head) && first.content() instanceof Dump.Nodes) {
+            Problem mark = new Problem(
+                    Problem.BAD_NODE_ID, 1, "", "\\xef\\xbb\\xbf", "a node id, found a byte order mark before it");
+            all.set(0, all.get(0).with(first.with(List.of(), List.of(mark))));
+        }
+        return requireCommand(all, command, head);
+    }
+
+    private static Dump readResp(byte[] head, InputStream input, @Nullable String command) throws IOException {
+        byte[] rest = input.readNBytes(Limit.REPLY_BYTES.most);
+        Limit.REPLY_BYTES.check(head.length + rest.length, 0);
+        byte[] reply = Arrays.copyOf(head, head.length + rest.length);
+        System.arraycopy(rest, 0, reply, head.length, rest.length);
         try {
-            Dump dump = content(listing, counts, problems);
-            notes.addAll(left);
-            left = new Listing.Notes();
-            Problems all = Problems.collected();
-            dump.problems().forEach(all::add);
-            notes.ignored().forEach(all::add);
-            String name = notes.name.isEmpty() && notes.queried != null ? notes.queried.toString() : notes.name;
-            Dump.Context context = new Dump.Context(name, notes.queried, null, counts, notes.troubles());
-            dumps.add(new Dump(dump.content(), dump.form(), context, all.toList()));
-        } catch (TopologyException e) {
-            failure = failure == null ? e : failure;
-            left.addAll(notes);
-            left.ignore(skipped(e.problem(), lines.number(listing.line(0))));
+            return RespDump.read(reply, command);
+        } catch (RespException e) {
+            throw new TopologyException(new Problem(Problem.BAD_RESP, 0, "", "", String.valueOf(e.getMessage())));
         }
     }
 
-    /** The reply of another command is ignored text; a CLUSTER reply that cannot be read is reported as skipped. */
-    private static Problem skipped(Problem problem, int line) {
-        boolean other = problem.code().equals(Problem.BAD_REPLY) && problem.line() == 0;
-        return new Problem(
-                other ? Problem.IGNORED_TEXT : Problem.SKIPPED_REPLY,
-                problem.line() == 0 ? line : problem.line(),
-                problem.place(),
-                problem.detail(),
-                problem.expected());
-    }
-
-    private Dump content(Listing listing, Map<NodeId, Dump.Counts> counts, Problems problems) {
-        switch (listing.form) {
-            case NODES, TABLE -> {
-                Boolean conf = (command == null || !command.startsWith("nodes")) ? null : command.equals("nodes.conf");
-                return nodes(NodesListing.read(lines, listing, conf, problems), problems);
-            }
-            case TOOL -> {
-                return nodes(ToolListing.read(lines, listing, problems, counts), problems);
-            }
-            case INFO -> {
-                return Dump.ofReadable(new Dump.Info(InfoListing.read(lines, listing, problems)), "text", problems);
-            }
-            default -> {
-                // A reply, or the log of a client.
-            }
-        }
-        TextBlock block = new TextBlock();
-        for (int i = 0; i < listing.size(); i++) {
-            block.add(lines.text(listing.line(i)), lines.number(listing.line(i)));
-        }
-        block.trim();
-        if (listing.form == Listing.Form.CLIENT) {
-            ClusterView nodes = ClientLog.nodes(block, counts);
-            return nodes != null
-                    ? nodes(nodes, problems)
-                    : Dump.ofReadable(new Dump.Slots(ClientLog.slots(block)), "log", problems);
-        }
-        try {
-            Dump dump = ReplyListing.read(listing.form, block, command, problems);
-            return new Dump(
-                    dump.content(),
-                    dump.form(),
-                    dump.problems().stream().map(block::numbered).toList());
-        } catch (TopologyException e) {
-            throw new TopologyException(block.numbered(e.problem()));
-        }
-    }
-
-    private static Dump nodes(ClusterView view, Problems problems) {
-        return Dump.ofReadable(new Dump.Nodes(WholeIds.of(view)), "text", problems);
-    }
-
-    private List<Dump> finish() {
-        if (dumps.isEmpty() && left.troubles().isEmpty()) {
-            throw failure == null ? new TopologyException(nothing()) : failure;
-        }
-        if (dumps.isEmpty()) {
-            dumps.add(new Dump(new Dump.Empty(), "text", List.of()));
-        }
-        int last = dumps.size() - 1;
-        dumps.set(last, dumps.get(last).with(left.troubles(), left.ignored()));
-        for (int i = 0; i < dumps.size(); i++) {
-            if (dumps.get(i).content() instanceof Dump.Info info) {
-                join(info.info(), i);
-            }
-        }
-        return dumps;
-    }
-
-    /** Adds CLUSTER INFO to the view of the same node: one with the same address, or next to it if an address is unknown. */
-    private void join(ClusterInfo info, int index) {
-        Dump.Context context = dumps.get(index).context();
-        Endpoint queried = context.queried();
-        for (int i : new int[] {index - 1, index + 1}) {
-            Dump other = i >= 0 && i < dumps.size() ? dumps.get(i) : null;
-            if (other == null
-                    || !(other.content() instanceof Dump.Nodes)
-                    || other.context().info() != null) {
-                continue;
-            }
-            Endpoint otherQueried = other.context().queried();
-            if (queried == null || otherQueried == null || queried.equals(otherQueried)) {
-                dumps.set(i, other.with(info).with(context.troubles(), List.of()));
-                return;
-            }
-        }
-    }
-
-    private static List<Dump> requireCommand(List<Dump> dumps, @Nullable String command, byte[] input) {
-        List<Dump> wanted = dumps.stream()
-                .filter(dump -> command == null || dump.content().name().equals(command))
+    private static List<Observation> requireCommand(List<Observation> all, @Nullable String command, byte[] head) {
+        List<Observation> wanted = all.stream()
+                .filter(each -> command == null || each.dump().content().name().equals(command))
                 .toList();
         if (wanted.isEmpty()) {
-            String found = dumps.get(0).content().name();
+            String found = all.get(0).dump().content().name();
             throw new TopologyException(new Problem(
                     Problem.BAD_REPLY,
                     0,
                     "input",
-                    Escaped.of(input, 0, input.length),
-                    NAMES.get(command) + ", found " + NAMES.getOrDefault(found, "an empty reply")));
+                    Passwords.quote(new String(head, ISO_8859_1)),
+                    NAMES.get(command) + ", found " + NAMES.getOrDefault(found, all.get(0).isListing() ? "an empty reply" : "another reply")));
         }
         return wanted;
-    }
-
-    private Problem nothing() {
-        for (int i = 0; i < lines.size(); i++) {
-            if (lines.kind(i) != LineKind.BLANK) {
-                byte[] text = TextBlock.bytes(lines.text(i).strip());
-                String found = Escaped.of(text, 0, text.length);
-                return new Problem(Problem.UNKNOWN_LINE, lines.number(i), "", found, "a dump of a cluster");
-            }
-        }
-        return new Problem(Problem.EMPTY_INPUT, 0, "", "", "a dump of a cluster, found nothing but blanks");
     }
 }

@@ -15,28 +15,28 @@ final class InfoListing {
 
     private InfoListing() {}
 
-    static ClusterInfo read(Lines lines, Listing listing, Problems problems) {
+    static ClusterInfo read(Listing listing, Problems problems) {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < listing.size(); i++) {
-            String line = lines.text(listing.line(i));
+            String line = listing.line(i).text;
             Matcher key = KEY.matcher(line);
             text.append(
                             line,
-                            lines.kind(listing.line(i)) == LineKind.INFO && key.find() ? key.start() : 0,
+                            listing.line(i).kind == LineKind.INFO && key.find() ? key.start() : 0,
                             line.length())
                     .append('\n');
         }
-        int first = listing.line(0);
-        if (lines.isWrittenOut(first)) {
-            problems.add(Problem.QUOTED_TEXT, lines.number(first), "", "", "the text without quotes");
+        Line first = listing.line(0);
+        if (first.writtenOut) {
+            problems.add(Problem.QUOTED_TEXT, first.number, "", "", "the text without quotes");
         }
-        if (lines.isVerbatim(first)) {
-            problems.add(Problem.VERBATIM_PREFIX, lines.number(first), "", "txt:", "the text without its format");
+        if (first.verbatim) {
+            problems.add(Problem.VERBATIM_PREFIX, first.number, "", "txt:", "the text without its format");
         }
         Problems found = Problems.collected();
         ClusterInfo info = InfoText.read(TextBlock.bytes(text.toString()), found);
         for (Problem problem : found.toList()) {
-            problems.add(problem.atLine(lines.number(listing.line(problem.line() - 1))));
+            problems.add(problem.atLine(listing.line(problem.line() - 1).number));
         }
         return info;
     }

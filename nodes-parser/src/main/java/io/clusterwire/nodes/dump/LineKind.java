@@ -14,6 +14,14 @@ enum LineKind {
     COMMAND,
     /** A node of CLUSTER NODES or nodes.conf: see {@link NodeLine}. */
     NODE,
+    /** The rest of the node on the line before. Only {@link LineEnds} and {@link ListingSplitter} can see this. */
+    NODE_REST,
+    /** Some fields of a node, too few to be read. */
+    NODE_PART,
+    /** The heading of a table of nodes: see {@link NodeTable}. */
+    TABLE,
+    /** A line of INFO replication. */
+    REPLICATION,
     /** The last line of a nodes.conf. */
     VARS,
     /** A line of CLUSTER INFO. */
@@ -55,15 +63,19 @@ enum LineKind {
         }
 
         Rule(LineKind kind, String marker, String regex) {
-            this(kind, marker, Pattern.compile(regex));
+            this(kind, marker, Pattern.compile(regex, Pattern.DOTALL));
         }
 
-        boolean matches(String line) {
+        boolean matches(SearchedText line) {
             return line.contains(marker)
-                    && (pattern == null || pattern.matcher(line).matches());
+                    && (pattern == null || pattern.matcher(line.text).matches());
         }
     }
 
+    /** The kind of a line is seen from its beginning, which bounds the work of the patterns. */
+    private static final int MAX_HEAD = 2048;
+
+    private static final String REPLICATION_LINE = "(?>(?:.{0,200}?[\":] ?)??" + NodeReply.FIELD + ")\\S*+(?: ++(?:<[-=]|#|//).*)?";
     private static final String PYTHON_NODE = "\\{ ?['\"][^'\"]{0,255}:[0-9@]+['\"] ?: ?\\{";
 
     /** In the order in which they are tried. */
@@ -74,7 +86,7 @@ enum LineKind {
             new Rule(REPEAT_BEGIN, "Destination node:"),
             new Rule(MEMBER, "M: ", "(?:.*[^0-9A-Za-z])?M: \\S{1,64} \\S*:[0-9]{1,5}\\b.*"),
             new Rule(MEMBER, "S: ", "(?:.*[^0-9A-Za-z])?S: \\S{1,64} \\S*:[0-9]{1,5}\\b.*"),
-            new Rule(MEMBER_DETAIL, "slots:", ".*\\bslots:.*\\(.*slots.*\\) ?\\S*"),
+            new Rule(MEMBER_DETAIL, "slots:", "(?>.*?\\bslots:)(?:[^(]*+\\((?>.*?slots)[^)]*+\\) ?\\S*+|\\[?[0-9][0-9\\[\\],-]*+(?: \\([0-9a-z ]*+)?)"),
             new Rule(MEMBER_DETAIL, "replicates ", ".*\\breplicates \\S{8,64}"),
             new Rule(MEMBER_DETAIL, "additional replica(s)"),
             new Rule(MEMBER_SUMMARY, " keys | "),
@@ -86,7 +98,11 @@ enum LineKind {
                     "cluster_",
                     "(?:.*[\\s\":])?(?:cluster_(?:state|size|known_nodes|current_epoch|my_epoch|slots_[a-z]+|stats_[a-z_-]+)"
                             + "|total_cluster_links_[a-z_]+) ?:.*"),
-            new Rule(VARS, "vars", "(?:.*\\s)?vars\\s+(?:currentEpoch|lastVoteEpoch)\\b.*|vars\\s+\\S{1,20}"),
+            new Rule(REPLICATION, "# Replication", "(?:.*[\":] ?)?# Replication\"?"),
+            new Rule(REPLICATION, "role:", REPLICATION_LINE),
+            new Rule(REPLICATION, "master_", REPLICATION_LINE),
+            new Rule(REPLICATION, "slave", REPLICATION_LINE),
+            new Rule(VARS, "vars", "(?:.*\\s)?vars\\s++(?:currentEpoch|lastVoteEpoch)\\b.*|vars\\s+\\S{1,20}"),
             new Rule(
                     TTY,
                     ")",
@@ -109,27 +125,40 @@ enum LineKind {
                             + "|[0-9.]+ keys per slot|[0-9]+:[A-Z] [0-9]{2} [A-Z][a-z]{2}) ?.*"));
 
     private static final Pattern FENCES = Pattern.compile(
-            "`{1,9}[a-zA-Z]{0,12}|~{3,}.*|[-=_*#.|+: ]{3,}|\\{(?:code|noformat).*\\}|(?:</?[a-z]+/?>)+|[\"'`,.;|\\]})]{1,4}|[#%]");
+            "`{1,9}[a-zA-Z]{0,12}|~{3,}.*|[-=_*#.|+: ]{3,}|\\{(?:code|noformat).*\\}|(?:</?[a-z]+/?>)++|[\"'`,.;|\\]})]{1,4}|[#%]");
 
-    /** The kind of a line that is not that of a node, without blanks around it. */
-    static LineKind of(String line) {
+    /** Whether lines of this kind never end in a quote, a separator or a backslash themselves. */
+    boolean isUnquoted() {
+        return switch (this) {
+            case NODE, NODE_REST, VARS, INFO, REPLICATION, MEMBER, MEMBER_DETAIL -> true;
+            default -> false;
+        };
+    }
+
+    static LineKind of(String whole) {
+        if (!whole.startsWith("[\"") && NodeLine.find(whole) >= 0) {
+            return NODE;
+        }
+        String stripped = whole.strip();
+        String line = stripped.substring(0, Math.min(MAX_HEAD, stripped.length()));
         if (line.isEmpty()) {
             return BLANK;
         }
-        if (line.length() <= 200 && FENCES.matcher(line).matches()) {
+        if (line.length() <= 200 && !Character.isLetterOrDigit(line.charAt(0)) && FENCES.matcher(line).matches()) {
             return FENCE;
         }
-        if (TroubleLine.isTrouble(line) && !line.contains("cluster_state")) {
+        SearchedText text = new SearchedText(line);
+        if (TroubleLine.isTrouble(text) && !line.contains("cluster_state")) {
             return TROUBLE;
         }
-        if (CommandLine.of(line) != null) {
+        if (CommandLine.isCommand(text)) {
             return COMMAND;
         }
         for (Rule rule : RULES) {
-            if (rule.matches(line)) {
+            if (rule.matches(text)) {
                 return rule.kind;
             }
         }
-        return TEXT;
+        return NodeTable.isHeading(text) ? TABLE : NodeLine.isPart(text) ? NODE_PART : TEXT;
     }
 }

@@ -22,11 +22,12 @@ import java.util.regex.Pattern;
  */
 final class LinePrefix {
     private static final int LONGEST = 300;
+    private static final int MAX_PREFIXES = 32;
 
     /** Has a group for the container, host or file if it names one. */
     private static final Pattern LOG = Pattern.compile("(?:"
-            + "\\[pod/([^/\\]]+)[^\\]]*\\] ?"
-            + "|([A-Za-z0-9]\\w*[._-][\\w.-]{0,80}) *\\| ?+(?!CHANGED|SUCCESS|FAILED|UNREACHABLE)"
+            + "\\[pod/([^/\\]]++)[^\\]]*+\\] ?"
+            + "|([A-Za-z0-9]++[._-][\\w.-]{0,120}+) *+\\| ?+(?!CHANGED|SUCCESS|FAILED|UNREACHABLE)"
             + "|\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:\\d\\d:\\d\\d(?:[.,]\\d{1,9})?(?:Z|[+-]\\d\\d:?\\d\\d)?"
             + "(?: std(?:out|err) [FP]| \\S+ [\\w.@/-]+\\[\\d+\\]:| *[^ -~]{1,6} {2})?(?:\\s|$)"
             + "|[A-Z][a-z]{2} [ \\d]\\d \\d\\d:\\d\\d:\\d\\d \\S+ [^\\s:\\[\\]]+(?:\\[\\d+\\])?: ?"
@@ -36,7 +37,13 @@ final class LinePrefix {
 
     /** Has a group for the host or file, and one that is only present before a line of CLUSTER NODES, nodes.conf or CLUSTER INFO. */
     private static final Pattern SOURCE = Pattern.compile(
-            "(?!cluster_|total_)([^\\s\"'(\\[{]{1,255}?):(?:( ?)(?=[0-9a-z]{40} |vars |cluster_[a-z_]+:)| (?=\\d{1,5}$| *\\d+\\) |[\"\\[(]))");
+            "(?!cluster_|total_)([^\\s\"'(\\[{]{1,255}?):(?:( ?)(?=[0-9a-z]{40} |vars |cluster_[a-z_]+:|" + NodeReply.FIELD + ")| (?=\\d{1,5}$| *\\d+\\) |[\"\\[(]))");
+
+    private static final Pattern ERROR = Pattern.compile("(?:ERR|NOAUTH|NOPERM|LOADING|BUSY|DENIED) |Failed!");
+
+    /** The address before another reply that {@code --cluster call} prints. */
+    private static final Pattern CALLED = Pattern.compile("([\\w.:%-]{1,255}:\\d{1,5}): (?=# [A-Z]|" + ERROR
+            + "|(?:\\d{1,19}|master|slave|slots|direction|availability-zone|[0-9a-f]{8,40})$)");
 
     private static final Pattern ADDRESS = Pattern.compile(".*[.:\\w]:\\d{1,5}");
 
@@ -63,14 +70,15 @@ final class LinePrefix {
         name = "";
         container = "";
         heading = false;
-        while (skipQuote(to) || (mayHaveLogPrefix(to) && skipLogPrefix(to))) {
-            // The next prefix.
+        int count = 0;
+        while (count < MAX_PREFIXES && (skipQuote(to) || (mayHaveLogPrefix(to) && skipLogPrefix(to)))) {
+            count++;
         }
         boolean inReply = end == indented && indented > from;
         if (mayHaveSource(to)) {
             Matcher source = SOURCE.matcher(head(to));
-            boolean found = source.lookingAt() && !OTHERS.contains(source.group(1));
-            if (found && (!inReply || source.group(2) != null)) {
+            boolean found = source.lookingAt() && !OTHERS.contains(source.group(1)) && (!inReply || source.group(2) != null);
+            if (found || source.usePattern(CALLED).lookingAt()) {
                 inReply = false;
                 container = name;
                 name = source.group(1);
@@ -83,12 +91,17 @@ final class LinePrefix {
         }
     }
 
-    /** {@code > } of Markdown, but not {@code >>> } of redis-cli; a fence in front of a line. */
+    /** Whether a text is an error as {@code --cluster call} prints it. */
+    static boolean isError(String text) {
+        return ERROR.matcher(text).lookingAt();
+    }
+
+    /** {@code > } of Markdown, but not {@code >>> } of redis-cli or the rest of an open slot; a fence in front of a line. */
     private boolean skipQuote(int to) {
         if (end == to || (text[end] != '>' && text[end] != '`')) {
             return false;
         }
-        if (text[end] == '>' && end + 1 < to && text[end + 1] == '>') {
+        if (text[end] == '>' && end + 1 < to && (text[end + 1] == '>' || text[end + 1] == '-')) {
             return false;
         }
         if (text[end] == '`' && isFence(to)) {
@@ -101,7 +114,7 @@ final class LinePrefix {
 
     private boolean isFence(int to) {
         for (int i = end; i < to; i++) {
-            if (text[i] != '`' && !Character.isLetter(text[i]) && text[i] != '\r') {
+            if (text[i] != '`' && !Character.isLetter(text[i])) {
                 return false;
             }
         }
@@ -130,14 +143,15 @@ final class LinePrefix {
         return true;
     }
 
-    /** Whether the line has a colon before its first blank. */
+    /** Whether the line has a colon before its first blank, other than in {@code 123:M} of a server's log. */
     private boolean mayHaveSource(int to) {
         int i = end;
         int last = Math.min(to, end + LONGEST);
         while (i < last && text[i] != ' ' && text[i] != ':') {
             i++;
         }
-        return i < last && text[i] == ':';
+        boolean serverLog = i + 2 < last && text[i + 2] == ' ' && Character.isUpperCase(text[i + 1]);
+        return i < last && text[i] == ':' && !serverLog;
     }
 
     private int indexOf(char wanted, int to) {

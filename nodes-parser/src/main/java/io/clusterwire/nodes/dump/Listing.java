@@ -3,7 +3,6 @@ package io.clusterwire.nodes.dump;
 import io.clusterwire.nodes.Endpoint;
 import io.clusterwire.nodes.Problem;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,6 +34,8 @@ final class Listing {
         JSON,
         /** Nodes or slots in the log of a client library. */
         CLIENT,
+        /** INFO replication, ROLE, DBSIZE or the zone of a node: see {@link NodeReply}. */
+        NODE_REPLY,
         /** No listing: only lines that report trouble. */
         NONE
     }
@@ -44,6 +45,8 @@ final class Listing {
     /** Facts about a listing from the lines around it. */
     static final class Notes {
         String name = "";
+        /** The container, pod or host on which the listing was printed; empty if unknown. */
+        String origin = "";
 
         @Nullable
         Endpoint queried;
@@ -54,6 +57,14 @@ final class Listing {
         /** The heading, as the problem that it is if no listing begins after it. */
         @Nullable
         Problem heading;
+
+        /** The notes that follow from the name of a section. */
+        static Notes of(String section) {
+            Notes notes = new Notes();
+            notes.queried = Addresses.parse(section);
+            notes.origin = notes.queried == null ? section : "";
+            return notes;
+        }
 
         /** Adds the notes from lines within the listing. */
         void addAll(Notes other) {
@@ -77,7 +88,8 @@ final class Listing {
 
         /** Adds lines that were not read. */
         void ignore(Problem problem) {
-            if (ignored.size() < MAX_NOTES) {
+            boolean losing = problem.code().equals(Problem.MISSING_FIELDS) || problem.code().equals(Problem.FILTERED_OUTPUT);
+            if (ignored.size() < (losing ? 2 * MAX_NOTES : MAX_NOTES)) {
                 ignored.add(problem);
             }
         }
@@ -105,11 +117,14 @@ final class Listing {
     /** Whether it contains nodes with complete ids, not only a summary. */
     boolean hasEntries;
 
+    /** The content of a {@link Form#NODE_REPLY}. */
+    @Nullable
+    NodeReply reply;
+
     /** The ids of the nodes, and {@code myself}; null until {@link #noteNodes}. */
     private @Nullable Set<String> nodes;
 
-    private int[] lines = new int[4];
-    private int size;
+    private final List<Line> lines = new ArrayList<>();
 
     Listing(Form form, Notes notes) {
         this.form = form;
@@ -117,36 +132,38 @@ final class Listing {
         notes.heading = null;
     }
 
-    void add(int line) {
-        lines = size == lines.length ? Arrays.copyOf(lines, 2 * size) : lines;
-        lines[size++] = line;
+    void add(Line line) {
+        lines.add(line);
     }
 
-    /** Moves the lines from an index on to another listing. */
+    /** Moves the lines from an index on to another listing. No line is added to this one afterwards. */
     void moveTo(Listing other, int first) {
-        for (int i = first; i < size; i++) {
-            other.add(lines[i]);
-        }
-        size = first;
+        List<Line> moved = lines.subList(first, lines.size());
+        other.lines.addAll(moved);
+        moved.clear();
+        end();
+    }
+
+    /** Frees what is needed only while lines are added. */
+    void end() {
+        nodes = null;
     }
 
     /** Notes the nodes from now on, those of the lines so far included. */
-    void noteNodes(Lines all) {
+    void noteNodes() {
         if (nodes == null) {
             nodes = new HashSet<>();
-            for (int i = 0; i < size; i++) {
-                repeats(all, lines[i]);
-            }
+            lines.forEach(this::repeats);
         }
     }
 
     /** Whether a line has a node of this listing, or is the second with the flag {@code myself}. If not, the node is noted. */
-    boolean repeats(Lines all, int line) {
-        LineKind kind = all.kind(line);
+    boolean repeats(Line line) {
+        LineKind kind = line.kind;
         if (nodes == null || (kind != LineKind.NODE && kind != LineKind.MEMBER)) {
             return false;
         }
-        String text = all.text(line);
+        String text = line.text;
         int start = kind == LineKind.MEMBER ? text.indexOf(": ") + 2 : 0;
         int end = text.indexOf(' ', start);
         boolean isNew = nodes.add(end < 0 ? text : text.substring(start, end));
@@ -155,11 +172,14 @@ final class Listing {
     }
 
     int size() {
-        return size;
+        return lines.size();
     }
 
-    /** The index in the {@link Lines} of a line of this listing. */
-    int line(int index) {
-        return lines[index];
+    Line line(int index) {
+        return lines.get(index);
+    }
+
+    boolean hasCarriageReturns() {
+        return lines.stream().anyMatch(line -> line.carriageReturn);
     }
 }

@@ -22,23 +22,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class ListingSplitter {
     private static final Pattern KEY_OF_INFO = Pattern.compile("[a-z][a-z0-9_()]{2,60}:.*");
-    private static final Pattern SLOTS = Pattern.compile("[0-9\\[][0-9a-f <>\\[\\]-]*");
+    private static final Pattern SLOTS_OF_TOOL = Pattern.compile("[0-9\\[\\],-]*+ ?(?:\\(.*)?|[0-9a-z ]{0,12}\\).*");
     private static final Pattern POD = Pattern.compile("pod/([\\w.-]+)");
 
-    /** Limits the memory for a text in which every line looks like the start of a listing. */
-    private static final int MAX_LISTINGS = 10_000;
-
-    private final Lines lines;
-    private final Lines.Section section;
+    private final String name;
+    private final List<Line> section;
     private final boolean anyInfo;
     private final List<Listing> listings = new ArrayList<>();
-    private final Headings headings;
+    private final Headings headings = new Headings();
 
     /** The listing of the last line that belonged to one. */
     private @Nullable Listing open;
 
     /** Notes from the lines since then. */
-    private Notes pending = new Notes();
+    private Notes pending;
 
     /** Whether there were any, so that a new listing may begin. */
     private boolean broken;
@@ -54,22 +51,25 @@ final class ListingSplitter {
 
     private Notes between = new Notes();
 
-    private ListingSplitter(Lines lines, Lines.Section section, boolean anyInfo) {
-        this.lines = lines;
-        this.section = section;
+    /** The number of listings at the last check of a tool, which replaces the plans before it. */
+    private int checked;
+
+    private ListingSplitter(Section section, boolean anyInfo) {
+        this.name = section.name;
+        this.section = LineEnds.restore(section.take());
         this.anyInfo = anyInfo;
-        this.headings = new Headings(lines);
-        pending.name = section.name();
-        pending.queried = Addresses.parse(section.name());
+        pending = Notes.of(name);
+        pending.name = name;
     }
 
     /** The listings in their order; {@code anyInfo}: whether every {@code key:value} is known to be a line of CLUSTER INFO. */
-    static List<Listing> split(Lines lines, Lines.Section section, boolean anyInfo) {
-        return new ListingSplitter(lines, section, anyInfo).split();
+    static List<Listing> split(Section section, boolean anyInfo) {
+        return new ListingSplitter(section, anyInfo).split();
     }
 
     private List<Listing> split() {
         for (int i = 0; i < section.size(); ) {
+            Limit.LISTINGS.check(listings.size(), section.get(i).number);
             i = take(i);
         }
         headings.end(pending);
@@ -84,14 +84,28 @@ final class ListingSplitter {
 
     /** Takes the line at an index of the section, or a reply that begins there. Returns the index of the next. */
     private int take(int index) {
-        int line = section.line(index);
-        LineKind kind = lines.kind(line);
+        Line line = section.get(index);
+        LineKind kind = line.kind;
+        if (line.dropped > 0) {
+            headings.addDropped(line);
+        }
+        if (!broken && open != null && continues(open, line)) {
+            open.add(line.with(line.text, LineKind.NODE_REST));
+            return index + 1;
+        }
+        NodeReply reply = NodeReply.at(section, index);
+        if (reply != null) {
+            start(Form.NODE_REPLY);
+            current().add(line);
+            current().reply = reply;
+            return index + reply.lines();
+        }
         switch (kind) {
-            case NODE, VARS -> node(line, kind);
+            case NODE, NODE_REST, NODE_PART, VARS -> node(line, kind);
             case MEMBER, MEMBER_DETAIL, MEMBER_SUMMARY -> member(line, kind);
             case CHECK_BEGIN, PLAN_BEGIN -> begin(line, kind);
             case INFO -> info(line);
-            case TTY, JSON, CSV, RESP, CLIENT -> {
+            case TTY, JSON, CSV, RESP, CLIENT, TABLE -> {
                 return reply(index, Form.valueOf(kind.name()));
             }
             case TEXT -> {
@@ -105,14 +119,14 @@ final class ListingSplitter {
         return index + 1;
     }
 
-    private void node(int line, LineKind kind) {
+    private void node(Line line, LineKind kind) {
         if (open == null || open.form != Form.NODES) {
             start(Form.NODES);
         }
         add(line, kind == LineKind.NODE);
     }
 
-    private void member(int line, LineKind kind) {
+    private void member(Line line, LineKind kind) {
         if (repeating) {
             return;
         }
@@ -123,20 +137,20 @@ final class ListingSplitter {
         current().hasEntries |= kind == LineKind.MEMBER;
     }
 
-    private void info(int line) {
+    private void info(Line line) {
         if (open == null
                 || open.form != Form.INFO
-                || (broken && lines.text(line).contains("cluster_state"))) {
+                || ((broken || open.line(0).text.contains("cluster_state")) && line.text.contains("cluster_state"))) {
             start(Form.INFO);
         }
         add(line, false);
-        if (TroubleLine.isTrouble(lines.text(line))) {
-            current().notes.add(TroubleLine.read(lines.text(line).strip(), lines.number(line)));
+        if (TroubleLine.isTrouble(new SearchedText(line.text))) {
+            current().notes.add(TroubleLine.read(line.text.strip(), line.number));
         }
     }
 
     /** Starts a list of nodes: their current or their planned state. */
-    private void begin(int line, LineKind kind) {
+    private void begin(Line line, LineKind kind) {
         repeating = false;
         Listing before = open;
         boolean summary = before != null && before.form == Form.TOOL && !before.hasEntries;
@@ -145,46 +159,42 @@ final class ListingSplitter {
         }
         current().plan = kind == LineKind.PLAN_BEGIN;
         if (kind == LineKind.CHECK_BEGIN) {
-            listings.removeIf(each -> each.plan);
-            listings.forEach(each -> each.notes.removeTroubles(Trouble.Kind.NOT_JOINED));
-            Headings.address(lines.text(line), current().notes);
+            List<Listing> recent = listings.subList(Math.max(0, checked - 1), listings.size());
+            recent.removeIf(each -> each.plan);
+            recent.forEach(each -> each.notes.removeTroubles(Trouble.Kind.NOT_JOINED));
+            checked = listings.size();
+            Headings.address(line.text, current().notes);
         }
     }
 
     private int reply(int index, Form form) {
-        int end = ReplyLines.end(lines, section, index, form);
-        if (listings.size() >= MAX_LISTINGS
-                || (form == Form.TTY && !ReplyLines.isTopology(lines, section, index, end))) {
+        int end = ReplyLines.end(section, index, form);
+        if (form == Form.TTY && !ReplyLines.isTopology(section, index, end)) {
             for (int i = index; i < end; i++) {
-                headings.add(section.line(i), !broken && open != null);
+                headings.add(section.get(i), !broken && open != null);
                 broken = true;
             }
             return end;
         }
         start(form);
         for (int i = index; i < end; i++) {
-            current().add(section.line(i));
+            current().add(section.get(i));
         }
         return end;
     }
 
     private int text(int index) {
-        int line = section.line(index);
-        String text = lines.text(line).strip();
+        Line line = section.get(index);
+        String text = line.text.strip();
         String next =
-                index + 1 < section.size() ? lines.text(section.line(index + 1)).strip() : "";
+                index + 1 < section.size() ? section.get(index + 1).text.strip() : "";
         if (FlatTokens.isRaw(text, next)) {
             return reply(index, Form.RAW);
-        }
-        if (NodeTable.isHeading(text)) {
-            return reply(index, Form.TABLE);
         }
         boolean continues = open != null
                 && !broken
                 && ((open.form == Form.NODES
-                                && (isIncomplete(open)
-                                        || SLOTS.matcher(text).matches()
-                                        || NodesListing.isTruncatedVars(text)))
+                                && NodesListing.isTruncatedVars(text))
                         || (open.form == Form.INFO && KEY_OF_INFO.matcher(text).matches()));
         if (continues) {
             current().add(line);
@@ -197,25 +207,32 @@ final class ListingSplitter {
         return index + 1;
     }
 
-    /** Whether the last line of a node lacks fields or ends within its link state: the rest may be on the next line. */
-    private boolean isIncomplete(Listing nodes) {
-        int last = nodes.line(nodes.size() - 1);
-        String[] fields = lines.text(last).split(" +", 9);
-        return lines.kind(last) == LineKind.NODE
-                && (fields.length < 8
-                        || (ClusterNode.DISCONNECTED.contains(fields[7])
-                                && !fields[7].endsWith(ClusterNode.CONNECTED)));
+    /** Whether a line is the rest of the last line of a listing: of a node with malformed fields, or of the slots that a tool lists. */
+    private static boolean continues(Listing listing, Line line) {
+        if (listing.size() == 0 || (line.kind != LineKind.TEXT && line.kind != LineKind.NODE_PART && line.kind != LineKind.CSV)) {
+            return false;
+        }
+        Line last = listing.line(listing.size() - 1);
+        if (listing.form == Form.TOOL) {
+            boolean slots = last.kind == LineKind.NODE_REST || last.text.contains("slots:");
+            return slots && !last.text.contains(")") && SLOTS_OF_TOOL.matcher(line.text.strip()).matches();
+        }
+        if (listing.form != Form.NODES || last.kind != LineKind.NODE || last.text.contains(ClusterNode.CONNECTED)) {
+            return false;
+        }
+        String[] fields = last.text.split(" +", 9);
+        return fields.length < 8 || (fields.length == 8 && ClusterNode.DISCONNECTED.contains(fields[7]));
     }
 
     /** A line that reports trouble; if it ends in a colon, the next line says which. */
     private int trouble(int index) {
-        int line = section.line(index);
-        String text = lines.text(line).strip();
+        Line line = section.get(index);
+        String text = line.text.strip();
         boolean continues = text.endsWith(" error:") && index + 1 < section.size();
         if (continues) {
-            text += " " + lines.text(section.line(index + 1)).strip();
+            text += " " + section.get(index + 1).text.strip();
         }
-        Trouble trouble = TroubleLine.read(new String(text.getBytes(ISO_8859_1), UTF_8), lines.number(line));
+        Trouble trouble = TroubleLine.read(new String(text.getBytes(ISO_8859_1), UTF_8), line.number);
         boolean announced =
                 trouble.kind() == Trouble.Kind.UNREACHABLE || trouble.kind() == Trouble.Kind.UNKNOWN_PRIMARY;
         (open == null || commanded || announced ? pending : open.notes).add(trouble);
@@ -223,11 +240,11 @@ final class ListingSplitter {
         return continues ? index + 2 : index + 1;
     }
 
-    private void other(int line, LineKind kind) {
-        String text = lines.text(line).strip();
+    private void other(Line line, LineKind kind) {
+        String text = line.text.strip();
         if (kind == LineKind.COMMAND) {
             command(CommandLine.of(text));
-            CommandLine.filter(text, lines.number(line)).ifPresent(pending::ignore);
+            CommandLine.filter(text, line.number).ifPresent(pending::ignore);
         } else if (kind == LineKind.REPEAT_BEGIN) {
             repeating = true;
         } else if (kind == LineKind.NOISE) {
@@ -237,27 +254,27 @@ final class ListingSplitter {
         broken = true;
     }
 
-    private void command(@Nullable CommandLine command) {
+    private void command(CommandLine command) {
         repeating = false;
         commanded = true;
         if (open != null) {
             pending.moveTroublesTo(open.notes);
         }
-        if (command != null) {
-            pending.name = command.name();
-            pending.queried = command.queried();
-        }
+        pending.name = command.name();
+        pending.queried = command.queried();
+        pending.origin = command.pod().isEmpty() ? Notes.of(name).origin : command.pod();
     }
 
     private void start(Form form) {
         if (open != null) {
             open.notes.addAll(between);
+            open.end();
         }
         headings.begin(pending);
         Listing listing = new Listing(form, pending);
         listings.add(listing);
         open = listing;
-        pending = new Notes();
+        pending = Notes.of(name);
         between = new Notes();
         breakAt = 0;
         broken = false;
@@ -269,27 +286,24 @@ final class ListingSplitter {
     }
 
     /** Adds a line to the open listing, or to a new one if it repeats a node of it. */
-    private void add(int line, boolean isNode) {
+    private void add(Line line, boolean isNode) {
         if (broken && current().size() > 0) {
             current().notes.addAll(between);
             headings.begin(pending);
             between = pending;
-            pending = new Notes();
+            pending = Notes.of(name);
             breakAt = current().size();
-            current().noteNodes(lines);
+            current().noteNodes();
         }
         broken = false;
         commanded = false;
-        if (isNode && current().repeats(lines, line)) {
+        if (isNode && current().repeats(line)) {
             split(breakAt);
         }
         current().add(line);
     }
 
     private void split(int first) {
-        if (listings.size() >= MAX_LISTINGS) {
-            return;
-        }
         Listing before = current();
         Listing after = new Listing(before.form, between);
         before.moveTo(after, first);

@@ -2,54 +2,145 @@ package io.clusterwire.nodes.dump;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.clusterwire.nodes.ClusterNode;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Finds the line of a node, as CLUSTER NODES and nodes.conf have it, in a line of text that may have something before it. */
 final class NodeLine {
-    private static final int ID_LENGTH = 40;
+    static final int ID_LENGTH = 40;
+    /** The index of the last field before the slots. */
+    static final int LINK_STATE = 7;
+
     private static final int SHORTEST_DAMAGED_ID = 8;
     private static final Set<String> FLAGS = Set.of(
             "myself", "master", "slave", "primary", "replica", "fail?", "fail", "handshake", "noaddr", "noflags");
 
-    private final byte[] text;
-    private final int to;
+    /** Two or more fields that follow each other only in the line of a node, or an open slot. */
+    private static final Pattern PART = Pattern.compile("[0-9][ \\t]++[0-9]++[ \\t]++(?:dis)?connected"
+            + "|@[0-9]{1,5}+[ \\t]++(?:myself|master|slave)"
+            + "|(?:master|slave|fail\\??|noaddr)[ \\t]++(?:-|[0-9a-f]{40})[ \\t]++[0-9]++[ \\t]++[0-9]"
+            + "|[0-9]-[<>]-[0-9a-f]{8}");
+
+    private static final List<String> PART_MARKERS = List.of("connected", "master", "slave", "myself", "fail", "->-", "-<-");
+    private static final Pattern TRACE = Pattern.compile(
+            "(?:master|slave|^),(?:fail|noaddr)|:[0-9]++@[0-9]|[0-9]-[<>]-|^[0-9a-f]{40}[^:].*(?:fail|connected)");
+
+    private final String text;
     private int at;
 
-    private NodeLine(byte[] text, int from, int to) {
+    private NodeLine(String text) {
         this.text = text;
-        this.at = from;
-        this.to = to;
     }
 
-    /** Index of the id in {@code text[from..to)}; -1 if the line is not that of a node. */
-    static int find(byte[] text, int from, int to) {
-        int whole = new NodeLine(text, from, to).wholeId(from);
-        return whole >= 0 ? whole : new NodeLine(text, from, to).damagedId();
+    /** Index of the id, or of the address if the id is missing; -1 if the line is not that of a node. */
+    static int find(String text) {
+        int whole = new NodeLine(text).wholeId();
+        return whole >= 0 ? whole : new NodeLine(text).damagedId();
+    }
+
+    /** Whether a line has a whole id, seven more fields and slots, with single blanks between them and no signs of markup. */
+    static boolean isRegular(String text) {
+        if (!beginsWithId(text) || text.endsWith(" ")) {
+            return false;
+        }
+        byte[] bytes = text.getBytes(ISO_8859_1);
+        int field = 1;
+        int start = ID_LENGTH + 1;
+        for (int i = start; i <= bytes.length; i++) {
+            int c = i < bytes.length ? bytes[i] : ' ';
+            if (c == ' ') {
+                if (i == start || (field == LINK_STATE && !isLinkState(text.substring(start, i)))) {
+                    return false;
+                }
+                field++;
+                start = i + 1;
+            } else if (field > LINK_STATE ? c != '-' && (c < '0' || c > '9') : c < ',' || c > 'z' || c == '<' || c == '_' || c == '`') {
+                return false;
+            }
+        }
+        return field > LINK_STATE;
+    }
+
+    static boolean isLinkState(String word) {
+        return word.equals(ClusterNode.CONNECTED) || word.equals(ClusterNode.DISCONNECTED);
+    }
+
+    static boolean beginsWithId(String text) {
+        return text.length() > ID_LENGTH && text.charAt(ID_LENGTH) == ' ' && wordStart(text, ID_LENGTH) == 0;
+    }
+
+    /** Whether the line of a node begins with its address. */
+    static boolean lacksId(String text) {
+        return new NodeLine(text).areFieldsNext();
+    }
+
+    /** Whether a text is a part of the line of a node, wherever it is. */
+    static boolean isPart(SearchedText text) {
+        return text.containsAny(PART_MARKERS) && PART.matcher(text.text).find();
+    }
+
+    /** Whether a text next to the line of a node may be a part of another. */
+    static boolean mayBePart(String text) {
+        return TRACE.matcher(text).find() || PART.matcher(text).find();
+    }
+
+    /** The indexes at which the second and further nodes begin in a text that has lost its line ends. */
+    static List<Integer> furtherStarts(String text) {
+        List<Integer> starts = new ArrayList<>();
+        NodeLine line = new NodeLine(text);
+        boolean first = true;
+        String before = "";
+        int beforeAt = 0;
+        while (line.at < text.length()) {
+            int address = line.at;
+            if (line.areFieldsNext()) {
+                int id = before.length() - wordStart(before, before.length());
+                boolean noId = before.endsWith(ClusterNode.CONNECTED) || before.endsWith("]") || (id <= 5 && SlotText.isSlots(before));
+                if (!first) {
+                    starts.add(noId ? address : id >= ID_LENGTH ? beforeAt + before.length() - ID_LENGTH : beforeAt);
+                }
+                first = false;
+            }
+            line.at = address;
+            beforeAt = address;
+            before = line.word();
+        }
+        return starts;
+    }
+
+    private static int wordStart(String text, int end) {
+        int start = end;
+        while (start > 0 && isWord(text.charAt(start - 1))) {
+            start--;
+        }
+        return start;
     }
 
     /** An id of 40 characters and an address after it, wherever they are. */
-    private int wholeId(int from) {
-        while (at < to) {
-            int start = at;
-            while (at < to && isWord(text[at])) {
-                at++;
+    private int wholeId() {
+        for (int end = ID_LENGTH; end < text.length(); end++) {
+            if (!isBlank(text.charAt(end)) || !isWord(text.charAt(end - ID_LENGTH))) {
+                continue;
             }
-            if (at - start == ID_LENGTH && at < to && isBlank(text[at])) {
+            int start = wordStart(text, end);
+            if (end - start >= ID_LENGTH) {
+                at = end;
                 skipBlanks();
-                if (isAddress() || (start == from && areFlagsNext())) {
-                    return isOther(from, start) ? -1 : start;
+                if (end - start == ID_LENGTH ? isAddress() || (start == 0 && areFlagsNext()) : start > 0 && areFieldsNext()) {
+                    return isOther(start) ? -1 : end - ID_LENGTH;
                 }
-            } else if (at < to) {
-                at++;
             }
         }
         return -1;
     }
 
     /** Whether the id belongs to an entry of {@code --cluster check}, to gossip in a server's log, or to an object that Go printed. */
-    private boolean isOther(int from, int id) {
-        String before = new String(text, Math.max(from, id - 7), Math.min(7, id - from), ISO_8859_1);
+    private boolean isOther(int id) {
+        String before = text.substring(Math.max(0, id - 7), id);
         return before.endsWith("M: ")
                 || before.endsWith("S: ")
                 || before.endsWith("GOSSIP ")
@@ -57,23 +148,24 @@ final class NodeLine {
                 || before.endsWith("{");
     }
 
-    /** A first word that is not an address, followed by an address, flags, and {@code -} or the id of a primary. */
+    /** The fields after the id, at the beginning of the line or after any first word. */
     private int damagedId() {
         skipBlanks();
         int id = at;
-        while (at < to && !isBlank(text[at])) {
-            at++;
+        if (areFieldsNext() && at < text.length() && Character.isDigit(text.charAt(at))) {
+            return id;
         }
-        boolean empty = at == id || text[at - 1] == ':';
-        skipBlanks();
-        if (empty || !isAddress()) {
-            return -1;
-        }
-        if (!areFlagsNext()) {
-            return -1;
+        at = id;
+        return !word().endsWith(":") && areFieldsNext() ? id : -1;
+    }
+
+    /** Whether an address, flags, and {@code -} or the id of a primary are next. Moves over some of them. */
+    private boolean areFieldsNext() {
+        if (!isAddress() || !areFlagsNext()) {
+            return false;
         }
         String primary = word();
-        return primary.equals("-") || primary.length() >= SHORTEST_DAMAGED_ID ? id : -1;
+        return primary.equals("-") || primary.length() >= SHORTEST_DAMAGED_ID;
     }
 
     /** Moves over an address, whatever it is, and a word. Returns whether that word is a list of flags. */
@@ -87,37 +179,40 @@ final class NodeLine {
     /** Whether {@code host:port}, with or without more after it, or a placeholder with a colon is next. */
     private boolean isAddress() {
         int colon = -1;
-        int i = at;
-        for (; i < to && !isBlank(text[i]) && text[i] != '@' && text[i] != ','; i++) {
-            if (text[i] == '(' || text[i] == '"') {
+        for (int i = at; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (isBlank(c) || c == '@' || c == ',') {
+                break;
+            }
+            if (c == '(' || c == '"') {
                 return false;
             }
-            colon = text[i] == ':' ? i : colon;
+            colon = c == ':' ? i : colon;
         }
-        return colon >= 0 && colon + 1 < to && (Character.isDigit(text[colon + 1]) || text[at] == '<');
+        return colon >= 0 && colon + 1 < text.length() && (Character.isDigit(text.charAt(colon + 1)) || text.charAt(at) == '<');
     }
 
     private String word() {
         int start = at;
-        while (at < to && !isBlank(text[at])) {
+        while (at < text.length() && !isBlank(text.charAt(at))) {
             at++;
         }
-        String word = new String(text, start, at - start, ISO_8859_1);
+        String word = text.substring(start, at);
         skipBlanks();
         return word;
     }
 
     private void skipBlanks() {
-        while (at < to && isBlank(text[at])) {
+        while (at < text.length() && isBlank(text.charAt(at))) {
             at++;
         }
     }
 
-    private static boolean isBlank(byte b) {
-        return b == ' ' || b == '\t';
+    private static boolean isBlank(char c) {
+        return c == ' ' || c == '\t';
     }
 
-    private static boolean isWord(byte b) {
-        return (b >= '0' && b <= '9') || (b >= 'a' && b <= 'z') || (b >= 'A' && b <= 'Z');
+    private static boolean isWord(char c) {
+        return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
     }
 }

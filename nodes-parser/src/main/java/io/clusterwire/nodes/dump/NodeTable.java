@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Columns are separated by blanks or by {@code |}. Rows are converted to lines of CLUSTER NODES; fields without a column get default values.
  */
 final class NodeTable {
+    /** The place of a problem that concerns all rows. */
+    static final String HEADING = "heading";
+
+    private static final List<String> ROLE_WORDS = List.of("flags", "Flags", "FLAGS", "role", "Role", "ROLE");
     private static final int PRIMARY = 3;
     private static final int SLOTS = 8;
     private static final String[] DEFAULTS = {"", "", "noflags", "-", "0", "0", "0", "connected", ""};
@@ -49,6 +54,7 @@ final class NodeTable {
             Map.entry("slot", SLOTS),
             Map.entry("slots", SLOTS));
 
+    private static final Pattern SIGNS = Pattern.compile("[^a-z]");
     private static final Pattern TWO_WORDS = Pattern.compile(
             "(?i)\\b(node|master|primary|config|link|ping|pong) (id|epoch|state|sent|recv|received)\\b");
 
@@ -56,12 +62,16 @@ final class NodeTable {
 
     NodeTable(String heading) {
         for (String cell : cells(TWO_WORDS.matcher(heading).replaceAll("$1$2"))) {
-            columns.add(FIELDS.getOrDefault(cell.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", ""), -1));
+            columns.add(FIELDS.getOrDefault(SIGNS.matcher(cell.toLowerCase(Locale.ROOT)).replaceAll(""), -1));
         }
     }
 
     /** Whether a line is the heading of such a table: it has at least id, address and flags or role. */
-    static boolean isHeading(String line) {
+    static boolean isHeading(SearchedText text) {
+        if (!text.containsAny(ROLE_WORDS)) {
+            return false;
+        }
+        String line = text.text;
         String lower = line.toLowerCase(Locale.ROOT);
         return (lower.contains("addr") || lower.contains("port") || lower.contains("endpoint"))
                 && new NodeTable(line).columns.containsAll(List.of(0, 1, 2));
@@ -74,7 +84,7 @@ final class NodeTable {
 
     private static String[] cells(String line) {
         return line.indexOf('|') >= 0
-                ? line.strip().replaceAll("^\\||\\|$", "").strip().split(" *\\| *", -1)
+                ? Stream.of(line.strip().replaceAll("^\\||\\|$", "").split("\\|", -1)).map(String::strip).toArray(String[]::new)
                 : line.strip().split("\\s+");
     }
 
@@ -83,14 +93,16 @@ final class NodeTable {
     String toNodeLine(String row) {
         String[] cells = cells(row);
         String[] fields = DEFAULTS.clone();
+        StringBuilder slots = new StringBuilder();
         for (int i = 0; i < cells.length; i++) {
             int field = columns.get(Math.min(i, columns.size() - 1));
             if (field == SLOTS) {
-                fields[SLOTS] += " " + cells[i].replace(',', ' ');
+                slots.append(' ').append(cells[i].replace(',', ' '));
             } else if (field >= 0 && !cells[i].isEmpty()) {
                 fields[field] = cells[i];
             }
         }
+        fields[SLOTS] = slots.toString();
         return fields[1].indexOf(':') >= 0 ? String.join(" ", fields).stripTrailing() : null;
     }
 }

@@ -2,113 +2,157 @@ package io.clusterwire.nodes.dump;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.Reading;
 import io.clusterwire.nodes.internal.Problems;
 import io.clusterwire.nodes.text.NodesTextReader;
+import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
 import io.clusterwire.slot.internal.Escaped;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a listing of CLUSTER NODES or nodes.conf. Lines that were wrapped are joined, and blanks of aligned columns are removed; then the text is
+ * Reads a listing of CLUSTER NODES or nodes.conf. Lines that were wrapped are joined, and remarks and the blanks of aligned columns are removed; then the text is
  * as servers write it, and {@link NodesTextReader} reads it.
  */
 final class NodesListing {
     private static final int FIELDS = 8;
+    private static final int LONGEST_WORD = 64;
+    private static final Pattern BLANKS = Pattern.compile("[ \\t]++");
 
-    private final Lines lines;
     private final Listing listing;
-    private final Problems problems;
+    private final Problems problems = Problems.collected();
     private final ByteBuf text;
     /** The numbers of the lines of the text. */
-    private int[] numbers;
+    private final int[] numbers;
+    /** What is put between slots where a line end can replace a blank or nothing. */
+    private final String separator;
+    /** Text that is a remark if every slot has an owner, and may be slots otherwise. */
+    private final List<Problem> doubtful = new ArrayList<>();
 
     private int count;
-    private int lineStart;
     private boolean conf;
+    /** The last line before which the {@link #separator} was put. */
+    private @Nullable Line ambiguous;
 
-    private NodesListing(Lines lines, Listing listing, Problems problems) {
-        this.lines = lines;
+    private NodesListing(Listing listing, String separator) {
         this.listing = listing;
-        this.problems = problems;
+        this.separator = separator;
         this.text = Unpooled.buffer(128 * listing.size());
         this.numbers = new int[listing.size()];
     }
 
     /** Reads the view; {@code conf} decides whether it is that of a nodes.conf, null if its last line does. */
-    static ClusterView read(Lines lines, Listing listing, @Nullable Boolean conf, Problems problems) {
-        NodesListing nodes = new NodesListing(lines, listing, problems);
-        nodes.reportTraces();
-        if (listing.form == Listing.Form.TABLE) {
-            nodes.addTable();
-        } else {
-            nodes.addLines();
+    static ClusterView read(Listing listing, @Nullable Boolean conf, Problems problems) {
+        NodesListing nodes = new NodesListing(listing, "");
+        Reading<ClusterView> reading = nodes.read(conf);
+        Line ambiguous = nodes.ambiguous;
+        if (ambiguous != null && !hasEachSlotOnce(reading.value())) {
+            Reading<ClusterView> other = new NodesListing(listing, " ").read(conf);
+            if (hasEachSlotOnce(other.value()) || ambiguous.text.startsWith(" ")) {
+                return problems.take(other);
+            }
+            problems.add(Problem.BAD_SLOT, ambiguous.number, "slots", Passwords.quote(ambiguous.text),
+                    "a line that is not wrapped between digits");
         }
-        return nodes.parse(conf == null ? nodes.conf : conf);
+        return problems.take(reading);
+    }
+
+    private Reading<ClusterView> read(@Nullable Boolean asConf) {
+        reportTraces();
+        if (listing.form == Listing.Form.TABLE) {
+            addTable();
+        } else {
+            addLines();
+        }
+        ClusterView view = parse(asConf == null ? conf : asConf);
+        boolean remarks = !doubtful.isEmpty() && hasEachSlotOnce(view);
+        doubtful.forEach(problem -> problems.add(remarks ? asRemark(problem) : problem));
+        return new Reading<>(view, problems.toList());
+    }
+
+    private static boolean hasEachSlotOnce(ClusterView view) {
+        SlotSet.Builder covered = SlotSet.builder();
+        long claimed = 0;
+        for (ClusterNode node : view.nodes()) {
+            claimed += node.slotCount();
+            for (int i = 0; i < node.slotRangeCount(); i++) {
+                covered.addRange(node.firstSlot(i), node.lastSlot(i));
+            }
+        }
+        return claimed == SlotHash.SLOT_COUNT && covered.build().size() == SlotHash.SLOT_COUNT;
     }
 
     /** Reports signs that the text is not an exact copy. */
     private void reportTraces() {
-        int first = listing.line(0);
-        if (lines.hasCarriageReturns()) {
+        Line first = listing.line(0);
+        if (listing.hasCarriageReturns()) {
             problems.add(Problem.CARRIAGE_RETURN, 0, "line ends", "\\x0d\\x0a", "LF alone");
         }
-        if (lines.isWrittenOut(first)) {
-            problems.add(Problem.QUOTED_TEXT, lines.number(first), "", "", "the text without quotes");
+        if (first.writtenOut) {
+            problems.add(Problem.QUOTED_TEXT, first.number, "", "", "the text without quotes");
         }
-        if (lines.isVerbatim(first)) {
-            problems.add(Problem.VERBATIM_PREFIX, lines.number(first), "", "txt:", "the text without its format");
+        if (first.verbatim) {
+            problems.add(Problem.VERBATIM_PREFIX, first.number, "", "txt:", "the text without its format");
         }
     }
 
     private void addTable() {
-        String heading = lines.text(listing.line(0));
+        String heading = listing.line(0).text;
         NodeTable table = new NodeTable(heading);
         boolean replicas = false;
         for (int i = 1; i < listing.size(); i++) {
-            int row = listing.line(i);
-            if (lines.kind(row) == LineKind.FENCE) {
+            Line row = listing.line(i);
+            if (row.kind == LineKind.FENCE) {
                 continue; // A ruler.
             }
-            String words = lines.text(row);
+            String words = row.text;
             String node = table.toNodeLine(words);
             if (node != null) {
                 add(node, row);
                 replicas |= node.contains("slave") || node.contains("replica");
             } else {
-                String found = Escaped.of(words.strip());
-                problems.add(Problem.UNKNOWN_LINE, lines.number(row), "", found, "a row with the address of a node");
+                String found = Passwords.quote(words.strip());
+                boolean member = Stream.of("master", "primary", "slave", "replica", "fail").anyMatch(words::contains);
+                problems.add(member ? Problem.MISSING_FIELDS : Problem.UNKNOWN_LINE, row.number, "", found, "a row with the address of a node");
             }
         }
         if (replicas && !table.hasPrimaries()) {
             problems.add(
                     Problem.MISSING_FIELDS,
-                    lines.number(listing.line(0)),
-                    "heading",
+                    listing.line(0).number,
+                    NodeTable.HEADING,
                     Escaped.of(heading.strip()),
                     "a column with the primary of each replica");
         }
     }
 
     private void addLines() {
-        for (int i = 0; i < listing.size(); i++) {
-            int line = listing.line(i);
-            LineKind kind = lines.kind(line);
-            String words = lines.text(line);
-            if (kind == LineKind.NODE) {
-                add(words.indexOf("  ") >= 0 || words.indexOf('\t') >= 0 ? aligned(words) : words, line);
-            } else if (kind == LineKind.VARS) {
+        int next = 0;
+        while (next < listing.size()) {
+            Line line = listing.line(next++);
+            if (line.kind == LineKind.NODE) {
+                int from = next;
+                while (next < listing.size() && listing.line(next).kind == LineKind.NODE_REST) {
+                    next++;
+                }
+                add(line.regular && from == next ? line.text : cleaned(joined(line, from, next), line), line);
+            } else if (line.kind == LineKind.VARS) {
                 conf = true;
-                add(words.substring(words.indexOf("vars")), line);
-            } else if (isTruncatedVars(words)) {
+                add(line.text.substring(line.text.indexOf("vars")), line);
+            } else if (isTruncatedVars(line.text.strip())) {
                 conf = true;
-                reportTruncated(lines.number(line));
+                reportTruncated(line.number);
             } else {
-                join(words);
+                problems.add(Problem.MISSING_FIELDS, line.number, "", Passwords.quote(line.text.strip()), "all fields of a node");
             }
         }
     }
@@ -123,45 +167,57 @@ final class NodesListing {
                 Trouble.Kind.TRUNCATED, number, "the file ends inside its last line", null, SlotSet.EMPTY, null));
     }
 
-    private void add(String words, int line) {
-        lineStart = text.writerIndex();
-        text.writeCharSequence(words, ISO_8859_1);
+    private void add(String words, Line line) {
+        text.writeBytes(words.getBytes(ISO_8859_1));
         text.writeByte('\n');
-        numbers[count++] = lines.number(line);
+        numbers[count++] = line.number;
     }
 
     /** The words with single blanks between them, if that leaves all fields. */
     private static String aligned(String words) {
-        String single = words.replaceAll("[ \\t]+", " ");
+        String single = BLANKS.matcher(words).replaceAll(" ");
         return single.split(" ", FIELDS + 1).length >= FIELDS ? single : words;
     }
 
-    /** Appends the rest of a line that was wrapped, between words or inside a word. */
-    private void join(String rest) {
-        if (count == 0) {
-            return;
+    /** A line with the lines that continue it, between words or inside a word. */
+    private String joined(Line line, int from, int to) {
+        StringBuilder words = new StringBuilder(line.text);
+        for (int i = from; i < to; i++) {
+            String rest = listing.line(i).text.strip();
+            String end = words.substring(Math.max(0, words.length() - LONGEST_WORD));
+            SlotText.Break between = SlotText.between(end.substring(end.lastIndexOf(' ') + 1), rest.split(" ", 2)[0]);
+            if (between == SlotText.Break.EITHER) {
+                ambiguous = listing.line(i);
+                words.append(separator);
+            } else if (between == SlotText.Break.BLANK) {
+                words.append(' ');
+            }
+            words.append(rest);
         }
-        text.writerIndex(text.writerIndex() - 1);
-        String begun = text.toString(lineStart, text.writerIndex() - lineStart, ISO_8859_1);
-        boolean inside = !rest.startsWith(" ") && isLine(begun + rest);
-        text.writeCharSequence(inside ? rest : " " + rest.strip(), ISO_8859_1);
-        text.writeByte('\n');
+        return words.toString();
     }
 
-    /** Whether a line has all fields, and its slots can be read. */
-    private static boolean isLine(String line) {
-        String[] fields = line.split(" ", FIELDS + 1);
-        if (fields.length < FIELDS || !fields[FIELDS - 1].matches("(?:dis)?connected")) {
-            return false;
+    /** The line of a node without a remark, and with its address in the place of a missing id. */
+    private String cleaned(String pasted, Line line) {
+        String words = aligned(NodeLine.lacksId(pasted) ? pasted.split("[@,\\s]", 2)[0] + " " + pasted : pasted);
+        SlotText.Remark remark = SlotText.remark(words);
+        if (remark == null) {
+            return words;
         }
-        try {
-            String slots = fields.length == FIELDS ? "" : fields[FIELDS];
-            SlotSet.parse(
-                    slots.replaceAll("\\[[0-9-]+-[<>]-[0-9a-z]{40}\\]", "").strip());
-            return true;
-        } catch (IllegalArgumentException e) {
-            return false;
+        String found = Passwords.quote(words.substring(remark.start()));
+        Problem problem = new Problem(Problem.BAD_SLOT, line.number, "slots", found, "slot or first-last, 0..16383");
+        if (remark.unread()) {
+            problems.add(problem);
+        } else if (remark.marked()) {
+            problems.add(asRemark(problem));
+        } else {
+            doubtful.add(problem);
         }
+        return words.substring(0, remark.start());
+    }
+
+    private static Problem asRemark(Problem slots) {
+        return new Problem(Problem.IGNORED_TEXT, slots.line(), "after the slots", slots.detail(), "");
     }
 
     private ClusterView parse(boolean asConf) {

@@ -36,6 +36,15 @@ public final class Observation {
         return new Observation(dump, Map.of(), OptionalLong.empty(), ClientOptions.NONE, false);
     }
 
+    Observation with(Dump other) {
+        return new Observation(other, replication, keys, client, outdated);
+    }
+
+    /** Whether there is a listing or reported trouble, and not only other replies. */
+    boolean isListing() {
+        return !(dump.content() instanceof Dump.Empty) || (replication.isEmpty() && keys.isEmpty());
+    }
+
     /** {@return the listing; its content is {@link Dump.Empty} if the input has only other replies of this node} */
     public Dump dump() {
         return dump;

@@ -1,6 +1,5 @@
 package io.clusterwire.nodes.dump;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.nodes.internal.QuotedText;
@@ -8,8 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 
 /**
- * An input as plain text: without byte order mark, terminal colours, non-breaking and invisible spaces. Texts in UTF-16, in which Windows
- * PowerShell saves the output of a command, are converted.
+ * A line as plain text: without byte order mark, terminal colours, non-breaking and invisible spaces.
  *
  * <p>Lines that contain written-out line ends ({@code \n}), as in JSON logs and quoted replies, are unescaped. Their line ends become {@link
  * #SOFT_LINE_END}, so that lines are still counted as in the input.
@@ -29,19 +27,15 @@ final class PlainText {
         this.out = new ByteArrayOutputStream(in.length);
     }
 
-    /** The plain text of an input; the input itself if there is nothing to change. */
-    static byte[] of(byte[] input) {
-        boolean utf16 = input.length >= 2
-                && ((input[0] == (byte) 0xff && input[1] == (byte) 0xfe)
-                        || (input[0] == (byte) 0xfe && input[1] == (byte) 0xff));
-        byte[] text = utf16 ? new String(input, UTF_16).getBytes(UTF_8) : input;
+    /** The plain text of a line; the line itself if there is nothing to change. */
+    static byte[] of(byte[] text) {
         return isPlain(text) ? text : new PlainText(text).rewrite();
     }
 
     private static boolean isPlain(byte[] text) {
         for (int i = 0; i < text.length; i++) {
             byte b = text[i];
-            if (b == ESCAPE || b == SOFT_LINE_END || b == '\\' || invisible(text, i) > 0) {
+            if (b == ESCAPE || b == SOFT_LINE_END || b == '\\' || (b < 0 && invisible(text, i) > 0)) {
                 return false;
             }
         }
@@ -49,19 +43,12 @@ final class PlainText {
     }
 
     private byte[] rewrite() {
+        boolean written = false;
+        for (int i = 1; i < in.length; i++) {
+            written |= in[i - 1] == '\\' && in[i] == 'n';
+        }
         while (at < in.length) {
-            int end = at;
-            boolean written = false;
-            for (; end < in.length && in[end] != '\n'; end++) {
-                written |= in[end] == '\\' && end + 1 < in.length && in[end + 1] == 'n';
-            }
-            while (at < end) {
-                next(written);
-            }
-            if (end < in.length) {
-                out.write('\n');
-                at = end + 1;
-            }
+            next(written);
         }
         return out.toByteArray();
     }
@@ -127,7 +114,7 @@ final class PlainText {
         while (at < in.length && in[at] == '\\') {
             at++;
         }
-        if (at == in.length || in[at] == '\n') {
+        if (at == in.length) {
             return;
         }
         byte letter = in[at++];
@@ -142,7 +129,9 @@ final class PlainText {
             if (colour) {
                 at--;
                 skipControlSequence();
-            } else {
+            } else if (code == '\n') {
+                out.write(SOFT_LINE_END);
+            } else if (code != '\r') {
                 out.writeBytes(character);
             }
         } else if (letter == 'n') {

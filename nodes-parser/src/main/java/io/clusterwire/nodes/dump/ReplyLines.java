@@ -2,6 +2,7 @@ package io.clusterwire.nodes.dump;
 
 import io.clusterwire.nodes.dump.Listing.Form;
 import io.clusterwire.nodes.internal.notation.FlatTokens;
+import java.util.List;
 
 /** Finds the end of a reply that has several lines. */
 final class ReplyLines {
@@ -10,17 +11,15 @@ final class ReplyLines {
 
     private static final int MAX_LOG_GAP = 8;
 
-    private final Lines lines;
-    private final Lines.Section section;
+    private final List<Line> section;
 
-    private ReplyLines(Lines lines, Lines.Section section) {
-        this.lines = lines;
+    private ReplyLines(List<Line> section) {
         this.section = section;
     }
 
     /** The index in the section after the last line of the reply that begins at {@code first}; greater than {@code first}. */
-    static int end(Lines lines, Lines.Section section, int first, Form form) {
-        ReplyLines reply = new ReplyLines(lines, section);
+    static int end(List<Line> section, int first, Form form) {
+        ReplyLines reply = new ReplyLines(section);
         return switch (form) {
             case TTY -> reply.endOfTty(first + 1);
             case JSON -> reply.endOfJson(first);
@@ -33,9 +32,9 @@ final class ReplyLines {
     }
 
     /** Whether lines of a terminal can be the reply of a CLUSTER command: no text or list of texts is. */
-    static boolean isTopology(Lines lines, Lines.Section section, int from, int end) {
+    static boolean isTopology(List<Line> section, int from, int end) {
         for (int i = from; i < end; i++) {
-            String text = lines.text(section.line(i));
+            String text = section.get(i).text;
             if (text.contains("(integer) ")
                     || text.contains("(error) ")
                     || text.contains("(nil)")
@@ -47,11 +46,11 @@ final class ReplyLines {
     }
 
     private LineKind kind(int index) {
-        return lines.kind(section.line(index));
+        return section.get(index).kind;
     }
 
     private String text(int index) {
-        return lines.text(section.line(index));
+        return section.get(index).text;
     }
 
     /** Items follow each other; the first of another reply has no blank before it and the index 1. */
@@ -59,7 +58,7 @@ final class ReplyLines {
         int end = from;
         for (int i = from; i < section.size() && i - end <= MAX_GAP; i++) {
             LineKind kind = kind(i);
-            if (kind == LineKind.COMMAND || kind == LineKind.NODE || text(i).startsWith("1) ")) {
+            if (kind == LineKind.COMMAND || kind == LineKind.NODE || kind == LineKind.REPLICATION || text(i).startsWith("1) ")) {
                 break;
             }
             if (kind == LineKind.TTY) {
@@ -113,7 +112,7 @@ final class ReplyLines {
             if (text.isEmpty()) {
                 continue;
             }
-            boolean element = kind(i) == LineKind.TEXT && (text.indexOf(' ') < 0 || FlatTokens.isPair(text));
+            boolean element = kind(i) == LineKind.TEXT && section.get(i).invocation.line() == section.get(from - 1).invocation.line() && (text.indexOf(' ') < 0 || FlatTokens.isPair(text));
             if (!element) {
                 break;
             }
@@ -136,6 +135,10 @@ final class ReplyLines {
         for (int i = from; i < section.size() && i - end <= MAX_LOG_GAP; i++) {
             end = kind(i) == LineKind.CLIENT ? i + 1 : end;
         }
-        return Math.min(section.size(), end + MAX_LOG_GAP);
+        int last = Math.min(section.size(), end + MAX_LOG_GAP);
+        while (end < last && !kind(end).isUnquoted()) {
+            end++;
+        }
+        return end;
     }
 }

@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ToolListing {
     private static final Pattern SUMMARY = Pattern.compile(
-            "(\\S*):([0-9]{1,5}) \\(([0-9a-zA-Z]{1,40})(?:\\.\\.\\.)?\\) -> ([0-9]{1,18}) keys \\| ([0-9]{1,5}) slots \\| ([0-9]{1,5}) .*");
+            "(?<!\\S)(\\S*):([0-9]{1,5}) \\(([0-9a-zA-Z]{1,40})(?:\\.\\.\\.)?\\) -> ([0-9]{1,18}) keys \\| ([0-9]{1,5}) slots \\| ([0-9]{1,5}) .*");
     private static final Pattern MEMBER = Pattern.compile("([MS]): (\\S{1,64}) (\\S*):([0-9]{1,5})\\b");
-    private static final Pattern SLOTS = Pattern.compile("slots: ?([^\\s(]*) ?\\(");
+    private static final Pattern SLOTS = Pattern.compile("slots: ?+([^\\s(]*+)( ?\\()?");
     private static final Pattern REPLICATES = Pattern.compile("replicates (\\S{1,64})");
     private static final Pattern REPLICAS = Pattern.compile("([0-9]{1,5}) additional replica");
     private static final int MAX_PORT = 65535;
@@ -51,17 +51,23 @@ final class ToolListing {
     private @Nullable ClusterNodeBuilder current;
 
     private int currentNumber;
+    private int currentReplicas = -1;
 
     private ToolListing(Problems problems) {
         this.problems = problems;
     }
 
     /** Reads the nodes of a listing; {@code counts} receives what is counted for them. */
-    static ClusterView read(Lines lines, Listing listing, Problems problems, Map<NodeId, Dump.Counts> counts) {
+    static ClusterView read(Listing listing, Problems problems, Map<NodeId, Dump.Counts> counts) {
         ToolListing tool = new ToolListing(problems);
-        for (int i = 0; i < listing.size(); i++) {
-            int line = listing.line(i);
-            tool.line(lines.kind(line), lines.text(line), lines.number(line));
+        int next = 0;
+        while (next < listing.size()) {
+            Line line = listing.line(next++);
+            StringBuilder text = new StringBuilder(line.text);
+            while (next < listing.size() && listing.line(next).kind == LineKind.NODE_REST) {
+                text.append(listing.line(next++).text.strip());
+            }
+            tool.line(line.kind, text.toString(), line.number);
         }
         tool.endEntry();
         return tool.view(listing.plan, counts);
@@ -84,7 +90,12 @@ final class ToolListing {
 
     private void endEntry() {
         if (current != null) {
-            add(current.build(), members, currentNumber);
+            ClusterNode node = current.build();
+            add(node, members, currentNumber);
+            if (currentReplicas >= 0) {
+                replicas.put(node.id(), currentReplicas);
+            }
+            currentReplicas = -1;
             current = null;
         }
     }
@@ -121,10 +132,13 @@ final class ToolListing {
         Matcher count = REPLICAS.matcher(text);
         if (slots.find()) {
             node.slots(slots(slots.group(1), number));
+            if (slots.group(2) == null) {
+                problems.add(Problem.BAD_SLOT, number, "slots", Escaped.of(slots.group(1)), "slots, then their number");
+            }
         } else if (primary.find()) {
             node.primaryId(id(primary.group(1)));
         } else if (count.find()) {
-            replicas.put(node.build().id(), Integer.parseInt(count.group(1)));
+            currentReplicas = Integer.parseInt(count.group(1));
         }
     }
 
@@ -144,7 +158,7 @@ final class ToolListing {
 
     private SlotSet slots(String printed, int number) {
         try {
-            return SlotSet.parse(printed.replaceAll("[\\[\\]]", ""));
+            return SlotSet.parse(printed.replace("][", ",").replaceAll("[\\[\\]]", ""));
         } catch (IllegalArgumentException e) {
             problems.add(Problem.BAD_SLOT, number, "slots", Escaped.of(printed), "slots and ranges such as [0-5460]");
             return SlotSet.EMPTY;

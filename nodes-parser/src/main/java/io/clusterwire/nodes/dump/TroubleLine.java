@@ -5,6 +5,7 @@ import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -34,16 +35,21 @@ final class TroubleLine {
     private static final Pattern BEGIN =
             Pattern.compile("\\[ERR\\] |\\[WARNING\\] |\\*\\*\\* WARNING|Could not connect|CLUSTERDOWN");
     private static final Pattern NODE = Pattern.compile("(?:Node | at |WARNING: )(\\S+:[0-9]{1,5})\\b");
-    private static final Pattern SLOTS = Pattern.compile("(?:state|open:) ?\\(?([0-9][0-9, -]*)");
+    private static final Pattern SLOTS = Pattern.compile("(?:state|open:) ?\\(?([0-9](?:[0-9, -]*[0-9])?)");
     private static final Pattern PRIMARY = Pattern.compile("node ID ([0-9a-zA-Z]+)");
 
     private TroubleLine() {}
 
-    static boolean isTrouble(String line) {
-        return kind(line) != null;
+    static boolean isTrouble(SearchedText line) {
+        return find(line) != null;
     }
 
-    private static Trouble.@Nullable Kind kind(String line) {
+    /** The kind of a line; one of no other kind is a {@link Trouble.Kind#WARNING}. */
+    static Trouble.Kind kind(String line) {
+        return Objects.requireNonNullElse(find(new SearchedText(line)), Trouble.Kind.WARNING);
+    }
+
+    private static Trouble.@Nullable Kind find(SearchedText line) {
         for (Rule rule : RULES) {
             if (line.contains(rule.marker)) {
                 return rule.kind;
@@ -52,7 +58,7 @@ final class TroubleLine {
         return null;
     }
 
-    /** What the line reports; a line of no other kind is a {@link Trouble.Kind#WARNING}. */
+    /** What the line reports. */
     static Trouble read(String line, int number) {
         Trouble.Kind kind = kind(line);
         Matcher begin = BEGIN.matcher(line);
@@ -62,7 +68,7 @@ final class TroubleLine {
         Endpoint address = node.find() ? Addresses.parse(node.group(1)) : null;
         Matcher primary = PRIMARY.matcher(text);
         NodeId id = primary.find() ? NodeId.of(primary.group(1).getBytes(StandardCharsets.ISO_8859_1)) : null;
-        return new Trouble(kind == null ? Trouble.Kind.WARNING : kind, number, text, address, slots(whole), id);
+        return new Trouble(kind, number, Passwords.cut(text), address, slots(whole), id);
     }
 
     private static SlotSet slots(String text) {
@@ -71,7 +77,7 @@ final class TroubleLine {
             return SlotSet.EMPTY;
         }
         try {
-            return SlotSet.parse(slots.group(1).replaceAll("[ ,]+$", ""));
+            return SlotSet.parse(slots.group(1));
         } catch (IllegalArgumentException e) {
             return SlotSet.EMPTY; // Not slots; the line is quoted anyway.
         }

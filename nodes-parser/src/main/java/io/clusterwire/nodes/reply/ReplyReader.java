@@ -55,7 +55,7 @@ public final class ReplyReader<T> {
                 : problems.take(NodesTextReader.NODES.parseLenient(text));
     });
 
-    private static final Pattern NODE_LINE = Pattern.compile("[^ ]* [^ ]*:[0-9]+[^ ]* ");
+    private static final Pattern NODE_LINE = Pattern.compile("[^ ]*+ (?>[^ ]*?:[0-9])[^ ]*+ ");
 
     private final Layout<T> layout;
 

@@ -43,7 +43,7 @@ public final class FlatTokens {
             Pattern.compile("(?:slots|nodes)\n(?:[0-9]{1,5}|id|slots.*|nodes.*|)|slots [0-9]{1,5}\n.*|nodes id .*\n.*");
     private static final Pattern LINKS =
             Pattern.compile("direction\n(?:to|from)|direction (?:to|from)\n.*|create-time.*\n.*");
-    private static final Pattern INDEXES = Pattern.compile("(?: *[0-9]{1,9}[)#~])+ ");
+    private static final Pattern INDEXES = Pattern.compile("(?: *+[0-9]{1,9}[)#~]){1,64} ");
 
     /** Whether a reply whose elements are printed without nesting, one on each line, begins with these two lines. */
     public static boolean isRaw(String first, String second) {

@@ -1,0 +1,42 @@
+package io.clusterwire.nodes.dump;
+
+/** A line without what other programs put before it. Its text has one character for each byte. */
+final class Line {
+    final String text;
+    final LineKind kind;
+    /** The number in the input, from 1. */
+    final int number;
+    /** The last command before this line, or on it. */
+    final Invocation invocation;
+
+    /** Whether it is the line of a node exactly as servers print it, without open slots. */
+    boolean regular;
+
+    boolean carriageReturn;
+    /** Whether it ends in a {@code \n} that was written out. */
+    boolean writtenOut;
+    /** Whether it begins with the {@code txt:} of a verbatim string whose length is not on the line before. */
+    boolean verbatim;
+    /** The number of unrecognised lines before it that were not kept. */
+    int dropped;
+
+    Line(String text, LineKind kind, int number, Invocation invocation) {
+        this.text = text;
+        this.kind = kind;
+        this.number = number;
+        this.invocation = invocation;
+    }
+
+    /** Another text at the position of this line. */
+    Line with(String other) {
+        return with(other, LineKind.of(other));
+    }
+
+    Line with(String other, LineKind otherKind) {
+        Line line = new Line(other, otherKind, number, invocation);
+        line.carriageReturn = carriageReturn;
+        line.writtenOut = writtenOut;
+        line.verbatim = verbatim;
+        return line;
+    }
+}

@@ -1,0 +1,137 @@
+package io.clusterwire.nodes.dump;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Restores the line ends of a section: separates what was pasted on one line, removes quotes and labels around the lines of nodes, and marks the lines
+ * that continue them. What may be a part of a node is never removed.
+ */
+final class LineEnds {
+    private static final int PORTS = 32;
+    private static final int END_OF_ADDRESS = 100;
+    private static final String QUOTES = " \t`\"',;|*\\";
+    /** After a quote or a closing tag come other members of a log in JSON, or nothing. */
+    private static final Pattern CLOSE = Pattern.compile("\"|</|\\{(?:code|noformat)}");
+
+    private static final Pattern AFTER_NODES = Pattern.compile(
+            "vars currentEpoch|cluster_state:|# Replication|\\[(?:ERR|WARNING)\\] |\\(error\\) |Could not connect|(?<= )\\S{1,255}:[0-9]{1,5}>|\\$ (?:redis|valkey)-cli");
+    private static final Pattern IN_INFO = Pattern.compile("(?<=[0-9a-z]) (?=[a-z][a-z0-9_-]{2,60}+:\\S)|(?<=[0-9]|:ok|:fail)(?=(?:total_)?cluster_)");
+    private static final Pattern ENTRY_AND_SLOTS = Pattern.compile("[MS]: [0-9a-z]{40} \\S++ ++slots:");
+    private static final Pattern IN_CHECK = Pattern.compile(" (?=[MS]: |slots:|replicates |[0-9]{1,5} additional|>>> |\\[(?:OK|ERR|WARNING)\\] )");
+
+    private final List<Line> result = new ArrayList<>();
+    /** Whether the last node had a label, such as the number of its line, before it. */
+    private boolean labelled;
+    /** Whether the last line ends inside the brackets of an open slot. */
+    private boolean inOpenSlot;
+
+    private LineEnds() {}
+
+    static List<Line> restore(List<Line> section) {
+        LineEnds ends = new LineEnds();
+        List<Line> lines = WrappedFields.join(section);
+        for (int i = 0; i < lines.size(); i++) {
+            Line line = lines.get(i);
+            if (line.regular) {
+                ends.labelled = false;
+                ends.add(line);
+            } else if (line.kind == LineKind.NODE) {
+                ends.nodes(line);
+            } else {
+                ends.other(line, i + 1 < lines.size() && lines.get(i + 1).kind == LineKind.NODE);
+            }
+        }
+        return ends.result;
+    }
+
+    private void nodes(Line line) {
+        int from = 0;
+        for (int start : NodeLine.furtherStarts(line.text)) {
+            node(line, line.text.substring(from, start));
+            from = start;
+        }
+        node(line, line.text.substring(from));
+    }
+
+    private void node(Line line, String text) {
+        int id = NodeLine.find(text);
+        if (id < 0) {
+            add(line.with(text, LineKind.NODE_PART));
+            return;
+        }
+        before(line.with(text.substring(0, id)));
+        Matcher after = AFTER_NODES.matcher(text);
+        int end = after.find(id + 1) ? after.start() : text.length();
+        Matcher close = CLOSE.matcher(text).region(id, end);
+        boolean closed = close.find() && !NodeLine.mayBePart(text.substring(close.start(), end));
+        add(line.with(text.substring(id, closed ? close.start() : end), LineKind.NODE));
+        if (end < text.length()) {
+            other(line.with(text.substring(end)), false);
+        }
+    }
+
+    /** Takes the text before the id of a node. */
+    private void before(Line text) {
+        boolean meaningful = (!labelled && continuesSlots(text.text))
+                || text.kind == LineKind.COMMAND
+                || text.kind == LineKind.INFO
+                || NodeLine.mayBePart(text.text);
+        labelled = !meaningful && text.kind != LineKind.BLANK;
+        if (meaningful) {
+            other(text, true);
+        }
+    }
+
+    private void other(Line line, boolean beforeNode) {
+        String text = line.text;
+        if (continuesSlots(text) && !(beforeNode && isPort(text))) {
+            add(line.with(text, LineKind.NODE_REST));
+        } else if (line.kind == LineKind.NODE || (line.kind == LineKind.TEXT && (beforeNode || isAfterNode()) && NodeLine.mayBePart(text))) {
+            add(line.with(text, LineKind.NODE_PART));
+        } else if (text.contains(" slots:") && ENTRY_AND_SLOTS.matcher(text).find()) {
+            split(line, IN_CHECK);
+        } else if ((text.contains("cluster_state:") && text.contains("cluster_slots_ok:")) || text.contains("role:slave master_host:")) {
+            split(line, IN_INFO);
+        } else {
+            add(line);
+        }
+    }
+
+    private void split(Line line, Pattern between) {
+        between.splitAsStream(line.text).forEach(part -> add(line.with(part)));
+    }
+
+    /** Whether a line is the port of one of the last nodes, with which a loop over ports heads the next listing. */
+    private boolean isPort(String text) {
+        String address = ":" + text + "@";
+        return text.length() >= 4 && result.subList(Math.max(0, result.size() - PORTS), result.size()).stream().anyMatch(line -> line.text.lastIndexOf(address, END_OF_ADDRESS) >= 0);
+    }
+
+    private boolean isAfterNode() {
+        LineKind last = result.isEmpty() ? LineKind.BLANK : result.get(result.size() - 1).kind;
+        return last == LineKind.NODE || last == LineKind.NODE_REST;
+    }
+
+    private boolean continuesSlots(String text) {
+        return isAfterNode() && SlotText.isRest(unquoted(text).strip(), inOpenSlot);
+    }
+
+    private void add(Line line) {
+        String text = line.kind.isUnquoted() ? unquoted(line.text) : line.text;
+        int bracket = line.regular ? 0 : text.lastIndexOf('[') - text.lastIndexOf(']');
+        inOpenSlot = bracket > 0 || (bracket == 0 && inOpenSlot && line.kind == LineKind.NODE_REST);
+        result.add(text.length() == line.text.length() ? line : line.with(text, line.kind));
+        Limit.KEPT_LINES.check(result.size(), line.number);
+    }
+
+    private static String unquoted(String text) {
+        int end = text.length();
+        while (end > 0 && QUOTES.indexOf(text.charAt(end - 1)) >= 0) {
+            end--;
+        }
+        return text.substring(0, end);
+    }
+}

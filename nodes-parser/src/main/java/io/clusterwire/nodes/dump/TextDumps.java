@@ -1,0 +1,174 @@
+package io.clusterwire.nodes.dump;
+
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.Problem;
+import io.clusterwire.nodes.TopologyException;
+import io.clusterwire.nodes.internal.Problems;
+import io.clusterwire.nodes.internal.notation.TextBlock;
+import io.clusterwire.slot.NodeId;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the listings of one text. */
+final class TextDumps {
+    private final @Nullable String command;
+    private final Observations observations = new Observations();
+    private @Nullable TopologyException failure;
+    /** The largest view so far, with which the next ones share ids and hosts. */
+    private @Nullable ClusterView similar;
+
+    /** Notes on text that is no listing; they go to the next listing. */
+    private Listing.Notes left = new Listing.Notes();
+
+    TextDumps(@Nullable String command, @Nullable ClusterView similar) {
+        this.command = command;
+        this.similar = similar;
+    }
+
+    /** At least one observation; without {@code replies}, none that has no listing. */
+    List<Observation> read(Lines lines, boolean replies) {
+        // Each listing leaves the queue before it is read, so that its text and its nodes are not both kept.
+        Deque<Listing> listings = split(lines);
+        while (!listings.isEmpty()) {
+            read(listings.remove());
+        }
+        boolean noted = observations.addToLast(left);
+        List<Observation> all = new ArrayList<>(observations.join());
+        all.removeIf(each -> !replies && !each.isListing());
+        if (noted) {
+            return all;
+        }
+        if (left.troubles().isEmpty() && all.stream().allMatch(each -> each.replication().isEmpty())) {
+            throw failure == null ? new TopologyException(nothing(lines.first())) : failure;
+        }
+        Observation last = all.isEmpty() ? Observation.of(new Dump(new Dump.Empty(), "text", List.of())) : all.remove(all.size() - 1);
+        all.add(last.with(last.dump().with(left.troubles(), left.ignored())));
+        return all;
+    }
+
+    private Deque<Listing> split(Lines lines) {
+        List<Listing> listings = new ArrayList<>();
+        for (Section section : lines.sections()) {
+            listings.addAll(ListingSplitter.split(section, "info".equals(command)));
+            Limit.LISTINGS.check(listings.size(), 0);
+        }
+        listings.sort(Comparator.comparingInt(listing -> listing.size() == 0 ? Integer.MAX_VALUE : listing.line(0).number));
+        return new ArrayDeque<>(listings);
+    }
+
+    private void read(Listing listing) {
+        Listing.Notes notes = listing.notes;
+        String name = notes.name.isEmpty() && notes.queried != null ? notes.queried.toString() : notes.name;
+        NodeReply reply = listing.reply;
+        if (reply != null && !reply.values().isEmpty()) {
+            Dump.Context context = new Dump.Context(name, notes.queried, null, Map.of(), List.of());
+            observations.add(new Dump(new Dump.Empty(), "text", context, List.of()), listing);
+            // The filter of this command has removed no nodes from the next listing.
+            notes.ignored().removeIf(problem -> problem.code().equals(Problem.FILTERED_OUTPUT));
+        }
+        if (reply != null || listing.size() == 0) {
+            left.addAll(notes);
+            return;
+        }
+        Map<NodeId, Dump.Counts> counts = new HashMap<>();
+        try {
+            Dump dump = content(listing, counts, Problems.collected());
+            notes.addAll(left);
+            left = new Listing.Notes();
+            Problems all = Problems.collected();
+            dump.problems().forEach(all::add);
+            notes.ignored().forEach(all::add);
+            Dump.Context context = new Dump.Context(name, notes.queried, null, counts, notes.troubles());
+            observations.add(new Dump(dump.content(), dump.form(), context, all.toList()), listing);
+        } catch (TopologyException e) {
+            failure = failure == null ? e : failure;
+            left.addAll(notes);
+            left.ignore(listing.form == Listing.Form.NODES ? e.problem() : skipped(e.problem(), listing.line(0).number));
+        }
+    }
+
+    /** The reply of another command is ignored text; a CLUSTER reply that cannot be read is reported as skipped. */
+    private static Problem skipped(Problem problem, int line) {
+        boolean other = problem.code().equals(Problem.BAD_REPLY) && problem.line() == 0;
+        return new Problem(
+                other ? Problem.IGNORED_TEXT : Problem.SKIPPED_REPLY,
+                problem.line() == 0 ? line : problem.line(),
+                problem.place(),
+                problem.detail(),
+                problem.expected());
+    }
+
+    private Dump content(Listing listing, Map<NodeId, Dump.Counts> counts, Problems problems) {
+        switch (listing.form) {
+            case NODES, TABLE -> {
+                Boolean conf = (command == null || !command.startsWith("nodes")) ? null : command.equals("nodes.conf");
+                return nodes(NodesListing.read(listing, conf, problems), problems);
+            }
+            case TOOL -> {
+                return nodes(ToolListing.read(listing, problems, counts), problems);
+            }
+            case INFO -> {
+                return Dump.ofReadable(new Dump.Info(InfoListing.read(listing, problems)), "text", problems);
+            }
+            default -> {
+                // A reply, or the log of a client.
+            }
+        }
+        TextBlock block = new TextBlock();
+        for (int i = 0; i < listing.size(); i++) {
+            block.add(listing.line(i).text, listing.line(i).number);
+        }
+        block.trim();
+        if (listing.form == Listing.Form.CLIENT) {
+            ClusterView nodes = ClientLog.nodes(block, counts);
+            return nodes != null
+                    ? nodes(nodes, problems)
+                    : Dump.ofReadable(new Dump.Slots(ClientLog.slots(block)), "log", problems);
+        }
+        try {
+            Dump dump = ReplyListing.read(listing.form, block, command, problems);
+            return new Dump(
+                    dump.content(),
+                    dump.form(),
+                    dump.problems().stream().map(block::numbered).toList());
+        } catch (TopologyException e) {
+            throw new TopologyException(block.numbered(e.problem()));
+        }
+    }
+
+    private Dump nodes(ClusterView read, Problems problems) {
+        ClusterView view = WholeIds.of(read);
+        ClusterView known = similar;
+        if (known != null) {
+            view = view.withNodes(view.nodes().stream().map(node -> shared(node, known)).toList());
+        }
+        similar = known == null || view.nodes().size() > known.nodes().size() ? view : known;
+        return Dump.ofReadable(new Dump.Nodes(view), "text", problems);
+    }
+
+    /** An equal node that needs less than half the memory. The views of all nodes of a cluster repeat each id and host once for each node. */
+    private static ClusterNode shared(ClusterNode node, ClusterView view) {
+        ClusterNode known = view.node(node.id()).orElse(null);
+        if (known == null
+                || !Objects.equals(known.host(), node.host())
+                || !Objects.equals(known.hostname(), node.hostname())
+                || !Objects.equals(known.primaryId(), node.primaryId())) {
+            return node;
+        }
+        return node.toBuilder().id(known.id()).host(known.host()).hostname(known.hostname()).primaryId(known.primaryId()).build();
+    }
+
+    private static Problem nothing(@Nullable Line first) {
+        return first == null
+                ? new Problem(Problem.EMPTY_INPUT, 0, "", "", "a dump of a cluster, found nothing but blanks")
+                : new Problem(Problem.UNKNOWN_LINE, first.number, "", Passwords.quote(first.text.strip()), "a dump of a cluster");
+    }
+}
