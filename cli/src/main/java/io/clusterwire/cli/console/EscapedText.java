@@ -30,6 +30,9 @@ public final class EscapedText {
 
     /** Returns {@code bytes} unchanged if they are readable (see {@link #isPlain}), otherwise as escaped text. */
     public static String show(byte[] bytes) {
+        if (isPlainAscii(bytes)) {
+            return new String(bytes, StandardCharsets.US_ASCII);
+        }
         try {
             String text = StandardCharsets.UTF_8
                     .newDecoder()
@@ -39,6 +42,16 @@ public final class EscapedText {
         } catch (CharacterCodingException e) {
             return quote(bytes);
         }
+    }
+
+    /** Whether {@code bytes} are ASCII that {@link #show} leaves unchanged. */
+    public static boolean isPlainAscii(byte[] bytes) {
+        for (byte b : bytes) {
+            if (b < 0x20 || b == 0x7f) {
+                return false;
+            }
+        }
+        return bytes.length == 0 || bytes[0] != '"';
     }
 
     /** Returns {@code text} unchanged if it is readable, otherwise as escaped text. */

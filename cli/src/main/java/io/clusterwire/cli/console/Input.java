@@ -64,21 +64,6 @@ public final class Input {
         }
     }
 
-    /**
-     * All bytes of {@code name}.
-     *
-     * @throws CliException as {@link #open}, and if reading fails or there are more bytes than an array can have
-     */
-    public static byte[] readAll(String name, Terminal terminal) {
-        try (InputStream in = open(name, terminal)) {
-            return in.readAllBytes();
-        } catch (IOException e) {
-            throw unreadable(name, e);
-        } catch (OutOfMemoryError e) {
-            throw CliException.unreadable(EscapedText.show(name) + ": too large to be read into memory");
-        }
-    }
-
     /** Returns the error for a failed read of {@code name}. */
     public static CliException unreadable(String name, IOException e) {
         String why;

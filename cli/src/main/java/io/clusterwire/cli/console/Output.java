@@ -75,6 +75,18 @@ public final class Output {
         return this;
     }
 
+    /** Writes UTF-8 from an index to the end of the array. */
+    public Output bytes(byte[] text, int from) {
+        buffer.write(text, from, text.length - from);
+        return this;
+    }
+
+    /** Writes a character of ASCII. */
+    public Output character(char ascii) {
+        buffer.write(ascii);
+        return this;
+    }
+
     /** Writes {@code text} and a line end. */
     public Output line(String text) {
         text(text);

@@ -4,21 +4,23 @@ import io.clusterwire.cli.console.CliException;
 import io.clusterwire.cli.console.EscapedText;
 import io.clusterwire.cli.console.Input;
 import io.clusterwire.cli.console.Terminal;
+import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.TopologyException;
 import io.clusterwire.nodes.dump.Dump;
 import io.clusterwire.nodes.dump.DumpReader;
+import io.clusterwire.nodes.dump.Observation;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The DUMP arguments of the {@code nodes} commands, and the option that replaces them with a sample. */
-public final class DumpInputs {
+final class DumpInputs {
     private static final String SAMPLE = "sample-nodes.txt";
 
     /** The values of {@code --input}. */
@@ -45,7 +47,7 @@ public final class DumpInputs {
     @Parameters(
             paramLabel = "DUMP",
             arity = "0..*",
-            description = "Files with the output of a cluster; - or none: standard input.")
+            description = "Files or folders with the output of a cluster, also in gzip; - or none: standard input.")
     private List<String> names = List.of();
 
     @Option(
@@ -57,6 +59,11 @@ public final class DumpInputs {
 
     @Option(names = "--sample", description = "Use the bundled sample, a cluster with errors, instead of a DUMP.")
     private boolean sample;
+
+    /** The files for which an input stands. */
+    List<String> files(String name) {
+        return sample ? List.of(name) : DumpFiles.of(name);
+    }
 
     /**
      * The names of the inputs.
@@ -78,15 +85,29 @@ public final class DumpInputs {
     }
 
     /**
-     * Reads every listing that the file called {@code name} contains.
+     * Reads every listing that the file called {@code name} contains, sharing memory with a {@code similar} view.
      *
      * @throws CliException if there is no such file, or nothing in it can be read
      */
-    List<Dump> read(String name, Terminal terminal) {
-        byte[] bytes = sample ? sample() : Input.readAll(name, terminal);
+    List<Observation> read(String name, @Nullable ClusterView similar, Terminal terminal) {
         String source = command == null ? null : command.toString();
-        List<Dump> parts = reading(name, () -> DumpReader.readAll(bytes, source));
-        if (source == null && parts.stream().anyMatch(DumpInputs::isGuess)) {
+        List<Observation> parts;
+        try (InputStream file = sample ? sample() : Input.open(name, terminal);
+                InputStream in = DumpFiles.unpacked(file)) {
+            DumpFiles.checkSize(name, terminal);
+            parts = DumpReader.observe(in, source, similar);
+        } catch (TopologyException e) {
+            throw refusal(name, e.problem());
+        } catch (EOFException e) {
+            throw CliException.endsEarly(
+                    EscapedText.show(name) + ": the gzip data is incomplete (copy the file again)");
+        } catch (IOException e) {
+            throw Input.unreadable(name, e);
+        } catch (OutOfMemoryError e) {
+            throw CliException.unreadable(
+                    EscapedText.show(name) + ": too large to be read in this much memory (give java more with -Xmx)");
+        }
+        if (source == null && parts.stream().map(Observation::dump).anyMatch(DumpInputs::isGuess)) {
             terminal.complain(EscapedText.show(name)
                     + ": read as CLUSTER SLOTS, which redis-cli prints into files without nesting; --input"
                     + " sets the content");
@@ -102,38 +123,17 @@ public final class DumpInputs {
                         .allMatch(entry -> entry.nodes().get(0).id() == null);
     }
 
-    /**
-     * Reads {@code bytes}, the content of {@code name}, as a dump of the kind {@code command}, or of any kind if that is not set.
-     *
-     * @throws CliException if nothing in it can be read
-     */
-    public static Dump parse(String name, byte[] bytes, @Nullable String command) {
-        return reading(name, () -> DumpReader.read(bytes, command));
+    private static CliException refusal(String name, Problem problem) {
+        String complaint = EscapedText.show(name) + ": " + problem.message()
+                + (problem.code().equals(Problem.TOO_LARGE) ? "" : DumpViews.WHAT_TO_COLLECT);
+        return problem.code().equals(Problem.ENDS_EARLY)
+                ? CliException.endsEarly(complaint)
+                : CliException.unreadable(complaint);
     }
 
-    private static <T> T reading(String name, Supplier<T> reader) {
-        try {
-            return reader.get();
-        } catch (TopologyException e) {
-            String complaint = EscapedText.show(name) + ": " + e.problem().message();
-            throw e.problem().code().equals(Problem.ENDS_EARLY)
-                    ? CliException.endsEarly(complaint)
-                    : CliException.unreadable(complaint);
-        } catch (OutOfMemoryError e) {
-            throw CliException.unreadable(
-                    EscapedText.show(name) + ": too large to be read in this much memory (give java more with -Xmx)");
-        }
-    }
-
-    private static byte[] sample() {
-        try (InputStream in = DumpInputs.class.getResourceAsStream(SAMPLE)) {
-            if (in == null) {
-                throw new IllegalStateException(SAMPLE + " is missing from the jar");
-            }
-            return in.readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private static InputStream sample() {
+        return Objects.requireNonNull(
+                DumpInputs.class.getResourceAsStream(SAMPLE), SAMPLE + " is missing from the jar");
     }
 
     /** Takes the words of {@link Command}. */

@@ -10,6 +10,7 @@ import io.clusterwire.nodes.Shard;
 import io.clusterwire.nodes.SlotEntry;
 import io.clusterwire.nodes.TopologyFormat;
 import io.clusterwire.nodes.dump.Dump;
+import io.clusterwire.nodes.dump.Observation;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotRange;
 import java.io.IOException;
@@ -24,7 +25,8 @@ public final class DumpJson {
     private DumpJson() {}
 
     /** Writes a listing; {@code view} is its name if the file has several, else empty. */
-    static void write(String file, String view, Dump dump, JsonGenerator json) throws IOException {
+    static void write(String file, String view, Observation part, JsonGenerator json) throws IOException {
+        Dump dump = part.dump();
         json.writeStartObject();
         json.writeStringField("file", file);
         if (!view.isEmpty()) {
@@ -45,6 +47,12 @@ public final class DumpJson {
             each(json, "links", links.links(), DumpJson::link);
         } else if (content instanceof Dump.Info info) {
             texts(json, "info", info.info().values());
+        }
+        if (!part.replication().isEmpty()) {
+            texts(json, "replication", part.replication());
+        }
+        if (part.keys().isPresent()) {
+            json.writeNumberField("keys", part.keys().getAsLong());
         }
         each(json, "problems", dump.problems(), DumpJson::problem);
         json.writeEndObject();

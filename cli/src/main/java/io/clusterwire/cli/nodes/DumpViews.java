@@ -10,13 +10,15 @@ import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.dump.Dump;
 import io.clusterwire.nodes.dump.Observation;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The listings of all DUMP arguments by the names that findings use, and the problems of the inputs. */
-final class DumpViews {
+public final class DumpViews {
     /**
      * A problem and where it is.
      *
@@ -26,58 +28,111 @@ final class DumpViews {
      */
     record Flaw(String file, String view, Problem problem) {}
 
-    private final Map<String, Dump> dumps = new LinkedHashMap<>();
+    /** The end of each refusal. */
+    public static final String WHAT_TO_COLLECT =
+            "; collect CLUSTER NODES with: clusterwire nodes collect HOST:PORT | sh";
+
+    private final Terminal terminal;
+    private final Map<String, Observation> observations = new LinkedHashMap<>();
+    private final List<Map<String, Observation>> byArgument = new ArrayList<>();
+    /** How often each name was given to a listing. */
+    private final Map<String, Integer> uses = new HashMap<>();
+
     private final List<Flaw> flaws = new ArrayList<>();
+    private @Nullable ClusterView largest;
     private int status = ExitStatus.OK;
 
-    private DumpViews() {}
+    private DumpViews(Terminal terminal) {
+        this.terminal = terminal;
+    }
 
     /** Reads every input; one that cannot be read is reported and left out. */
     static DumpViews read(DumpInputs inputs, Terminal terminal) {
-        DumpViews all = new DumpViews();
-        List<String> names = inputs.names(terminal);
-        Progress progress = new Progress(terminal, names.size());
-        for (String name : names) {
+        DumpViews all = new DumpViews(terminal);
+        List<List<String>> arguments = new ArrayList<>();
+        for (String name : inputs.names(terminal)) {
             try {
-                all.add(name, inputs.read(name, terminal));
+                arguments.add(inputs.files(name));
             } catch (CliException e) {
-                progress.clear();
-                terminal.complain(e.complaint());
-                all.status = ExitStatus.gravest(all.status, e.status());
+                all.report(e);
             }
-            progress.step();
+        }
+        Progress progress =
+                new Progress(terminal, arguments.stream().mapToInt(List::size).sum());
+        for (List<String> files : arguments) {
+            Map<String, Observation> ofArgument = new LinkedHashMap<>();
+            all.byArgument.add(ofArgument);
+            for (String file : files) {
+                try {
+                    informative(file, inputs.read(file, all.largest, terminal))
+                            .forEach(part -> ofArgument.put(all.add(file, part), part));
+                } catch (CliException e) {
+                    progress.clear();
+                    all.report(e);
+                }
+                progress.step();
+            }
         }
         progress.clear();
         return all;
     }
 
-    private void add(String file, List<Dump> parts) {
-        boolean found = false;
-        for (Dump part : parts) {
-            boolean informative = part.view().isPresent()
-                    || part.content() instanceof Dump.Info
-                    || !part.context().troubles().isEmpty();
-            if (informative) {
-                found = true;
-                String view = unused(
-                        part.context().name().isEmpty()
-                                ? baseName(file)
-                                : part.context().name());
-                dumps.put(view, part);
-                part.problems().forEach(problem -> flaws.add(new Flaw(file, view, problem)));
-            }
+    /**
+     * Reads all listings of one DUMP.
+     *
+     * @throws CliException if a file cannot be read
+     */
+    public static DumpViews read(String name, Terminal terminal) {
+        DumpViews all = new DumpViews(terminal);
+        for (String file : DumpFiles.of(name)) {
+            new DumpInputs().read(file, all.largest, terminal).forEach(part -> all.add(file, part));
         }
-        if (!found) {
-            throw CliException.unreadable(
-                    EscapedText.show(file) + ": found " + parts.get(0).format()
-                            + ", which has no members of a cluster (expected: CLUSTER NODES, SLOTS, SHARDS or INFO, or"
-                            + " nodes.conf)");
-        }
+        return all;
     }
 
-    /** The name of a file without folder and last extension. */
+    private void report(CliException e) {
+        terminal.complain(e.complaint());
+        status = ExitStatus.gravest(status, e.status());
+    }
+
+    private static List<Observation> informative(String file, List<Observation> parts) {
+        List<Observation> informative = parts.stream()
+                .filter(part -> part.dump().view().isPresent()
+                        || part.dump().content() instanceof Dump.Info
+                        || !part.dump().context().troubles().isEmpty()
+                        || !part.replication().isEmpty()
+                        || part.keys().isPresent())
+                .toList();
+        if (informative.isEmpty()) {
+            throw CliException.unreadable(
+                    EscapedText.show(file) + ": found " + parts.get(0).dump().format()
+                            + ", which has no members of a cluster (expected: CLUSTER NODES, SLOTS, SHARDS or INFO, or"
+                            + " nodes.conf)" + WHAT_TO_COLLECT);
+        }
+        return informative;
+    }
+
+    /** Returns the name that the listing gets. */
+    private String add(String file, Observation part) {
+        Dump dump = part.dump();
+        String view = unused(
+                dump.context().name().isEmpty()
+                        ? baseName(file)
+                        : dump.context().name());
+        observations.put(view, part);
+        dump.problems().forEach(problem -> flaws.add(new Flaw(file, view, problem)));
+        if (dump.content() instanceof Dump.Nodes nodes
+                && (largest == null
+                        || nodes.view().nodes().size() > largest.nodes().size())) {
+            largest = nodes.view();
+        }
+        return view;
+    }
+
+    /** The name of a file without folder, {@code .gz} and last extension. */
     private static String baseName(String name) {
-        String file = name.substring(Math.max(name.lastIndexOf('/'), name.lastIndexOf('\\')) + 1);
+        String file = name.substring(Math.max(name.lastIndexOf('/'), name.lastIndexOf('\\')) + 1)
+                .replaceFirst("(?<=.)\\.gz$", "");
         int dot = file.lastIndexOf('.');
         return dot > 0 ? file.substring(0, dot) : file;
     }
@@ -85,57 +140,66 @@ final class DumpViews {
     /** The name itself, or with a number from 2 on. */
     private String unused(String name) {
         String candidate = name;
-        for (int i = 2; dumps.containsKey(candidate); i++) {
-            candidate = name + "#" + i;
+        while (observations.containsKey(candidate)) {
+            candidate = name + "#" + (uses.merge(name, 1, Integer::sum) + 1);
         }
         return candidate;
     }
 
     /** The listings with the other replies of their nodes, in the order given. */
-    Map<String, Observation> observations() {
-        Map<String, Observation> all = new LinkedHashMap<>();
-        dumps.forEach((name, dump) -> all.put(name, Observation.of(dump)));
-        return all;
+    public Map<String, Observation> observations() {
+        return observations;
+    }
+
+    /** The same for each DUMP argument. */
+    List<Map<String, Observation>> byArgument() {
+        return byArgument;
+    }
+
+    /** The listings in the order given. */
+    public Map<String, Dump> dumps() {
+        Map<String, Dump> dumps = new LinkedHashMap<>();
+        observations.forEach((name, each) -> dumps.put(name, each.dump()));
+        return dumps;
     }
 
     /** Whether an input has a problem that changes the exit status. */
     boolean isFlawed() {
-        return flaws.stream().anyMatch(flaw -> !flaw.problem().code().equals(Problem.CARRIAGE_RETURN));
+        return observations.values().stream().anyMatch(each -> isFlawed(each.dump()));
     }
 
-    /** The listings in the order given. */
-    Map<String, Dump> dumps() {
-        return dumps;
+    /** The same for one listing: CR LF does not count. */
+    public static boolean isFlawed(Dump dump) {
+        return dump.problems().stream().anyMatch(problem -> !problem.code().equals(Problem.CARRIAGE_RETURN));
     }
 
     /**
-     * The name of the one listing that has members.
+     * Chooses one view, and says which if there are several.
      *
-     * @throws CliException if there is none, or several
+     * @throws CliException if there is none
      */
-    String only() {
-        List<String> names = dumps.entrySet().stream()
-                .filter(each -> each.getValue().view().isPresent())
-                .map(Map.Entry::getKey)
-                .toList();
-        if (names.size() != 1) {
-            throw names.isEmpty()
-                    ? CliException.unreadable(
-                            "no members of a cluster found (expected: CLUSTER NODES, SLOTS or SHARDS, or nodes.conf)")
-                    : CliException.usage("expected one view, found " + names.size() + ": "
-                            + String.join(", ", names.subList(0, Math.min(6, names.size()))));
-        }
-        return names.get(0);
+    public ViewChoice choose() {
+        return new ViewChoice(observations).announce(terminal);
     }
 
-    /** The view in the listing of this name. */
+    /** The same, but refuses the views of several clusters. */
+    ViewChoice chooseOfOneCluster() {
+        return new ViewChoice(observations).requireOneCluster().announce(terminal);
+    }
+
+    String only() {
+        return chooseOfOneCluster().name();
+    }
+
     ClusterView view(String name) {
-        return Objects.requireNonNull(dumps.get(name)).view().orElseThrow();
+        return Objects.requireNonNull(observations.get(name)).dump().view().orElseThrow();
     }
 
     /** The views in the order given. */
-    List<ClusterView> views() {
-        return dumps.values().stream().flatMap(dump -> dump.view().stream()).toList();
+    public List<ClusterView> views() {
+        return observations.values().stream()
+                .flatMap(each -> each.dump().view().stream())
+                .toList();
     }
 
     /** Problems of the inputs that could be read. */
@@ -144,7 +208,7 @@ final class DumpViews {
     }
 
     /** Prints each problem on standard error. */
-    void complain(Terminal terminal) {
+    public void complain(Terminal terminal) {
         flaws.forEach(flaw -> terminal.complain(
                 EscapedText.show(flaw.file()) + ": " + flaw.problem().message()));
     }

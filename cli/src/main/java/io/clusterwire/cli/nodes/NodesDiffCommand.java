@@ -58,8 +58,17 @@ final class NodesDiffCommand implements Callable<Integer> {
         if (dumps.status() != ExitStatus.OK) {
             return dumps.status();
         }
+        if (views.size() != 2 && dumps.byArgument().size() == 2) {
+            views = dumps.byArgument().stream()
+                    .map(each -> new ViewChoice(each)
+                            .requireOneCluster()
+                            .announce(terminal)
+                            .view())
+                    .toList();
+        }
         if (views.size() != 2) {
-            throw CliException.usage("expected two DUMPs to compare, found " + views.size());
+            throw CliException.usage(
+                    "expected two DUMPs to compare, found " + dumps.byArgument().size());
         }
         ViewDiff diff = ViewDiff.between(views.get(0), views.get(1));
         if (format == Format.json) {
@@ -69,7 +78,7 @@ final class NodesDiffCommand implements Callable<Integer> {
         }
         terminal.out().flush();
         dumps.complain(terminal);
-        return diff.isEmpty() && dumps.flaws().isEmpty() ? ExitStatus.OK : ExitStatus.FINDINGS;
+        return diff.isEmpty() && !dumps.isFlawed() ? ExitStatus.OK : ExitStatus.FINDINGS;
     }
 
     private void print(ViewDiff diff, ClusterView before, ClusterView after) {

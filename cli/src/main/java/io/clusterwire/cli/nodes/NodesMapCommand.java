@@ -61,7 +61,7 @@ final class NodesMapCommand implements Callable<Integer> {
         dumps.complain(terminal);
         SlotMap map = new SlotMap(name, dumps.view(name));
         write(html ? SlotMapHtml.of(map) : SlotMapSvg.of(map));
-        return dumps.flaws().isEmpty() ? ExitStatus.OK : ExitStatus.FINDINGS;
+        return dumps.isFlawed() ? ExitStatus.FINDINGS : ExitStatus.OK;
     }
 
     private void write(String text) {

@@ -9,6 +9,7 @@ import io.clusterwire.cli.console.Version;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.dump.Dump;
+import io.clusterwire.nodes.dump.Observation;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -34,6 +35,8 @@ final class NodesShowCommand implements Callable<Integer> {
             description = "One of: ${COMPLETION-CANDIDATES} (default: text).")
     private Format format = Format.text;
 
+    private int status = ExitStatus.OK;
+
     NodesShowCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -41,48 +44,55 @@ final class NodesShowCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         List<String> names = inputs.names(terminal);
-        int status = ExitStatus.OK;
         for (String name : names) {
-            try {
-                status = ExitStatus.gravest(status, show(name, names.size() > 1));
-            } catch (CliException e) {
-                terminal.out().flush();
-                terminal.complain(e.complaint());
-                status = ExitStatus.gravest(status, e.status());
-            }
+            reporting(() -> {
+                List<String> files = inputs.files(name);
+                files.forEach(file -> reporting(() -> show(file, names.size() > 1 || files.size() > 1)));
+            });
         }
         return status;
     }
 
-    private int show(String name, boolean severalFiles) {
-        List<Dump> parts = inputs.read(name, terminal);
-        int status = ExitStatus.OK;
+    /** An input that cannot be read does not end the command. */
+    private void reporting(Runnable reading) {
+        try {
+            reading.run();
+        } catch (CliException e) {
+            terminal.out().flush();
+            terminal.complain(e.complaint());
+            status = ExitStatus.gravest(status, e.status());
+        }
+    }
+
+    private void show(String name, boolean severalFiles) {
+        List<Observation> parts = inputs.read(name, null, terminal);
         for (int i = 0; i < parts.size(); i++) {
-            Dump dump = parts.get(i);
+            Observation part = parts.get(i);
+            Dump dump = part.dump();
             String heading = dump.context().name();
             String view = parts.size() == 1 ? "" : heading.isEmpty() ? "#" + (i + 1) : heading;
             if (format == Format.json) {
-                terminal.out().json(json -> DumpJson.write(name, view, dump, json));
+                terminal.out().json(json -> DumpJson.write(name, view, part, json));
             } else {
                 if (severalFiles || parts.size() > 1) {
                     String where = (EscapedText.show(name) + " " + EscapedText.show(view)).strip();
                     terminal.out().line((i == 0 ? "" : "\n") + where + " (" + dump.format() + ")");
                 }
-                print(dump);
+                print(part);
             }
             terminal.out().flush();
             for (Problem problem : dump.problems()) {
                 terminal.complain(EscapedText.show(name) + ": " + problem.message());
-                status = ExitStatus.FINDINGS;
             }
+            status = ExitStatus.gravest(status, DumpViews.isFlawed(dump) ? ExitStatus.FINDINGS : ExitStatus.OK);
         }
-        return status;
     }
 
-    private void print(Dump dump) {
+    private void print(Observation part) {
+        Dump dump = part.dump();
         ClusterView view = dump.view().orElse(null);
         if (view == null || view.nodes().isEmpty()) {
-            DumpTable.print(dump, terminal.out());
+            DumpTable.print(part, terminal.out());
         } else {
             ShardTable.print(dump, view, terminal);
         }

@@ -7,7 +7,7 @@ import io.clusterwire.cli.console.Format;
 import io.clusterwire.cli.console.Input;
 import io.clusterwire.cli.console.Terminal;
 import io.clusterwire.cli.console.Version;
-import io.clusterwire.cli.nodes.DumpInputs;
+import io.clusterwire.cli.nodes.DumpViews;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.simulation.Cluster;
@@ -178,10 +178,7 @@ public final class SimulateCommand implements Callable<Integer> {
             throw CliException.usage("no cluster given (expected: a DUMP, or --primaries N --replicas R)");
         }
         String name = dump == null ? Input.STANDARD_INPUT : dump;
-        ClusterView view = DumpInputs.parse(name, Input.readAll(name, terminal), null)
-                .view()
-                .orElseThrow(() -> CliException.unreadable(
-                        name + ": no members of a cluster (expected: CLUSTER NODES, nodes.conf, SLOTS or SHARDS)"));
+        ClusterView view = DumpViews.read(name, terminal).choose().view();
         if (view.nodes().isEmpty()) {
             throw CliException.unreadable(name + ": no members of a cluster");
         }

@@ -1,39 +1,97 @@
 package io.clusterwire.cli.slot;
 
-import java.io.BufferedInputStream;
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.PushbackInputStream;
+import java.io.Reader;
+import java.nio.charset.CharacterCodingException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Reads keys from a stream, one per line or each ended by NUL. Keys are bytes and are not decoded. */
+/**
+ * Reads keys from a stream, one per line or each ended by NUL. Keys are bytes and are not decoded, unless the stream is a text that begins with a byte
+ * order mark: the mark is dropped, and UTF-16 is converted to UTF-8.
+ */
 final class KeyLines {
-    private final InputStream in;
-    private final boolean nul;
+    private static final int BUFFER_BYTES = 1 << 16;
+    private static final byte[] UTF_8_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
+
+    private final PushbackInputStream in;
+    private final byte end;
+    private @Nullable Reader utf16;
+    private byte[] buffer = new byte[BUFFER_BYTES];
+    private int at;
+    /** The number of bytes in the buffer; -1 after the end of the stream. */
+    private int length;
+
     private long count;
 
-    KeyLines(InputStream in, boolean nul) {
-        this.in = new BufferedInputStream(in, 1 << 16);
-        this.nul = nul;
+    /** With {@code exact}, a byte order mark is a part of the first key. */
+    KeyLines(InputStream source, boolean nul, boolean exact) throws IOException {
+        in = new PushbackInputStream(source, UTF_8_MARK.length);
+        end = (byte) (nul ? 0 : '\n');
+        byte[] head = in.readNBytes(exact ? 0 : UTF_8_MARK.length);
+        if (!Arrays.equals(head, UTF_8_MARK)) {
+            in.unread(head);
+        }
+        int mark = head.length < 2 ? 0 : (head[0] & 0xff) << 8 | (head[1] & 0xff);
+        if (mark == 0xfffe || mark == 0xfeff) {
+            utf16 = new InputStreamReader(in, UTF_16.newDecoder());
+        }
     }
 
     /** Returns the next key, or null at the end. The last key needs no line end. A CR belongs to the line end only before LF. */
     byte @Nullable [] next() throws IOException {
-        ByteArrayOutputStream key = new ByteArrayOutputStream();
-        int end = nul ? 0 : '\n';
-        int next = in.read();
-        if (next < 0) {
+        if (!hasMore()) {
             return null;
         }
         count++;
-        while (next >= 0 && next != end) {
-            key.write(next);
-            next = in.read();
+        byte[] key = part();
+        if (at == length) {
+            ByteArrayOutputStream whole = new ByteArrayOutputStream();
+            whole.writeBytes(key);
+            while (at == length && hasMore()) {
+                whole.writeBytes(part());
+            }
+            key = whole.toByteArray();
         }
-        byte[] bytes = key.toByteArray();
-        boolean carriageReturn = next == '\n' && !nul && bytes.length > 0 && bytes[bytes.length - 1] == '\r';
-        return carriageReturn ? Arrays.copyOf(bytes, bytes.length - 1) : bytes;
+        boolean lineEnd = at++ < length && end == '\n';
+        return lineEnd && key.length > 0 && key[key.length - 1] == '\r' ? Arrays.copyOf(key, key.length - 1) : key;
+    }
+
+    private byte[] part() {
+        int from = at;
+        int to = from;
+        while (to < length && buffer[to] != end) {
+            to++;
+        }
+        at = to;
+        return Arrays.copyOfRange(buffer, from, to);
+    }
+
+    private boolean hasMore() throws IOException {
+        if (at == length) {
+            at = 0;
+            length = utf16 == null ? in.read(buffer) : decode(utf16);
+        }
+        return at < length;
+    }
+
+    private int decode(Reader reader) throws IOException {
+        char[] chars = new char[BUFFER_BYTES / 8];
+        try {
+            int read = reader.read(chars); // The decoder returns both halves of a surrogate pair in one call.
+            buffer = new String(chars, 0, Math.max(0, read)).getBytes(UTF_8);
+            return read < 0 ? -1 : buffer.length;
+        } catch (CharacterCodingException e) {
+            throw new IOException(
+                    "malformed UTF-16 after a byte order mark (give binary keys with -0 or --escaped)", e);
+        }
     }
 
     /** Returns the number of keys read. */

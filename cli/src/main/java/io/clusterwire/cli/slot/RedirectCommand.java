@@ -11,8 +11,6 @@ import io.clusterwire.cli.nodes.DumpJson;
 import io.clusterwire.nodes.Endpoint;
 import io.clusterwire.nodes.TopologyException;
 import io.clusterwire.nodes.reply.Redirect;
-import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -62,19 +60,10 @@ public final class RedirectCommand implements Callable<Integer> {
             }
             return status;
         }
-        try (InputStream in = new BufferedInputStream(Input.open(Input.STANDARD_INPUT, terminal))) {
-            ByteArrayOutputStream line = new ByteArrayOutputStream();
-            long number = 1;
-            for (int b = in.read(); b >= 0; b = in.read()) {
-                if (b == '\n') {
-                    explain("-: line " + number++, line.toByteArray());
-                    line.reset();
-                } else {
-                    line.write(b);
-                }
-            }
-            if (line.size() > 0) {
-                explain("-: line " + number, line.toByteArray());
+        try (InputStream in = Input.open(Input.STANDARD_INPUT, terminal)) {
+            KeyLines input = new KeyLines(in, false, escaped);
+            for (byte[] line = input.next(); line != null; line = input.next()) {
+                explain("-: line " + input.count(), line);
             }
         } catch (IOException e) {
             throw Input.unreadable(Input.STANDARD_INPUT, e);

@@ -8,17 +8,17 @@ import io.clusterwire.cli.console.Format;
 import io.clusterwire.cli.console.Input;
 import io.clusterwire.cli.console.Terminal;
 import io.clusterwire.cli.console.Version;
-import io.clusterwire.cli.nodes.DumpInputs;
+import io.clusterwire.cli.nodes.DumpViews;
+import io.clusterwire.nodes.dump.Dump;
 import io.clusterwire.slot.HashTag;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -53,7 +53,8 @@ public final class SlotCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "KEY",
             arity = "0..*",
-            description = "Keys; without any, one a line is read from standard input (an empty line is the empty key).")
+            description =
+                    "Keys; without any, one a line is read from standard input (an empty line is the empty key). A byte order mark selects UTF-8 or UTF-16, except with -0 and --escaped.")
     private List<String> keys = List.of();
 
     @Option(names = "-0", description = "Each key on standard input ends with NUL, not with a line end.")
@@ -112,7 +113,8 @@ public final class SlotCommand implements Callable<Integer> {
             forEachKey(all::add);
             printGroups(SlotHash.groupBySlot(all, SlotHash::slot));
         } else {
-            forEachKey(this::print);
+            KeyRows rows = new KeyRows(terminal.out(), escaped, owners);
+            forEachKey(format == Format.json ? rows::json : rows::text);
         }
         return status;
     }
@@ -122,23 +124,34 @@ public final class SlotCommand implements Callable<Integer> {
     }
 
     private SlotOwners readOwners(String name) {
-        var read = DumpInputs.parse(name, Input.readAll(name, terminal), null);
-        read.problems()
-                .forEach(problem -> complain(EscapedText.show(name) + ": " + problem.message(), ExitStatus.FINDINGS));
+        DumpViews dumps = DumpViews.read(name, terminal);
+        Dump read = dumps.views().isEmpty()
+                ? dumps.dumps().values().iterator().next()
+                : dumps.choose().dump();
+        int gravity = DumpViews.isFlawed(read) ? ExitStatus.FINDINGS : ExitStatus.OK;
+        read.problems().forEach(problem -> complain(EscapedText.show(name) + ": " + problem.message(), gravity));
         return new SlotOwners(name, read);
     }
 
     private void forEachKey(Consumer<byte[]> action) {
         if (!keys.isEmpty()) {
             for (int i = 0; i < keys.size(); i++) {
-                key("argument " + (i + 1), keys.get(i).getBytes(StandardCharsets.UTF_8), action);
+                key("argument ", i + 1L, keys.get(i).getBytes(StandardCharsets.UTF_8), action);
             }
+            keys.stream()
+                    .filter(key -> new File(key).isFile())
+                    .findFirst()
+                    .map(EscapedText::show)
+                    .ifPresent(key -> complain(
+                            key
+                                    + " is hashed as a key, but is also the name of a file (for the keys in it: clusterwire slot < FILE)",
+                            ExitStatus.OK));
             return;
         }
         try (InputStream in = Input.open(Input.STANDARD_INPUT, terminal)) {
-            KeyLines lines = new KeyLines(in, nul);
+            KeyLines lines = new KeyLines(in, nul, nul || escaped);
             for (byte[] line = lines.next(); line != null; line = lines.next()) {
-                key((nul ? "-: key " : "-: line ") + lines.count(), line, action);
+                key(nul ? "-: key " : "-: line ", lines.count(), line, action);
             }
         } catch (IOException e) {
             throw Input.unreadable(Input.STANDARD_INPUT, e);
@@ -146,12 +159,12 @@ public final class SlotCommand implements Callable<Integer> {
     }
 
     /** Passes on one key, or reports it as malformed. The next key is read in both cases. */
-    private void key(String where, byte[] given, Consumer<byte[]> action) {
+    private void key(String where, long number, byte[] given, Consumer<byte[]> action) {
         byte[] key;
         try {
             key = escaped ? EscapedText.parse(new String(given, StandardCharsets.UTF_8)) : given;
         } catch (CliException e) {
-            complain(where + ": " + e.complaint(), e.status());
+            complain(where + number + ": " + e.complaint(), e.status());
             return;
         }
         action.accept(key);
@@ -161,27 +174,6 @@ public final class SlotCommand implements Callable<Integer> {
         terminal.out().flush();
         terminal.complain(complaint);
         status = ExitStatus.gravest(status, gravity);
-    }
-
-    private void print(byte[] key) {
-        byte[] tag = tag(key);
-        int crc = SlotHash.crc16(tag == null ? key : tag);
-        int slot = SlotHash.slot(key);
-        String crc16 = String.format(Locale.ROOT, "%04x", crc);
-        if (format == Format.json) {
-            terminal.out().json(json -> {
-                json.writeStartObject();
-                json.writeStringField("key", show(key));
-                json.writeStringField("tag", tag == null ? null : show(tag));
-                json.writeStringField("crc16", crc16);
-                json.writeNumberField("slot", slot);
-                writeOwner(slot, json);
-                json.writeEndObject();
-            });
-            return;
-        }
-        String shownTag = tag == null ? "-" : showTag(tag);
-        terminal.out().line(slot + "\t" + crc16 + "\t" + shownTag + "\t" + show(key) + ownerColumns(slot));
     }
 
     private void printGroups(SortedMap<Integer, List<byte[]>> groups) {
@@ -242,22 +234,12 @@ public final class SlotCommand implements Callable<Integer> {
                 json.writeEndObject();
             });
         } else {
-            terminal.out().line(slot + "\t" + showTag(tag));
+            terminal.out().line(slot + "\t" + show(tag));
         }
-    }
-
-    private static byte @Nullable [] tag(byte[] key) {
-        long bounds = HashTag.bounds(key);
-        return bounds == HashTag.NONE ? null : Arrays.copyOfRange(key, HashTag.start(bounds), HashTag.end(bounds));
     }
 
     private String show(byte[] bytes) {
         return escaped ? EscapedText.quote(bytes) : EscapedText.show(bytes);
-    }
-
-    /** A tag that is a hyphen is quoted, since a plain hyphen means no tag. */
-    private String showTag(byte[] tag) {
-        return tag.length == 1 && tag[0] == '-' ? EscapedText.quote(tag) : show(tag);
     }
 
     private String ownerColumns(int slot) {

@@ -3,6 +3,7 @@ package io.clusterwire.cli.slot;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.clusterwire.cli.console.CliException;
 import io.clusterwire.cli.console.EscapedText;
+import io.clusterwire.cli.nodes.DumpViews;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.Endpoint;
 import io.clusterwire.nodes.Shard;
@@ -12,6 +13,8 @@ import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotRange;
 import io.clusterwire.slot.SlotTable;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Who owns each slot according to a dump. */
@@ -20,6 +23,7 @@ final class SlotOwners {
     private record Owner(@Nullable NodeId id, @Nullable String host, int port) {}
 
     private final SlotTable<Owner> table = new SlotTable<>();
+    private final Map<Integer, String> columns = new HashMap<>();
 
     /**
      * Reads the owners of the slots from a dump.
@@ -35,9 +39,9 @@ final class SlotOwners {
         } else if (dump.content() instanceof Dump.Shards shards) {
             shards.shards().forEach(shard -> assign(draft, shard));
         } else if (!(dump.content() instanceof Dump.Empty)) {
-            throw CliException.unreadable(
-                    EscapedText.show(name) + ": is " + dump.format()
-                            + ", which does not contain the owners of slots (expected: CLUSTER NODES, SLOTS or SHARDS, or nodes.conf)");
+            throw CliException.unreadable(EscapedText.show(name) + ": is " + dump.format()
+                    + ", which does not contain the owners of slots (expected: CLUSTER NODES, SLOTS or SHARDS, or nodes.conf)"
+                    + DumpViews.WHAT_TO_COLLECT);
         }
         draft.publish();
     }
@@ -66,6 +70,10 @@ final class SlotOwners {
 
     /** Returns two columns: id and address, each a hyphen if unknown. */
     String columns(int slot) {
+        return columns.computeIfAbsent(slot, this::format);
+    }
+
+    private String format(int slot) {
         Owner owner = table.get(slot);
         String id = owner == null || owner.id() == null ? "-" : owner.id().toString();
         String address = owner == null || owner.host() == null ? "-" : owner.host() + ":" + owner.port();

@@ -250,7 +250,7 @@ class NodesCheckTest {
                 Files.write(folder.resolve("long"), long1).toString(),
                 Files.write(folder.resolve("binary"), binary).toString(),
                 Files.createFile(folder.resolve("empty")).toString(),
-                folder.toString(),
+                Files.createDirectory(folder.resolve("no-files")).toString(),
                 folder.resolve("nowhere").toString());
         for (String command : List.of("check", "show")) {
             for (String file : files) {

@@ -98,7 +98,8 @@ class NodesShowTest {
         }
         assertThat(problems(actual)).isEqualTo(problems(expected));
         assertThat(actual.get("file").asText()).isEqualTo(file.toString());
-        assertThat(run.status()).isEqualTo(problems(expected).isEmpty() ? ExitStatus.OK : ExitStatus.FINDINGS);
+        boolean clean = Set.of("carriage-return@null").containsAll(problems(expected));
+        assertThat(run.status()).isEqualTo(clean ? ExitStatus.OK : ExitStatus.FINDINGS);
         assertThat(run.err().lines().count()).isEqualTo(actual.get("problems").size());
     }
 
