@@ -44,8 +44,8 @@ final class ClientLog {
     private static final Pattern FLAGS = Pattern.compile("flags=\\[([A-Z_, ]*)\\]");
     private static final Pattern RANGE = Pattern.compile("slots ([0-9]{1,5})~([0-9]{1,5}) served by |" + GO_RANGE);
     private static final Pattern GO_END = Pattern.compile("^[\\]}]|\\}\\]?\\}");
-    private static final Pattern SERVED_BY =
-            Pattern.compile("(?:([0-9a-z]{40})\"?,? )?(?:Addr:\"?|(?<![^\\s,'\"\\[\\]{}]))([^\\s,'\"\\[\\]{}]{1,255}:[0-9]{1,5})(?![\\w.])");
+    private static final Pattern SERVED_BY = Pattern.compile(
+            "(?:([0-9a-z]{40})\"?,? )?(?:Addr:\"?|(?<![^\\s,'\"\\[\\]{}]))([^\\s,'\"\\[\\]{}]{1,255}:[0-9]{1,5})(?![\\w.])");
     private static final int LAST_SLOT = 16383;
 
     private ClientLog() {}

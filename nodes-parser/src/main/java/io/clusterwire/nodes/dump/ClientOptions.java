@@ -35,7 +35,8 @@ record ClientOptions(String program, List<String> tls) {
             }
         }
         String program = words.isEmpty() ? "" : program(words.get(0));
-        return new ClientOptions(program, tls ? options.values().stream().flatMap(List::stream).toList() : List.of());
+        return new ClientOptions(
+                program, tls ? options.values().stream().flatMap(List::stream).toList() : List.of());
     }
 
     /** The client that a word names, with or without a folder; empty if it names none. */

@@ -28,14 +28,20 @@ import org.jspecify.annotations.Nullable;
  * @param client the client and its options; null inside a client that an earlier command started
  * @param action what the command does
  */
-record CommandLine(String name, String pod, @Nullable Endpoint queried, @Nullable ClientOptions client, Action action) {
+record CommandLine(
+        String name,
+        String pod,
+        @Nullable Endpoint queried,
+        @Nullable ClientOptions client,
+        Action action) {
     /** What a command does, as far as reading depends on it. */
     enum Action {
         /** Prints the nodes, and then changes the cluster. */
         LIST_THEN_CHANGE("(?:--cluster|redis-trib.rb) (?:fix|reshard|rebalance|add-node)"),
-        CHANGE("cluster (?:failover|meet|forget|replicate|reset|(?:add|del|flush|migrate)slots(?:range)?|setslot|bumpepoch"
-                + "|set-config-epoch|migration import)|(?:--cluster|redis-trib.rb) (?:create|del-node)|shutdown|debug segfault"
-                + "|p?kill|(?:docker|docker-compose|compose|systemctl) (?:stop|start|restart|pause)|delete pods?"),
+        CHANGE(
+                "cluster (?:failover|meet|forget|replicate|reset|(?:add|del|flush|migrate)slots(?:range)?|setslot|bumpepoch"
+                        + "|set-config-epoch|migration import)|(?:--cluster|redis-trib.rb) (?:create|del-node)|shutdown|debug segfault"
+                        + "|(?<!(?:client|script|function) )p?kill|(?:docker|docker-compose|compose|systemctl) (?:stop|start|restart|pause)|delete pods?"),
         NODES("cluster nodes"),
         DBSIZE("dbsize"),
         OTHER("");
@@ -60,21 +66,27 @@ record CommandLine(String name, String pod, @Nullable Endpoint queried, @Nullabl
     private static final List<String> PROMPT_ENDS = List.of("$", "#", ">");
 
     /** Has a group for the value of an option in quotes. Other quotes enclose whole commands, and separate words. */
-    private static final Pattern WORD = Pattern.compile(
-            "(?<=(?:-a|-pass|cert|certdir|-key) )[\"']([^\"']*+)[\"']|[^\\s\"'`|;&]++");
+    private static final Pattern WORD =
+            Pattern.compile("(?<=(?:-a|-pass|cert|certdir|-key) )[\"']([^\"']*+)[\"']|[^\\s\"'`|;&]++");
 
     private static final Set<String> TOOL_COMMANDS = Set.of("check", "info", "fix", "reshard", "rebalance", "call");
-    private static final Set<String> EXEC_OPTIONS = Set.of("-n", "-c", "-u", "-e", "--namespace", "--container", "--user", "--env");
+    private static final Set<String> EXEC_OPTIONS =
+            Set.of("-n", "-c", "-u", "-e", "--namespace", "--container", "--user", "--env");
     private static final Pattern POD = Pattern.compile("[a-zA-Z0-9][\\w./-]*+");
     private static final Pattern PORT = Pattern.compile("[0-9]{1,5}");
 
     /** Whether a line without blanks around it has a command. */
     static boolean isCommand(SearchedText line) {
-        return line.containsAny(ClientOptions.PROGRAMS) || line.contains("redis-trib") || (line.containsAny(PROMPT_ENDS) && hasPrompt(line.text));
+        return line.containsAny(ClientOptions.PROGRAMS)
+                || line.contains("redis-trib")
+                || (line.containsAny(PROMPT_ENDS) && hasPrompt(line.text));
     }
 
     private static boolean hasPrompt(String line) {
-        return line.startsWith(COLLECTED) || line.startsWith(CALLING) || CLIENT_PROMPT.matcher(line).lookingAt() || SHELL_PROMPT.matcher(line).lookingAt();
+        return line.startsWith(COLLECTED)
+                || line.startsWith(CALLING)
+                || CLIENT_PROMPT.matcher(line).lookingAt()
+                || SHELL_PROMPT.matcher(line).lookingAt();
     }
 
     /** Reads a line that has a command. */
@@ -82,7 +94,8 @@ record CommandLine(String name, String pod, @Nullable Endpoint queried, @Nullabl
         String line = text.strip();
         List<String> words = words(line);
         int program = 0;
-        while (program < words.size() && ClientOptions.program(words.get(program)).isEmpty()) {
+        while (program < words.size()
+                && ClientOptions.program(words.get(program)).isEmpty()) {
             program++;
         }
         String pod = pod(words);
@@ -91,7 +104,8 @@ record CommandLine(String name, String pod, @Nullable Endpoint queried, @Nullabl
         Action action = action(words, run);
         Matcher prompt = CLIENT_PROMPT.matcher(line);
         if (prompt.lookingAt()) {
-            return new CommandLine("", "", prompt.group(1) == null ? null : Addresses.parse(prompt.group(1)), null, action);
+            return new CommandLine(
+                    "", "", prompt.group(1) == null ? null : Addresses.parse(prompt.group(1)), null, action);
         }
         if (line.startsWith(CALLING)) {
             return new CommandLine("", "", null, null, action);
@@ -100,14 +114,16 @@ record CommandLine(String name, String pod, @Nullable Endpoint queried, @Nullabl
         Endpoint seed = nodeOfTool(call);
         String file = seed == null && program == words.size() ? after("cat", words) : "";
         Endpoint queried = seed != null || !file.isEmpty() ? seed : address(call);
-        return new CommandLine(file.isEmpty() && queried == null ? pod : file, pod, queried, ClientOptions.of(call), action);
+        return new CommandLine(
+                file.isEmpty() && queried == null ? pod : file, pod, queried, ClientOptions.of(call), action);
     }
 
     /** The part of a command that can remove lines from its output, as a problem. */
     static Optional<Problem> filter(String command, int line) {
         Matcher filter = FILTER.matcher(command);
         return filter.find()
-                ? Optional.of(new Problem(Problem.FILTERED_OUTPUT, line, "", Passwords.quote(filter.group()), "the whole output"))
+                ? Optional.of(new Problem(
+                        Problem.FILTERED_OUTPUT, line, "", Passwords.quote(filter.group()), "the whole output"))
                 : Optional.empty();
     }
 
@@ -125,7 +141,8 @@ record CommandLine(String name, String pod, @Nullable Endpoint queried, @Nullabl
     }
 
     private static Action action(List<String> words, boolean run) {
-        String text = " " + String.join(" ", words).toLowerCase(Locale.ROOT).replace("/redis-trib", " redis-trib") + " ";
+        String text =
+                " " + String.join(" ", words).toLowerCase(Locale.ROOT).replace("/redis-trib", " redis-trib") + " ";
         return (run ? Stream.of(Action.values()) : Stream.of(Action.NODES, Action.DBSIZE))
                 .filter(action -> action.words.matcher(text).find())
                 .findFirst()
@@ -154,7 +171,8 @@ record CommandLine(String name, String pod, @Nullable Endpoint queried, @Nullabl
     private static @Nullable Endpoint address(List<String> words) {
         String uri = after("-u", words);
         if (uri.contains("://")) {
-            String authority = uri.substring(Math.max(uri.indexOf("://") + 3, uri.lastIndexOf('@') + 1)).split("/", 2)[0];
+            String authority = uri.substring(Math.max(uri.indexOf("://") + 3, uri.lastIndexOf('@') + 1))
+                    .split("/", 2)[0];
             boolean hasPort = authority.lastIndexOf(':') > authority.lastIndexOf(']');
             return Addresses.parse(hasPort ? authority : authority + ":6379");
         }
@@ -171,6 +189,8 @@ record CommandLine(String name, String pod, @Nullable Endpoint queried, @Nullabl
         while (i > 0 && i < words.size() && words.get(i).startsWith("-")) {
             i += EXEC_OPTIONS.contains(words.get(i)) ? 2 : 1;
         }
-        return i > 0 && i < words.size() && POD.matcher(words.get(i)).matches() ? words.get(i).toLowerCase(Locale.ROOT) : "";
+        return i > 0 && i < words.size() && POD.matcher(words.get(i)).matches()
+                ? words.get(i).toLowerCase(Locale.ROOT)
+                : "";
     }
 }

@@ -96,7 +96,9 @@ public final class DumpReader {
      */
     public static List<Dump> readAll(byte[] input, @Nullable String command) {
         try {
-            return read(new ByteArrayInputStream(input), command, null, false).stream().map(Observation::dump).toList();
+            return read(new ByteArrayInputStream(input), command, null, false).stream()
+                    .map(Observation::dump)
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e); // An array does not fail.
         }
@@ -126,11 +128,14 @@ public final class DumpReader {
      * @throws IOException if {@code input} throws it
      * @throws TopologyException as {@link #readAll}
      */
-    public static List<Observation> observe(InputStream input, @Nullable String command, @Nullable ClusterView similar) throws IOException {
+    public static List<Observation> observe(InputStream input, @Nullable String command, @Nullable ClusterView similar)
+            throws IOException {
         return read(input, command, similar, true);
     }
 
-    private static List<Observation> read(InputStream input, @Nullable String command, @Nullable ClusterView similar, boolean replies) throws IOException {
+    private static List<Observation> read(
+            InputStream input, @Nullable String command, @Nullable ClusterView similar, boolean replies)
+            throws IOException {
         if (command != null && !NAMES.containsKey(command)) {
             throw new IllegalArgumentException(
                     "command: " + command + " (expected: one of " + new TreeSet<>(NAMES.keySet()) + ")");
@@ -172,7 +177,8 @@ public final class DumpReader {
                     0,
                     "input",
                     Passwords.quote(new String(head, ISO_8859_1)),
-                    NAMES.get(command) + ", found " + NAMES.getOrDefault(found, all.get(0).isListing() ? "an empty reply" : "another reply")));
+                    NAMES.get(command) + ", found "
+                            + NAMES.getOrDefault(found, all.get(0).isListing() ? "an empty reply" : "another reply")));
         }
         return wanted;
     }

@@ -6,7 +6,8 @@ import java.util.regex.Pattern;
 final class Emphasis {
     private static final Pattern PAIR = Pattern.compile(
             "(?<![0-9A-Za-z.*])(\\*{1,3}+|~~)(?![.\\s])([^*~]++)(?<![.\\s])\\1(?![*.])|(?<![\\w.-])(__?+)(?!\\s)([^_]++)\\3(?![\\w.])");
-    private static final Pattern TAG = Pattern.compile("</?(?:b|i|u|em|strong|mark|del|span|font|code)(?: [^<>]{0,200}+)?>|`");
+    private static final Pattern TAG =
+            Pattern.compile("</?(?:b|i|u|em|strong|mark|del|span|font|code)(?: [^<>]{0,200}+)?>|`");
     private static final Pattern BLANK = Pattern.compile("<br ?/?>|&nbsp;");
     /** U+2010..U+2014 in UTF-8, into which editors turn a hyphen. */
     private static final Pattern DASH = Pattern.compile("\\xe2\\x80[\\x90-\\x94]");

@@ -21,8 +21,8 @@ final class Headings {
     /** The line of a node that is cut off in its id or address. */
     private static final Pattern BEGUN_NODE = Pattern.compile("(?=[a-f]*[0-9])[0-9a-f]{2,40}(?: [0-9a-f.:\\[]*)?");
 
-    private static final Pattern MARKUP =
-            Pattern.compile("</?[a-z]+(?: [^>]{0,80})?/?>|[*`]|\\p{Cntrl}|^[\\s>#_=<+$\"-]+|[\\s:#_=><\\[{\"-]{1,100}+$");
+    private static final Pattern MARKUP = Pattern.compile(
+            "</?[a-z]+(?: [^>]{0,80})?/?>|[*`]|\\p{Cntrl}|^[\\s>#_=<+$\"-]+|[\\s:#_=><\\[{\"-]{1,100}+$");
 
     private @Nullable Line first;
     private @Nullable Line last;
@@ -54,7 +54,9 @@ final class Headings {
             return;
         }
         String line = last.text;
-        String text = line.length() > LONGEST_READ ? "" : new String(Passwords.cut(line).getBytes(ISO_8859_1), UTF_8);
+        String text = line.length() > LONGEST_READ
+                ? ""
+                : new String(Passwords.cut(line).getBytes(ISO_8859_1), UTF_8);
         boolean named = !notes.name.isEmpty() || notes.queried != null || address(text, notes);
         String name = MARKUP.matcher(text).replaceAll("").strip();
         if (!named && name.length() <= LONGEST) {

@@ -20,10 +20,7 @@ final class InfoListing {
         for (int i = 0; i < listing.size(); i++) {
             String line = listing.line(i).text;
             Matcher key = KEY.matcher(line);
-            text.append(
-                            line,
-                            listing.line(i).kind == LineKind.INFO && key.find() ? key.start() : 0,
-                            line.length())
+            text.append(line, listing.line(i).kind == LineKind.INFO && key.find() ? key.start() : 0, line.length())
                     .append('\n');
         }
         Line first = listing.line(0);

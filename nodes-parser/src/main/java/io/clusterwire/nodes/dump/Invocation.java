@@ -12,7 +12,8 @@ record Invocation(CommandLine command, int line, ClientOptions client, int momen
     static final Invocation NONE = new Invocation(CommandLine.NONE, 0, ClientOptions.NONE, 0);
 
     Invocation then(CommandLine next, int number) {
-        boolean changed = next.action() == CommandLine.Action.CHANGE || command.action() == CommandLine.Action.LIST_THEN_CHANGE;
+        boolean changed =
+                next.action() == CommandLine.Action.CHANGE || command.action() == CommandLine.Action.LIST_THEN_CHANGE;
         ClientOptions own = next.client();
         return new Invocation(next, number, own == null ? client : own, moment + (changed ? 1 : 0));
     }
@@ -21,7 +22,9 @@ record Invocation(CommandLine command, int line, ClientOptions client, int momen
     Invocation after(String output, int number) {
         boolean refused = command.action() == CommandLine.Action.CHANGE
                 && number == line + 1
-                && (output.startsWith("(error) ") || output.startsWith("ERR ") || output.startsWith("Could not connect"));
+                && (output.startsWith("(error) ")
+                        || output.startsWith("ERR ")
+                        || output.startsWith("Could not connect"));
         return refused ? new Invocation(CommandLine.NONE, line, client, moment - 1) : this;
     }
 }

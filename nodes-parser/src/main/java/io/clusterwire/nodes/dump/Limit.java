@@ -22,7 +22,11 @@ enum Limit {
     /** Throws a {@link TopologyException} at a line if the count is above the limit. */
     void check(int count, int line) {
         if (count > most) {
-            throw new TopologyException(new Problem(Problem.TOO_LARGE, line, "", "",
+            throw new TopologyException(new Problem(
+                    Problem.TOO_LARGE,
+                    line,
+                    "",
+                    "",
                     "at most " + most + " " + unit + "; cut the listings that you need out of the input"));
         }
     }

@@ -18,9 +18,11 @@ final class LineEnds {
 
     private static final Pattern AFTER_NODES = Pattern.compile(
             "vars currentEpoch|cluster_state:|# Replication|\\[(?:ERR|WARNING)\\] |\\(error\\) |Could not connect|(?<= )\\S{1,255}:[0-9]{1,5}>|\\$ (?:redis|valkey)-cli");
-    private static final Pattern IN_INFO = Pattern.compile("(?<=[0-9a-z]) (?=[a-z][a-z0-9_-]{2,60}+:\\S)|(?<=[0-9]|:ok|:fail)(?=(?:total_)?cluster_)");
+    private static final Pattern IN_INFO =
+            Pattern.compile("(?<=[0-9a-z]) (?=[a-z][a-z0-9_-]{2,60}+:\\S)|(?<=[0-9]|:ok|:fail)(?=(?:total_)?cluster_)");
     private static final Pattern ENTRY_AND_SLOTS = Pattern.compile("[MS]: [0-9a-z]{40} \\S++ ++slots:");
-    private static final Pattern IN_CHECK = Pattern.compile(" (?=[MS]: |slots:|replicates |[0-9]{1,5} additional|>>> |\\[(?:OK|ERR|WARNING)\\] )");
+    private static final Pattern IN_CHECK =
+            Pattern.compile(" (?=[MS]: |slots:|replicates |[0-9]{1,5} additional|>>> |\\[(?:OK|ERR|WARNING)\\] )");
 
     private final List<Line> result = new ArrayList<>();
     /** Whether the last node had a label, such as the number of its line, before it. */
@@ -89,11 +91,13 @@ final class LineEnds {
         String text = line.text;
         if (continuesSlots(text) && !(beforeNode && isPort(text))) {
             add(line.with(text, LineKind.NODE_REST));
-        } else if (line.kind == LineKind.NODE || (line.kind == LineKind.TEXT && (beforeNode || isAfterNode()) && NodeLine.mayBePart(text))) {
+        } else if (line.kind == LineKind.NODE
+                || (line.kind == LineKind.TEXT && (beforeNode || isAfterNode()) && NodeLine.mayBePart(text))) {
             add(line.with(text, LineKind.NODE_PART));
         } else if (text.contains(" slots:") && ENTRY_AND_SLOTS.matcher(text).find()) {
             split(line, IN_CHECK);
-        } else if ((text.contains("cluster_state:") && text.contains("cluster_slots_ok:")) || text.contains("role:slave master_host:")) {
+        } else if ((text.contains("cluster_state:") && text.contains("cluster_slots_ok:"))
+                || text.contains("role:slave master_host:")) {
             split(line, IN_INFO);
         } else {
             add(line);
@@ -107,7 +111,9 @@ final class LineEnds {
     /** Whether a line is the port of one of the last nodes, with which a loop over ports heads the next listing. */
     private boolean isPort(String text) {
         String address = ":" + text + "@";
-        return text.length() >= 4 && result.subList(Math.max(0, result.size() - PORTS), result.size()).stream().anyMatch(line -> line.text.lastIndexOf(address, END_OF_ADDRESS) >= 0);
+        return text.length() >= 4
+                && result.subList(Math.max(0, result.size() - PORTS), result.size()).stream()
+                        .anyMatch(line -> line.text.lastIndexOf(address, END_OF_ADDRESS) >= 0);
     }
 
     private boolean isAfterNode() {

@@ -75,7 +75,8 @@ enum LineKind {
     /** The kind of a line is seen from its beginning, which bounds the work of the patterns. */
     private static final int MAX_HEAD = 2048;
 
-    private static final String REPLICATION_LINE = "(?>(?:.{0,200}?[\":] ?)??" + NodeReply.FIELD + ")\\S*+(?: ++(?:<[-=]|#|//).*)?";
+    private static final String REPLICATION_LINE =
+            "(?>(?:.{0,200}?[\":] ?)??" + NodeReply.FIELD + ")\\S*+(?: ++(?:<[-=]|#|//).*)?";
     private static final String PYTHON_NODE = "\\{ ?['\"][^'\"]{0,255}:[0-9@]+['\"] ?: ?\\{";
 
     /** In the order in which they are tried. */
@@ -86,7 +87,10 @@ enum LineKind {
             new Rule(REPEAT_BEGIN, "Destination node:"),
             new Rule(MEMBER, "M: ", "(?:.*[^0-9A-Za-z])?M: \\S{1,64} \\S*:[0-9]{1,5}\\b.*"),
             new Rule(MEMBER, "S: ", "(?:.*[^0-9A-Za-z])?S: \\S{1,64} \\S*:[0-9]{1,5}\\b.*"),
-            new Rule(MEMBER_DETAIL, "slots:", "(?>.*?\\bslots:)(?:[^(]*+\\((?>.*?slots)[^)]*+\\) ?\\S*+|\\[?[0-9][0-9\\[\\],-]*+(?: \\([0-9a-z ]*+)?)"),
+            new Rule(
+                    MEMBER_DETAIL,
+                    "slots:",
+                    "(?>.*?\\bslots:)(?:[^(]*+\\((?>.*?slots)[^)]*+\\) ?\\S*+|\\[?[0-9][0-9\\[\\],-]*+(?: \\([0-9a-z ]*+)?)"),
             new Rule(MEMBER_DETAIL, "replicates ", ".*\\breplicates \\S{8,64}"),
             new Rule(MEMBER_DETAIL, "additional replica(s)"),
             new Rule(MEMBER_SUMMARY, " keys | "),
@@ -144,7 +148,9 @@ enum LineKind {
         if (line.isEmpty()) {
             return BLANK;
         }
-        if (line.length() <= 200 && !Character.isLetterOrDigit(line.charAt(0)) && FENCES.matcher(line).matches()) {
+        if (line.length() <= 200
+                && !Character.isLetterOrDigit(line.charAt(0))
+                && FENCES.matcher(line).matches()) {
             return FENCE;
         }
         SearchedText text = new SearchedText(line);

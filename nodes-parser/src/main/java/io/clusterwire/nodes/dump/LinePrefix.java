@@ -37,7 +37,8 @@ final class LinePrefix {
 
     /** Has a group for the host or file, and one that is only present before a line of CLUSTER NODES, nodes.conf or CLUSTER INFO. */
     private static final Pattern SOURCE = Pattern.compile(
-            "(?!cluster_|total_)([^\\s\"'(\\[{]{1,255}?):(?:( ?)(?=[0-9a-z]{40} |vars |cluster_[a-z_]+:|" + NodeReply.FIELD + ")| (?=\\d{1,5}$| *\\d+\\) |[\"\\[(]))");
+            "(?!cluster_|total_)([^\\s\"'(\\[{]{1,255}?):(?:( ?)(?=[0-9a-z]{40} |vars |cluster_[a-z_]+:|"
+                    + NodeReply.FIELD + ")| (?=\\d{1,5}$| *\\d+\\) |[\"\\[(]))");
 
     private static final Pattern ERROR = Pattern.compile("(?:ERR|NOAUTH|NOPERM|LOADING|BUSY|DENIED) |Failed!");
 
@@ -77,7 +78,8 @@ final class LinePrefix {
         boolean inReply = end == indented && indented > from;
         if (mayHaveSource(to)) {
             Matcher source = SOURCE.matcher(head(to));
-            boolean found = source.lookingAt() && !OTHERS.contains(source.group(1)) && (!inReply || source.group(2) != null);
+            boolean found =
+                    source.lookingAt() && !OTHERS.contains(source.group(1)) && (!inReply || source.group(2) != null);
             if (found || source.usePattern(CALLED).lookingAt()) {
                 inReply = false;
                 container = name;

@@ -58,9 +58,13 @@ final class Lines {
             line.regular = true;
             return line;
         }
-        boolean continued = previous.kind == LineKind.COMMAND && previous.text.endsWith(" \\") && previous.text.length() < LONGEST_COMMAND;
+        boolean continued = previous.kind == LineKind.COMMAND
+                && previous.text.endsWith(" \\")
+                && previous.text.length() < LONGEST_COMMAND;
         String text = continued ? previous.text.substring(0, previous.text.length() - 1) + words : words;
-        if (prefix.isHeading() && invocation.command().action() == CommandLine.Action.NODES && LinePrefix.isError(text)) {
+        if (prefix.isHeading()
+                && invocation.command().action() == CommandLine.Action.NODES
+                && LinePrefix.isError(text)) {
             text = "[WARNING] Node " + prefix.name() + " did not list its nodes: " + text;
         }
         LineKind kind = LineKind.of(text);
@@ -69,14 +73,18 @@ final class Lines {
         if (kind == LineKind.JSON && writtenOut) {
             kind = LineKind.TEXT; // The value that contains what was written out, not the listing.
         }
-        invocation = kind == LineKind.COMMAND ? invocation.then(CommandLine.of(plain), number) : invocation.after(plain, number);
+        invocation = kind == LineKind.COMMAND
+                ? invocation.then(CommandLine.of(plain), number)
+                : invocation.after(plain, number);
         Line line = new Line(plain, kind, number, invocation);
-        line.verbatim = kind.isUnquoted() && isVerbatim(line) && !previous.text.strip().startsWith("=");
+        line.verbatim =
+                kind.isUnquoted() && isVerbatim(line) && !previous.text.strip().startsWith("=");
         return line;
     }
 
     private static boolean isVerbatim(Line line) {
-        return line.text.startsWith("txt:") || (line.kind == LineKind.NODE && line.text.startsWith("txt:", NodeLine.find(line.text) - 4));
+        return line.text.startsWith("txt:")
+                || (line.kind == LineKind.NODE && line.text.startsWith("txt:", NodeLine.find(line.text) - 4));
     }
 
     private void add(Line line, LinePrefix prefix) {
@@ -100,8 +108,11 @@ final class Lines {
 
     /** Whether a line without a prefix belongs to the section of the line before it. */
     private boolean continues(Section section, Line line) {
-        boolean wrapped = previous.kind == LineKind.NODE && (line.kind == LineKind.TEXT || line.kind == LineKind.NODE_PART);
-        return previous.writtenOut || wrapped || (section.isNamedOnce() && line.kind != LineKind.BLANK && line.kind != LineKind.COMMAND);
+        boolean wrapped =
+                previous.kind == LineKind.NODE && (line.kind == LineKind.TEXT || line.kind == LineKind.NODE_PART);
+        return previous.writtenOut
+                || wrapped
+                || (section.isNamedOnce() && line.kind != LineKind.BLANK && line.kind != LineKind.COMMAND);
     }
 
     private boolean isSurplus(Line line) {

@@ -88,7 +88,8 @@ final class Listing {
 
         /** Adds lines that were not read. */
         void ignore(Problem problem) {
-            boolean losing = problem.code().equals(Problem.MISSING_FIELDS) || problem.code().equals(Problem.FILTERED_OUTPUT);
+            boolean losing = problem.code().equals(Problem.MISSING_FIELDS)
+                    || problem.code().equals(Problem.FILTERED_OUTPUT);
             if (ignored.size() < (losing ? 2 * MAX_NOTES : MAX_NOTES)) {
                 ignored.add(problem);
             }

@@ -186,15 +186,13 @@ final class ListingSplitter {
     private int text(int index) {
         Line line = section.get(index);
         String text = line.text.strip();
-        String next =
-                index + 1 < section.size() ? section.get(index + 1).text.strip() : "";
+        String next = index + 1 < section.size() ? section.get(index + 1).text.strip() : "";
         if (FlatTokens.isRaw(text, next)) {
             return reply(index, Form.RAW);
         }
         boolean continues = open != null
                 && !broken
-                && ((open.form == Form.NODES
-                                && NodesListing.isTruncatedVars(text))
+                && ((open.form == Form.NODES && NodesListing.isTruncatedVars(text))
                         || (open.form == Form.INFO && KEY_OF_INFO.matcher(text).matches()));
         if (continues) {
             current().add(line);
@@ -209,13 +207,16 @@ final class ListingSplitter {
 
     /** Whether a line is the rest of the last line of a listing: of a node with malformed fields, or of the slots that a tool lists. */
     private static boolean continues(Listing listing, Line line) {
-        if (listing.size() == 0 || (line.kind != LineKind.TEXT && line.kind != LineKind.NODE_PART && line.kind != LineKind.CSV)) {
+        if (listing.size() == 0
+                || (line.kind != LineKind.TEXT && line.kind != LineKind.NODE_PART && line.kind != LineKind.CSV)) {
             return false;
         }
         Line last = listing.line(listing.size() - 1);
         if (listing.form == Form.TOOL) {
             boolean slots = last.kind == LineKind.NODE_REST || last.text.contains("slots:");
-            return slots && !last.text.contains(")") && SLOTS_OF_TOOL.matcher(line.text.strip()).matches();
+            return slots
+                    && !last.text.contains(")")
+                    && SLOTS_OF_TOOL.matcher(line.text.strip()).matches();
         }
         if (listing.form != Form.NODES || last.kind != LineKind.NODE || last.text.contains(ClusterNode.CONNECTED)) {
             return false;

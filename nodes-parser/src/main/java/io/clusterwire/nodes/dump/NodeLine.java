@@ -25,7 +25,8 @@ final class NodeLine {
             + "|(?:master|slave|fail\\??|noaddr)[ \\t]++(?:-|[0-9a-f]{40})[ \\t]++[0-9]++[ \\t]++[0-9]"
             + "|[0-9]-[<>]-[0-9a-f]{8}");
 
-    private static final List<String> PART_MARKERS = List.of("connected", "master", "slave", "myself", "fail", "->-", "-<-");
+    private static final List<String> PART_MARKERS =
+            List.of("connected", "master", "slave", "myself", "fail", "->-", "-<-");
     private static final Pattern TRACE = Pattern.compile(
             "(?:master|slave|^),(?:fail|noaddr)|:[0-9]++@[0-9]|[0-9]-[<>]-|^[0-9a-f]{40}[^:].*(?:fail|connected)");
 
@@ -58,7 +59,9 @@ final class NodeLine {
                 }
                 field++;
                 start = i + 1;
-            } else if (field > LINK_STATE ? c != '-' && (c < '0' || c > '9') : c < ',' || c > 'z' || c == '<' || c == '_' || c == '`') {
+            } else if (field > LINK_STATE
+                    ? c != '-' && (c < '0' || c > '9')
+                    : c < ',' || c > 'z' || c == '<' || c == '_' || c == '`') {
                 return false;
             }
         }
@@ -99,7 +102,9 @@ final class NodeLine {
             int address = line.at;
             if (line.areFieldsNext()) {
                 int id = before.length() - wordStart(before, before.length());
-                boolean noId = before.endsWith(ClusterNode.CONNECTED) || before.endsWith("]") || (id <= 5 && SlotText.isSlots(before));
+                boolean noId = before.endsWith(ClusterNode.CONNECTED)
+                        || before.endsWith("]")
+                        || (id <= 5 && SlotText.isSlots(before));
                 if (!first) {
                     starts.add(noId ? address : id >= ID_LENGTH ? beforeAt + before.length() - ID_LENGTH : beforeAt);
                 }
@@ -130,7 +135,9 @@ final class NodeLine {
             if (end - start >= ID_LENGTH) {
                 at = end;
                 skipBlanks();
-                if (end - start == ID_LENGTH ? isAddress() || (start == 0 && areFlagsNext()) : start > 0 && areFieldsNext()) {
+                if (end - start == ID_LENGTH
+                        ? isAddress() || (start == 0 && areFlagsNext())
+                        : start > 0 && areFieldsNext()) {
                     return isOther(start) ? -1 : end - ID_LENGTH;
                 }
             }
@@ -189,7 +196,9 @@ final class NodeLine {
             }
             colon = c == ':' ? i : colon;
         }
-        return colon >= 0 && colon + 1 < text.length() && (Character.isDigit(text.charAt(colon + 1)) || text.charAt(at) == '<');
+        return colon >= 0
+                && colon + 1 < text.length()
+                && (Character.isDigit(text.charAt(colon + 1)) || text.charAt(at) == '<');
     }
 
     private String word() {

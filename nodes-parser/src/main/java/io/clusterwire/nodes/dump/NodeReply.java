@@ -31,18 +31,22 @@ record NodeReply(Subject subject, Map<String, String> values, int lines) {
     static final String PRIMARY_PORT = "master_port";
 
     /** The beginning of a line that only INFO replication has. */
-    static final String FIELD = "(?:role:(?=master|slave)|(?:master_(?:host|port|link_[a-z_]++|last_io_[a-z_]++|sync_[a-z_]++|repl[a-z_2]++|failover_state)"
-            + "|slave_(?:repl_offset|read_[a-z_]++|priority)|slave[0-9]++(?=:ip=)|connected_slaves):(?=\\S))";
+    static final String FIELD =
+            "(?:role:(?=master|slave)|(?:master_(?:host|port|link_[a-z_]++|last_io_[a-z_]++|sync_[a-z_]++|repl[a-z_2]++|failover_state)"
+                    + "|slave_(?:repl_offset|read_[a-z_]++|priority)|slave[0-9]++(?=:ip=)|connected_slaves):(?=\\S))";
 
     private static final String LINK = "master_link_status";
     private static final Pattern KNOWN = Pattern.compile(FIELD);
     private static final Pattern PAIR = Pattern.compile("([a-z][a-z0-9_]{2,60}+):(\\S*+)");
-    private static final Pattern NOTATION = Pattern.compile("[0-9]{1,5}[)#] |\\(integer\\)|\\(empty [a-z ]++\\)|=>|\":|[\\[\\]{}\",]");
-    private static final Pattern REPLICA = Pattern.compile("slave (\\S++) ([0-9]{1,5}) (connect|connecting|handshake|sync|connected|none|unknown) (-?[0-9]{1,19})");
+    private static final Pattern NOTATION =
+            Pattern.compile("[0-9]{1,5}[)#] |\\(integer\\)|\\(empty [a-z ]++\\)|=>|\":|[\\[\\]{}\",]");
+    private static final Pattern REPLICA = Pattern.compile(
+            "slave (\\S++) ([0-9]{1,5}) (connect|connecting|handshake|sync|connected|none|unknown) (-?[0-9]{1,19})");
     private static final Pattern PRIMARY = Pattern.compile("master ([0-9]{1,19})(?: \\S++ [0-9]{1,5}+ [0-9]{1,19}+)*+");
     private static final Pattern ZONE = Pattern.compile("availability-zone ([!-~]++)");
     private static final Pattern NUMBER = Pattern.compile("([0-9]{1,18})");
-    private static final Pattern FIRST = Pattern.compile("\\s*+(?:1[)#] |[\\[{])?\"?(?:(?:master|slave)(?:\"|\\s*+$)|availability-zone)");
+    private static final Pattern FIRST =
+            Pattern.compile("\\s*+(?:1[)#] |[\\[{])?\"?(?:(?:master|slave)(?:\"|\\s*+$)|availability-zone)");
     private static final int LONGEST = 2000;
     private static final int LINES_OF_REPLICA = 5;
 
@@ -64,7 +68,9 @@ record NodeReply(Subject subject, Map<String, String> values, int lines) {
             if (!isElement(next) || next.invocation.line() != line.invocation.line()) {
                 break;
             }
-            words = (words + " " + NOTATION.matcher(next.text).replaceAll(" ")).strip().replaceAll("\\s++", " ");
+            words = (words + " " + NOTATION.matcher(next.text).replaceAll(" "))
+                    .strip()
+                    .replaceAll("\\s++", " ");
             NodeReply reply = of(words, keys, i + 1 - index);
             if (reply != null) {
                 longest = reply;
@@ -75,7 +81,8 @@ record NodeReply(Subject subject, Map<String, String> values, int lines) {
     }
 
     private static boolean isElement(Line line) {
-        return (line.kind == LineKind.TEXT || line.kind == LineKind.TTY || line.kind == LineKind.JSON) && line.text.length() < LONGEST;
+        return (line.kind == LineKind.TEXT || line.kind == LineKind.TTY || line.kind == LineKind.JSON)
+                && line.text.length() < LONGEST;
     }
 
     private static @Nullable NodeReply of(String words, boolean keys, int lines) {
@@ -104,7 +111,9 @@ record NodeReply(Subject subject, Map<String, String> values, int lines) {
         addField(section.get(index), values);
         int end = index + 1;
         while (end < section.size()) {
-            boolean gap = section.get(end).kind == LineKind.BLANK && end + 1 < section.size() && section.get(end + 1).kind == LineKind.REPLICATION;
+            boolean gap = section.get(end).kind == LineKind.BLANK
+                    && end + 1 < section.size()
+                    && section.get(end + 1).kind == LineKind.REPLICATION;
             int next = gap ? end + 1 : end;
             if (!addField(section.get(next), values)) {
                 break;

@@ -62,7 +62,8 @@ final class NodeTable {
 
     NodeTable(String heading) {
         for (String cell : cells(TWO_WORDS.matcher(heading).replaceAll("$1$2"))) {
-            columns.add(FIELDS.getOrDefault(SIGNS.matcher(cell.toLowerCase(Locale.ROOT)).replaceAll(""), -1));
+            columns.add(FIELDS.getOrDefault(
+                    SIGNS.matcher(cell.toLowerCase(Locale.ROOT)).replaceAll(""), -1));
         }
     }
 
@@ -84,7 +85,9 @@ final class NodeTable {
 
     private static String[] cells(String line) {
         return line.indexOf('|') >= 0
-                ? Stream.of(line.strip().replaceAll("^\\||\\|$", "").split("\\|", -1)).map(String::strip).toArray(String[]::new)
+                ? Stream.of(line.strip().replaceAll("^\\||\\|$", "").split("\\|", -1))
+                        .map(String::strip)
+                        .toArray(String[]::new)
                 : line.strip().split("\\s+");
     }
 

@@ -33,35 +33,39 @@ final class NodesListing {
     private final ByteBuf text;
     /** The numbers of the lines of the text. */
     private final int[] numbers;
-    /** What is put between slots where a line end can replace a blank or nothing. */
-    private final String separator;
+    /** Whether a number that may continue a wrapped number, or begin a remark, is read as a slot of its own. */
+    private final boolean ownSlots;
     /** Text that is a remark if every slot has an owner, and may be slots otherwise. */
     private final List<Problem> doubtful = new ArrayList<>();
 
     private int count;
     private boolean conf;
-    /** The last line before which the {@link #separator} was put. */
+    /** The last line with such a number. */
     private @Nullable Line ambiguous;
 
-    private NodesListing(Listing listing, String separator) {
+    private NodesListing(Listing listing, boolean ownSlots) {
         this.listing = listing;
-        this.separator = separator;
+        this.ownSlots = ownSlots;
         this.text = Unpooled.buffer(128 * listing.size());
         this.numbers = new int[listing.size()];
     }
 
     /** Reads the view; {@code conf} decides whether it is that of a nodes.conf, null if its last line does. */
     static ClusterView read(Listing listing, @Nullable Boolean conf, Problems problems) {
-        NodesListing nodes = new NodesListing(listing, "");
+        NodesListing nodes = new NodesListing(listing, false);
         Reading<ClusterView> reading = nodes.read(conf);
         Line ambiguous = nodes.ambiguous;
         if (ambiguous != null && !hasEachSlotOnce(reading.value())) {
-            Reading<ClusterView> other = new NodesListing(listing, " ").read(conf);
+            Reading<ClusterView> other = new NodesListing(listing, true).read(conf);
             if (hasEachSlotOnce(other.value()) || ambiguous.text.startsWith(" ")) {
                 return problems.take(other);
             }
-            problems.add(Problem.BAD_SLOT, ambiguous.number, "slots", Passwords.quote(ambiguous.text),
-                    "a line that is not wrapped between digits");
+            problems.add(
+                    Problem.BAD_SLOT,
+                    ambiguous.number,
+                    "slots",
+                    Passwords.quote(ambiguous.text),
+                    "slots without a line end or a remark next to a number");
         }
         return problems.take(reading);
     }
@@ -121,8 +125,14 @@ final class NodesListing {
                 replicas |= node.contains("slave") || node.contains("replica");
             } else {
                 String found = Passwords.quote(words.strip());
-                boolean member = Stream.of("master", "primary", "slave", "replica", "fail").anyMatch(words::contains);
-                problems.add(member ? Problem.MISSING_FIELDS : Problem.UNKNOWN_LINE, row.number, "", found, "a row with the address of a node");
+                boolean member = Stream.of("master", "primary", "slave", "replica", "fail")
+                        .anyMatch(words::contains);
+                problems.add(
+                        member ? Problem.MISSING_FIELDS : Problem.UNKNOWN_LINE,
+                        row.number,
+                        "",
+                        found,
+                        "a row with the address of a node");
             }
         }
         if (replicas && !table.hasPrimaries()) {
@@ -152,7 +162,12 @@ final class NodesListing {
                 conf = true;
                 reportTruncated(line.number);
             } else {
-                problems.add(Problem.MISSING_FIELDS, line.number, "", Passwords.quote(line.text.strip()), "all fields of a node");
+                problems.add(
+                        Problem.MISSING_FIELDS,
+                        line.number,
+                        "",
+                        Passwords.quote(line.text.strip()),
+                        "all fields of a node");
             }
         }
     }
@@ -188,7 +203,7 @@ final class NodesListing {
             SlotText.Break between = SlotText.between(end.substring(end.lastIndexOf(' ') + 1), rest.split(" ", 2)[0]);
             if (between == SlotText.Break.EITHER) {
                 ambiguous = listing.line(i);
-                words.append(separator);
+                words.append(ownSlots ? " " : "");
             } else if (between == SlotText.Break.BLANK) {
                 words.append(' ');
             }
@@ -204,16 +219,18 @@ final class NodesListing {
         if (remark == null) {
             return words;
         }
-        String found = Passwords.quote(words.substring(remark.start()));
+        ambiguous = remark.number() < 0 ? ambiguous : line;
+        int start = remark.number() < 0 || ownSlots ? remark.start() : remark.number();
+        String found = Passwords.quote(words.substring(start));
         Problem problem = new Problem(Problem.BAD_SLOT, line.number, "slots", found, "slot or first-last, 0..16383");
-        if (remark.unread()) {
+        if (start != remark.start() || NodeLine.mayBePart(words.substring(start))) {
             problems.add(problem);
         } else if (remark.marked()) {
             problems.add(asRemark(problem));
         } else {
             doubtful.add(problem);
         }
-        return words.substring(0, remark.start());
+        return words.substring(0, start);
     }
 
     private static Problem asRemark(Problem slots) {

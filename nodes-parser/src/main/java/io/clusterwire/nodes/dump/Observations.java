@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -111,7 +112,9 @@ final class Observations {
             }
         }
         return entries.stream()
-                .filter(entry -> entry.reply == null || entry.replies.containsKey(Subject.REPLICATION) || entry.replies.containsKey(Subject.KEYS))
+                .filter(entry -> entry.reply == null
+                        || entry.replies.containsKey(Subject.REPLICATION)
+                        || entry.replies.containsKey(Subject.KEYS))
                 .map(this::observation)
                 .toList();
     }
@@ -135,7 +138,8 @@ final class Observations {
         candidates(entry)
                 .filter(view -> view.isNodes() && view.dump.context().info() == null)
                 .findFirst()
-                .ifPresent(view -> view.dump = view.dump.with(info).with(entry.dump.context().troubles(), List.of()));
+                .ifPresent(view -> view.dump =
+                        view.dump.with(info).with(entry.dump.context().troubles(), List.of()));
     }
 
     /** The entries that may be of the same node, the most likely first. */
@@ -143,13 +147,16 @@ final class Observations {
         Entry same = bySource.get(entry.source);
         return same == null
                 ? entry.neighbours.stream().filter(view -> view.source.mayBe(entry.source))
-                : Stream.concat(entry.neighbours.stream().filter(view -> view.source.equals(entry.source)), Stream.of(same));
+                : Stream.concat(
+                        entry.neighbours.stream().filter(view -> view.source.equals(entry.source)), Stream.of(same));
     }
 
     private Entry ownerOf(Entry entry, NodeReply reply, boolean paired) {
         boolean named = bySource.containsKey(entry.source);
         List<Entry> possible = candidates(entry)
-                .filter(view -> named ? isDistinct(entry.source) || fits(view, entry, reply) : paired && fits(view, entry, reply))
+                .filter(view -> named
+                        ? isDistinct(entry.source) || fits(view, entry, reply)
+                        : paired && fits(view, entry, reply))
                 .toList();
         Entry owner = possible.stream()
                 .filter(view -> !view.replies.containsKey(reply.subject()))
@@ -178,10 +185,12 @@ final class Observations {
             return false;
         }
         String queried = String.valueOf(entry.source.queried);
-        String primary = reply.values().get(NodeReply.PRIMARY_HOST) + ":" + reply.values().get(NodeReply.PRIMARY_PORT);
+        String primary = reply.values().get(NodeReply.PRIMARY_HOST) + ":"
+                + reply.values().get(NodeReply.PRIMARY_PORT);
         return nodes.view().nodes().stream().noneMatch(node -> {
             String address = node.host() + ":" + node.port();
-            return (address.equals(queried) && !node.isMyself()) || (address.equals(primary) && !node.id().equals(myself.primaryId()));
+            return (address.equals(queried) && !node.isMyself())
+                    || (address.equals(primary) && !Objects.equals(node.id(), myself.primaryId()));
         });
     }
 
@@ -202,7 +211,8 @@ final class Observations {
     }
 
     private static Dump withZone(Dump dump, String zone) {
-        if (!(dump.content() instanceof Dump.Nodes nodes) || nodes.view().myself().isEmpty()) {
+        if (!(dump.content() instanceof Dump.Nodes nodes)
+                || nodes.view().myself().isEmpty()) {
             return dump;
         }
         ClusterNode myself = nodes.view().myself().orElseThrow();

@@ -58,7 +58,10 @@ final class ReplyLines {
         int end = from;
         for (int i = from; i < section.size() && i - end <= MAX_GAP; i++) {
             LineKind kind = kind(i);
-            if (kind == LineKind.COMMAND || kind == LineKind.NODE || kind == LineKind.REPLICATION || text(i).startsWith("1) ")) {
+            if (kind == LineKind.COMMAND
+                    || kind == LineKind.NODE
+                    || kind == LineKind.REPLICATION
+                    || text(i).startsWith("1) ")) {
                 break;
             }
             if (kind == LineKind.TTY) {
@@ -112,7 +115,10 @@ final class ReplyLines {
             if (text.isEmpty()) {
                 continue;
             }
-            boolean element = kind(i) == LineKind.TEXT && section.get(i).invocation.line() == section.get(from - 1).invocation.line() && (text.indexOf(' ') < 0 || FlatTokens.isPair(text));
+            boolean element = kind(i) == LineKind.TEXT
+                    && section.get(i).invocation.line()
+                            == section.get(from - 1).invocation.line()
+                    && (text.indexOf(' ') < 0 || FlatTokens.isPair(text));
             if (!element) {
                 break;
             }

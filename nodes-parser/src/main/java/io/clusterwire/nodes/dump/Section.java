@@ -48,7 +48,8 @@ final class Section {
             return true;
         }
         Line dropped = endOfRun.remove();
-        boolean silent = dropped.kind == LineKind.BLANK || dropped.kind == LineKind.FENCE || dropped.kind == LineKind.NOISE;
+        boolean silent =
+                dropped.kind == LineKind.BLANK || dropped.kind == LineKind.FENCE || dropped.kind == LineKind.NOISE;
         endOfRun.element().dropped = dropped.dropped + (silent ? 0 : 1);
         return false;
     }
@@ -72,13 +73,16 @@ final class Section {
 
     private static boolean isElement(String text) {
         return (text.length() <= LONGEST_ELEMENT && (text.indexOf(' ') < 0 || FlatTokens.isPair(text)))
-                || text.startsWith("'") || text.endsWith(",")
+                || text.startsWith("'")
+                || text.endsWith(",")
                 || SlotText.isSlots(text)
                 || NodeLine.beginsWithId(text);
     }
 
     private static boolean isLogRecord(String text) {
-        return text.startsWith("{\"") && text.endsWith("}") && !text.contains("[[")
+        return text.startsWith("{\"")
+                && text.endsWith("}")
+                && !text.contains("[[")
                 && TOPOLOGY_KEYS.stream().noneMatch(key -> text.contains('"' + key + "\":"));
     }
 

@@ -19,17 +19,18 @@ final class SlotText {
      * Text after the slots.
      *
      * @param start its index in the line
-     * @param unread whether it has a part of a node, or begins with a number that may be a slot
+     * @param number the index of a number before it that may be a slot or its first word, as in {@code 20 minutes ago}; -1 for none
      * @param marked whether it begins like a comment and names no slots; otherwise it may replace slots that the listing lacks
      */
-    record Remark(int start, boolean unread, boolean marked) {}
+    record Remark(int start, int number, boolean marked) {}
 
     /** Signs that begin a comment; the last are the arrows U+2190..U+21FF in UTF-8. */
     private static final String MARK = "(?<!-)<[-=<]|#|//|\\(|(?<= )(?:--|[-=]>|- )|\\xe2[\\x86\\x87]";
 
     private static final Pattern ARROW = Pattern.compile("<[-=<]|\\xe2[\\x86\\x87]");
     private static final Pattern MARKED = Pattern.compile(MARK);
-    private static final Pattern REMARK = Pattern.compile(MARK + "|(?<= )(?![ 0-9]|[\\[-][0-9]|\\[\\S{0,12}-[<>]-).", Pattern.DOTALL);
+    private static final Pattern REMARK =
+            Pattern.compile(MARK + "|(?<= )(?![ 0-9]|[\\[-][0-9]|\\[\\S{0,12}-[<>]-).", Pattern.DOTALL);
     private static final Pattern FIELDS = Pattern.compile("(?:[^ ]++ ){7}[a-z]*+");
     private static final Pattern NAMES_SLOTS = Pattern.compile("[0-9]-[0-9]|\\) [0-9]|\\.\\.\\.");
     private static final Pattern RANGE = Pattern.compile("(0|[1-9][0-9]{0,4})(?:-([0-9]{0,5}))?");
@@ -58,7 +59,8 @@ final class SlotText {
         if (line.isEmpty() || (!inOpenSlot && (line.equals("-") || line.startsWith("- ")))) {
             return false;
         }
-        String text = OPEN.matcher(inOpenSlot ? END_OF_OPEN.matcher(line).replaceFirst("0") : line).replaceAll("0");
+        String text = OPEN.matcher(inOpenSlot ? END_OF_OPEN.matcher(line).replaceFirst("0") : line)
+                .replaceAll("0");
         Matcher mark = ARROW.matcher(text);
         return !line.equals("[") && isSlots(mark.find() ? text.substring(0, mark.start()) : text);
     }
@@ -98,10 +100,16 @@ final class SlotText {
         String text = line.substring(start);
         int word = line.lastIndexOf(' ', start - 2) + 1;
         char first = text.charAt(0);
-        if (first < 0x80 && Character.isLetter(first) && word > fields.end() && line.substring(word, start).matches("[0-9]++ ")) {
-            return new Remark(word, true, false); // 20 minutes ago
+        if (first < 0x80
+                && Character.isLetter(first)
+                && word > fields.end()
+                && line.substring(word, start).matches("[0-9]++ ")) {
+            return new Remark(start, word, false);
         }
-        boolean marked = MARKED.matcher(line).region(start, line.length()).useTransparentBounds(true).lookingAt();
-        return new Remark(start, NodeLine.mayBePart(text), marked && !NAMES_SLOTS.matcher(text).find());
+        boolean marked = MARKED.matcher(line)
+                .region(start, line.length())
+                .useTransparentBounds(true)
+                .lookingAt();
+        return new Remark(start, -1, marked && !NAMES_SLOTS.matcher(text).find());
     }
 }

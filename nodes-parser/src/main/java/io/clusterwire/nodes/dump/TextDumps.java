@@ -46,10 +46,13 @@ final class TextDumps {
         if (noted) {
             return all;
         }
-        if (left.troubles().isEmpty() && all.stream().allMatch(each -> each.replication().isEmpty())) {
+        if (left.troubles().isEmpty()
+                && all.stream().allMatch(each -> each.replication().isEmpty())) {
             throw failure == null ? new TopologyException(nothing(lines.first())) : failure;
         }
-        Observation last = all.isEmpty() ? Observation.of(new Dump(new Dump.Empty(), "text", List.of())) : all.remove(all.size() - 1);
+        Observation last = all.isEmpty()
+                ? Observation.of(new Dump(new Dump.Empty(), "text", List.of()))
+                : all.remove(all.size() - 1);
         all.add(last.with(last.dump().with(left.troubles(), left.ignored())));
         return all;
     }
@@ -60,7 +63,8 @@ final class TextDumps {
             listings.addAll(ListingSplitter.split(section, "info".equals(command)));
             Limit.LISTINGS.check(listings.size(), 0);
         }
-        listings.sort(Comparator.comparingInt(listing -> listing.size() == 0 ? Integer.MAX_VALUE : listing.line(0).number));
+        listings.sort(
+                Comparator.comparingInt(listing -> listing.size() == 0 ? Integer.MAX_VALUE : listing.line(0).number));
         return new ArrayDeque<>(listings);
     }
 
@@ -91,7 +95,8 @@ final class TextDumps {
         } catch (TopologyException e) {
             failure = failure == null ? e : failure;
             left.addAll(notes);
-            left.ignore(listing.form == Listing.Form.NODES ? e.problem() : skipped(e.problem(), listing.line(0).number));
+            left.ignore(
+                    listing.form == Listing.Form.NODES ? e.problem() : skipped(e.problem(), listing.line(0).number));
         }
     }
 
@@ -148,7 +153,8 @@ final class TextDumps {
         ClusterView view = WholeIds.of(read);
         ClusterView known = similar;
         if (known != null) {
-            view = view.withNodes(view.nodes().stream().map(node -> shared(node, known)).toList());
+            view = view.withNodes(
+                    view.nodes().stream().map(node -> shared(node, known)).toList());
         }
         similar = known == null || view.nodes().size() > known.nodes().size() ? view : known;
         return Dump.ofReadable(new Dump.Nodes(view), "text", problems);
@@ -163,12 +169,22 @@ final class TextDumps {
                 || !Objects.equals(known.primaryId(), node.primaryId())) {
             return node;
         }
-        return node.toBuilder().id(known.id()).host(known.host()).hostname(known.hostname()).primaryId(known.primaryId()).build();
+        return node.toBuilder()
+                .id(known.id())
+                .host(known.host())
+                .hostname(known.hostname())
+                .primaryId(known.primaryId())
+                .build();
     }
 
     private static Problem nothing(@Nullable Line first) {
         return first == null
                 ? new Problem(Problem.EMPTY_INPUT, 0, "", "", "a dump of a cluster, found nothing but blanks")
-                : new Problem(Problem.UNKNOWN_LINE, first.number, "", Passwords.quote(first.text.strip()), "a dump of a cluster");
+                : new Problem(
+                        Problem.UNKNOWN_LINE,
+                        first.number,
+                        "",
+                        Passwords.quote(first.text.strip()),
+                        "a dump of a cluster");
     }
 }

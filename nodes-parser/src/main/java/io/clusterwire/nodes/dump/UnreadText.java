@@ -17,7 +17,8 @@ final class UnreadText {
             Problem.BAD_REPLY,
             Problem.ENDS_EARLY);
 
-    private static final Set<String> OF_A_FIELD = Set.of(Problem.BAD_NODE_ID, Problem.UNKNOWN_FLAG, Problem.BAD_LINK_STATE);
+    private static final Set<String> OF_A_FIELD =
+            Set.of(Problem.BAD_NODE_ID, Problem.UNKNOWN_FLAG, Problem.BAD_LINK_STATE);
 
     /** A well-formed flag, known or not. */
     private static final Pattern FLAG = Pattern.compile("[A-Za-z][\\w-]*+(?<![_-])\\??");
@@ -30,7 +31,9 @@ final class UnreadText {
 
     static boolean isIn(Dump dump) {
         return dump.problems().stream().anyMatch(problem -> isUnread(problem, dump.content()))
-                || (has(dump, OF_A_FIELD) && dump.content() instanceof Dump.Nodes nodes && nodes.view().nodes().stream().anyMatch(UnreadText::isUnread));
+                || (has(dump, OF_A_FIELD)
+                        && dump.content() instanceof Dump.Nodes nodes
+                        && nodes.view().nodes().stream().anyMatch(UnreadText::isUnread));
     }
 
     private static boolean has(Dump dump, Set<String> codes) {
@@ -39,7 +42,8 @@ final class UnreadText {
 
     private static boolean isUnread(Problem problem, Dump.Content content) {
         return switch (problem.code()) {
-            case Problem.UNKNOWN_LINE -> content instanceof Dump.Shards && !problem.expected().equals(Headings.LINE_OF_LISTING);
+            case Problem.UNKNOWN_LINE ->
+                content instanceof Dump.Shards && !problem.expected().equals(Headings.LINE_OF_LISTING);
             case Problem.UNKNOWN_FLAG -> !FLAG.matcher(problem.detail()).matches();
             default -> LOSING.contains(problem.code()) && !problem.place().equals(NodeTable.HEADING);
         };
@@ -49,8 +53,8 @@ final class UnreadText {
     private static boolean isUnread(ClusterNode node) {
         String link = node.linkState();
         return !(ClusterNode.CONNECTED.startsWith(link) || link.equals(ClusterNode.DISCONNECTED))
-                || (node.id().length() != NodeLine.ID_LENGTH && node.id().toString().contains(":"))
+                || (node.id().length() != NodeLine.ID_LENGTH
+                        && node.id().toString().contains(":"))
                 || !node.flags().stream().allMatch(flag -> FLAG.matcher(flag).matches());
     }
-
 }

@@ -11,9 +11,11 @@ import org.jspecify.annotations.Nullable;
  * joined only if the result has the fields as servers print them. For wrapped slots see {@link SlotText}.
  */
 final class WrappedFields {
-    private static final Pattern FIELDS = Pattern.compile("[0-9a-z]{40}\\s++[^\\s,@]{0,255}:[0-9]{1,5}+(?:@[0-9]{1,5}+)?+(?:,\\S*+)?+\\s++"
-            + "(?:myself|master|slave|primary|replica|fail|handshake|noaddr|noflags)[a-z?,]*+\\s++(?:-|[0-9a-z]{40})"
-            + "(?:\\s++(?:0|[1-9][0-9]{0,19}+)){3}\\s++(?:dis)?connected");
+    private static final Pattern FIELDS =
+            Pattern.compile("[0-9a-z]{40}\\s++(?![0-9a-f]{40})(?:\\[[0-9a-f:]*+\\]|[^\\s,@\\]]{0,255})"
+                    + ":[0-9]{1,5}+(?:@[0-9]{1,5}+)?+(?:,\\S*+)?+\\s++"
+                    + "(?:myself|master|slave|primary|replica|fail|handshake|noaddr|noflags)[a-z?,]*+\\s++(?:-|[0-9a-z]{40})"
+                    + "(?:\\s++(?:0|[1-9][0-9]{0,19}+)){3}\\s++(?:dis)?connected");
     /** Prefers one of several ways to join digits. */
     private static final Pattern USUAL_TIMES = Pattern.compile("(?: (?:0|[0-9]{13})){2} [0-9]++ (?:dis)?connected");
 
@@ -44,7 +46,9 @@ final class WrappedFields {
 
     /** Adds a line up to a node whose fields continue on the next lines, and returns that node; null if there is none. */
     private @Nullable Line take(Line line) {
-        if (next < lines.size() && !lines.get(next).regular && Math.max(line.text.length(), lines.get(next).text.length()) >= NARROWEST) {
+        if (next < lines.size()
+                && !lines.get(next).regular
+                && Math.max(line.text.length(), lines.get(next).text.length()) >= NARROWEST) {
             String text = withoutEnd(line.text);
             int end = text.length();
             for (int word = 0; word <= NodeLine.LINK_STATE && end > 0; word++) {
@@ -85,7 +89,10 @@ final class WrappedFields {
             for (String reading : readings) {
                 for (String text : List.of(reading + " " + rest, reading + rest)) {
                     if (fields.reset(text).lookingAt()) {
-                        best = best == null || USUAL_TIMES.matcher(fields.group()).find() ? text : best;
+                        best = best == null
+                                        || USUAL_TIMES.matcher(fields.group()).find()
+                                ? text
+                                : best;
                     } else if (longer.size() < MAX_READINGS && isIncomplete(text)) {
                         longer.add(text);
                     }

@@ -1,5 +1,6 @@
 package io.clusterwire.nodes.dump;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.nodes.Captures;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 public final class DumpFuzz implements FuzzTarget {
     private static final int BYTES_PER_BYTE = 2000;
     private static final int LONGEST_SEED = 2000;
+    private static final int LONG_LINE = 10_000;
 
     /** Called by the fuzzer too. */
     public DumpFuzz() {}
@@ -26,9 +28,10 @@ public final class DumpFuzz implements FuzzTarget {
                 .filter(node -> node.getKey().matches("(redis-7.0.15|valkey-9.1.0)/.*/n1"))
                 .map(Map.Entry::getValue)
                 .flatMap(listings -> listings.values().stream());
-        return Stream.concat(pastes, printed)
+        Stream<byte[]> usual = Stream.concat(pastes, printed)
                 .filter(text -> text.length < LONGEST_SEED)
-                .distinct()
+                .distinct();
+        return Stream.concat(usual, LargeInputTest.longLines(LONG_LINE).map(text -> text.getBytes(UTF_8)))
                 .toList();
     }
 
