@@ -47,6 +47,9 @@ final class FailureWatch {
         if (silent != null) {
             events.add(Event.Kind.SILENT, silent, node);
             events.add(Event.Kind.BACK, stamp, node).since.put(Event.Kind.SILENT, stamp.since(silent));
+            // The state that it reports now does not belong on a line from the time of its silence.
+            events.close(Event.Kind.CLUSTER_DOWN, null, null);
+            events.close(Event.Kind.CLUSTER_OK, null, null);
         } else if (node.lastFrame == null && firstReport(node) != null) {
             events.add(Event.Kind.BACK, stamp, node);
         }

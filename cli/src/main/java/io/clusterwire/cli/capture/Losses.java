@@ -29,6 +29,10 @@ public final class Losses {
         add(loss, "packet " + stamp.packet() + ", " + flow);
     }
 
+    void remove(Loss loss) {
+        counts.remove(loss);
+    }
+
     /** Adds the counts of {@code other} whose kind is in {@code only}. */
     void addAll(Losses other, Set<Loss> only) {
         other.counts.forEach((loss, count) -> {

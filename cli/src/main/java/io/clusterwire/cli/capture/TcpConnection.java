@@ -129,13 +129,15 @@ final class TcpConnection {
         if (ended != null) {
             boolean interrupted = atLimit && (ended.isRecognised() || ended.memory() > 0);
             ended.end();
+            if (interrupted) {
+                losses.remove(Loss.EARLY_END);
+                summary.losses.add(Loss.CONNECTION_LIMIT, flow.toString());
+            }
             int serverPort = fromStart
                     ? flow.to().port()
                     : Math.min(flow.from().port(), flow.to().port());
             summary.connection(flow, serverPort, ended.isRecognised(), tls, losses);
-            if (interrupted) {
-                summary.losses.add(Loss.CONNECTION_LIMIT, flow.toString());
-            }
+
             decoder = null;
             fromStart = false;
             losses = new Losses();

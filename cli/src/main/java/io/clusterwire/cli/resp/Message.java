@@ -19,8 +19,9 @@ record Message(RespValue value, boolean whole, Stamp stamp, long memory) {
     private static final int OVERHEAD = 64;
 
     static Message of(RespValue value, boolean whole, Stamp stamp, int length) {
-        int parts =
-                value instanceof RespAggregate aggregate ? aggregate.children().size() : 0;
+        List<RespValue> children = value instanceof RespAggregate aggregate ? aggregate.children() : List.of(value);
+        // Nested values are not counted: each has at least 3 bytes.
+        int parts = children.stream().allMatch(RespText.class::isInstance) ? children.size() : length / 3;
         return new Message(value, whole, stamp, length + OVERHEAD * (3L + parts));
     }
 

@@ -172,6 +172,18 @@ class TimelineTest {
     }
 
     @Test
+    void shouldNotListAReturningNodeAtATimeWhenItWasSilent() {
+        send(
+                1,
+                2,
+                out -> writer.ping(out, header(1).state(1), BusMessageType.PING).end());
+        recording.idle(3000);
+        header(2).state(1);
+        gossip(2, 1, 3, 0);
+        assertThat(timeline()).contains("cluster state fail at n:1").endsWith("cluster state fail at n:2");
+    }
+
+    @Test
     void shouldStopAtTheLimitOfEvents() {
         for (int epoch = 4; epoch < 5010; epoch++) {
             election(4, 2, epoch);

@@ -184,6 +184,20 @@ class CaptureTest {
     }
 
     @Test
+    void shouldLimitTheMemoryOfUnfinishedFrames() {
+        String frame = publish("x".repeat(4 << 20)); // takes a buffer of 8 MiB
+        List<Recording.Link> links = new ArrayList<>();
+        for (int port = 1; port <= 9; port++) {
+            links.add(0, recording.link(port, 81).open().client(frame.substring(0, frame.length() - 1)));
+        }
+        links.forEach(each -> each.client("x"));
+        CliRun run = recording.run("bus");
+        assertThat(run.out()).hasLineCount(8);
+        assertThat(run.err()).contains("1 connection interrupted at the limit");
+        assertThat(run.status()).isEqualTo(1);
+    }
+
+    @Test
     void shouldSkipAFrameAboveTheLimit() {
         link.client(publish("x".repeat((16 << 20) - 24)) + publish("b"));
         CliRun run = recording.run("bus");
