@@ -6,33 +6,43 @@ import io.clusterwire.bus.BusVerdict;
 import io.clusterwire.bus.GossipEntry;
 import io.clusterwire.bus.PingExtension;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 
 /** Validates a PING and reads every field of it, texts in place. The floor sums the bytes of the frame, a {@code long} at a time. */
 public class BusReadBenchmark extends BusState {
     private static final BusReceiver LENIENT = BusReceiver.STRICT.lenient();
 
+    /** The kind of buffer. */
+    @Param({"heap", "direct", "mixed"})
+    public String memory;
+
     private final BusFrame frame = new BusFrame();
-    private ByteBuf in;
+    private InputBuffers input;
 
     @Setup
     public void prepare() {
-        in = frame();
+        input = new InputBuffers(memory, ByteBufUtil.getBytes(frame(Unpooled.buffer())));
     }
 
     @Benchmark
     public int oursValidate() {
+        ByteBuf in = input.next();
         return frame.wrap(in, 0, in.readableBytes(), BusReceiver.STRICT);
     }
 
     @Benchmark
     public int oursValidateLeniently() {
+        ByteBuf in = input.next();
         return frame.wrap(in, 0, in.readableBytes(), LENIENT);
     }
 
     @Benchmark
     public long oursValidateAndReadAll() {
+        ByteBuf in = input.next();
         if (frame.wrap(in, 0, in.readableBytes(), BusReceiver.STRICT) != BusVerdict.ACCEPT) {
             throw new IllegalStateException("not accepted");
         }
@@ -71,6 +81,7 @@ public class BusReadBenchmark extends BusState {
 
     @Benchmark
     public long floorSumOfLongs() {
+        ByteBuf in = input.next();
         long sum = 0;
         for (int i = 0, end = in.readableBytes(); i < end; i += Long.BYTES) {
             sum += in.getLong(i);
@@ -81,7 +92,7 @@ public class BusReadBenchmark extends BusState {
     /** Reads the fields of the gossip entries at constant offsets: no checks, no header, no extensions. */
     @Benchmark
     public long floorGossipByHand() {
-        ByteBuf buf = in;
+        ByteBuf buf = input.next();
         long sum = 0;
         int at = HEADER;
         for (int i = 0; i < entries; i++, at += ENTRY) {

@@ -11,7 +11,6 @@ import io.clusterwire.bus.PingWriter;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import java.util.Locale;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
@@ -33,15 +32,7 @@ public abstract class BusState extends Timing {
     @Param({"0", "10", "100"})
     public int entries;
 
-    /** The kind of buffer: {@code heap} or {@code direct}. */
-    @Param({"heap", "direct"})
-    public String memory;
-
     final BusFrameWriter writer = new BusFrameWriter();
-
-    final ByteBuf buffer() {
-        return memory.equals("heap") ? Unpooled.buffer(1 << 14) : Unpooled.directBuffer(1 << 14);
-    }
 
     static HeaderTemplate header() {
         return new HeaderTemplate(BusLayout.V1_7_0)
@@ -84,9 +75,8 @@ public abstract class BusState extends Timing {
                 .end();
     }
 
-    /** The whole frame. */
-    final ByteBuf frame() {
-        ByteBuf out = buffer();
+    /** Writes the whole frame and returns {@code out}. */
+    final ByteBuf frame(ByteBuf out) {
         PingWriter ping = writer.ping(out, header(), BusMessageType.PING);
         for (GossipTemplate peer : peers()) {
             ping.gossip(peer, 0, 1_700_000_000L, NodeFlags.MASTER);

@@ -7,8 +7,10 @@ import io.clusterwire.bus.PingWriter;
 import io.clusterwire.slot.NodeId;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import java.util.Arrays;
 import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 
 /**
@@ -16,6 +18,10 @@ import org.openjdk.jmh.annotations.Setup;
  * From all values: the id and address of each entry are set as well. The floor copies the finished frame.
  */
 public class BusWriteBenchmark extends BusState {
+    /** The kind of buffer. */
+    @Param({"heap", "direct"})
+    public String memory;
+
     private HeaderTemplate header;
     private GossipTemplate[] peers;
     private NodeId[] nodes;
@@ -35,7 +41,7 @@ public class BusWriteBenchmark extends BusState {
             nodes[i] = node(i);
             addresses[i] = "10.20." + i + ".123";
         }
-        finished = ByteBufUtil.getBytes(frame());
+        finished = ByteBufUtil.getBytes(frame(buffer()));
         parts = new byte[entries + 2][];
         parts[0] = Arrays.copyOf(finished, HEADER);
         for (int i = 0; i < entries; i++) {
@@ -84,5 +90,9 @@ public class BusWriteBenchmark extends BusState {
             out.writeBytes(part);
         }
         return out.readableBytes();
+    }
+
+    private ByteBuf buffer() {
+        return memory.equals("heap") ? Unpooled.buffer(1 << 14) : Unpooled.directBuffer(1 << 14);
     }
 }

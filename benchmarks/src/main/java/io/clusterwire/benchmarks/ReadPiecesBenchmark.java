@@ -13,7 +13,6 @@ import io.netty.handler.codec.redis.ArrayRedisMessage;
 import io.netty.handler.codec.redis.RedisArrayAggregator;
 import io.netty.handler.codec.redis.RedisBulkStringAggregator;
 import io.netty.handler.codec.redis.RedisDecoder;
-import java.io.InputStream;
 import java.util.List;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
@@ -31,10 +30,10 @@ import redis.clients.jedis.util.RedisInputStream;
 public class ReadPiecesBenchmark extends Timing {
     private static final int PIECE = 64;
 
-    @Param({"heap", "direct"})
+    @Param({"heap", "direct", "mixed"})
     public String buffer;
 
-    private ByteBuf in;
+    private InputBuffers input;
     private int end;
     private final RespReader reader = new RespReader();
     private final RespValueReader values = new RespValueReader(push -> {});
@@ -46,27 +45,15 @@ public class ReadPiecesBenchmark extends Timing {
 
     @Setup
     public void prepare() {
-        in = ReplyStreams.buffer(buffer, ReplyStreams.of("shards300"));
-        end = in.writerIndex();
-        jedis = new RedisInputStream(new InputStream() {
-            @Override
-            public int read() {
-                return in.isReadable() ? in.readByte() & 0xff : -1;
-            }
-
-            @Override
-            public int read(byte[] bytes, int from, int length) {
-                int count = Math.min(Math.min(PIECE, length), in.readableBytes());
-                in.readBytes(bytes, from, count);
-                return count == 0 ? -1 : count;
-            }
-        });
+        input = new InputBuffers(buffer, ReplyStreams.of("shards300"));
+        end = input.next().writerIndex();
+        jedis = new RedisInputStream(input.stream(PIECE));
     }
 
     /** The number of tokens. */
     @Benchmark
     public int oursTokens() {
-        in.setIndex(0, 0);
+        ByteBuf in = input.next().writerIndex(0);
         int tokens = 0;
         while (in.writerIndex() < end) {
             in.writerIndex(Math.min(end, in.writerIndex() + PIECE));
@@ -79,7 +66,7 @@ public class ReadPiecesBenchmark extends Timing {
 
     @Benchmark
     public RespValue oursValues() {
-        in.setIndex(0, 0);
+        ByteBuf in = input.next().writerIndex(0);
         RespValue value = null;
         while (value == null) {
             in.writerIndex(Math.min(end, in.writerIndex() + PIECE));
@@ -90,7 +77,7 @@ public class ReadPiecesBenchmark extends Timing {
 
     @Benchmark
     public List<Object> lettuce() {
-        in.setIndex(0, 0);
+        ByteBuf in = input.next().writerIndex(0);
         NestedMultiOutput<byte[], byte[]> output = new NestedMultiOutput<>(ByteArrayCodec.INSTANCE);
         do {
             in.writerIndex(Math.min(end, in.writerIndex() + PIECE));
@@ -100,13 +87,13 @@ public class ReadPiecesBenchmark extends Timing {
 
     @Benchmark
     public Object jedis() {
-        in.setIndex(0, end);
+        input.next();
         return Protocol.read(jedis);
     }
 
     @Benchmark
     public Object vertx() {
-        in.setIndex(0, end);
+        ByteBuf in = input.next();
         vertx.expect(1);
         while (in.isReadable()) {
             byte[] piece = new byte[Math.min(PIECE, in.readableBytes())];
@@ -125,6 +112,7 @@ public class ReadPiecesBenchmark extends Timing {
     }
 
     ArrayRedisMessage nettyValue() {
+        ByteBuf in = input.next();
         for (int from = 0; from < end; from += PIECE) {
             netty.writeInbound(in.retainedSlice(from, Math.min(PIECE, end - from)));
         }

@@ -18,22 +18,22 @@ import org.openjdk.jmh.annotations.State;
 /** A pipeline of 100 SETs, read as a server does. All methods return the sum of the argument lengths. */
 @State(Scope.Thread)
 public class ReadRequestsBenchmark extends Timing {
-    @Param({"heap", "direct"})
+    @Param({"heap", "direct", "mixed"})
     public String buffer;
 
-    private ByteBuf in;
+    private InputBuffers input;
     private final RespRequestReader reader = new RespRequestReader();
     private final EmbeddedChannel netty =
             new EmbeddedChannel(new RedisDecoder(), new RedisBulkStringAggregator(), new RedisArrayAggregator());
 
     @Setup
     public void prepare() {
-        in = ReplyStreams.buffer(buffer, ReplyStreams.requests());
+        input = new InputBuffers(buffer, ReplyStreams.requests());
     }
 
     @Benchmark
     public long ours() {
-        in.readerIndex(0);
+        ByteBuf in = input.next();
         long sum = 0;
         for (int count = reader.next(in); count != RespRequestReader.NEED_MORE; count = reader.next(in)) {
             for (int i = 0; i < count; i++) {
@@ -45,7 +45,7 @@ public class ReadRequestsBenchmark extends Timing {
 
     @Benchmark
     public long nettyCodecRedis() {
-        in.readerIndex(0);
+        ByteBuf in = input.next();
         long sum = 0;
         netty.writeInbound(in.retainedDuplicate());
         for (ArrayRedisMessage request = netty.readInbound(); request != null; request = netty.readInbound()) {
@@ -59,7 +59,7 @@ public class ReadRequestsBenchmark extends Timing {
 
     @Benchmark
     public long floorNaiveLoop() {
-        ByteBuf b = in;
+        ByteBuf b = input.next();
         int end = b.writerIndex();
         long sum = 0;
         for (int i = 0; i < end; ) {

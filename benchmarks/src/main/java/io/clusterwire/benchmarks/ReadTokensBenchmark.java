@@ -18,21 +18,21 @@ public class ReadTokensBenchmark extends Timing {
     @Param({"bulks100", "integers100", "array100", "map50", "bulk4k", "bulk1m", "shards300"})
     public String replies;
 
-    @Param({"heap", "direct"})
+    @Param({"heap", "direct", "mixed"})
     public String buffer;
 
-    ByteBuf in;
+    InputBuffers input;
     private final RespReader reader = new RespReader();
 
     @Setup
     public void prepare() {
-        in = ReplyStreams.buffer(buffer, ReplyStreams.of(replies));
+        input = new InputBuffers(buffer, ReplyStreams.of(replies));
     }
 
     /** The sum of all integers and payload lengths. */
     @Benchmark
     public long ours() {
-        in.readerIndex(0);
+        ByteBuf in = input.next();
         long sum = 0;
         for (RespType type = reader.next(in); type != RespType.NEED_MORE; type = reader.next(in)) {
             sum += type == RespType.INTEGER
@@ -45,7 +45,7 @@ public class ReadTokensBenchmark extends Timing {
     /** The number of items at the top level. */
     @Benchmark
     public int oursSkipping() {
-        in.readerIndex(0);
+        ByteBuf in = input.next();
         int items = 0;
         while (reader.skip(in)) {
             items++;
@@ -56,7 +56,7 @@ public class ReadTokensBenchmark extends Timing {
     /** The same sum as {@link #ours}. */
     @Benchmark
     public long floorNaiveLoop() {
-        ByteBuf b = in;
+        ByteBuf b = input.next();
         int end = b.writerIndex();
         long sum = 0;
         for (int i = 0; i < end; ) {

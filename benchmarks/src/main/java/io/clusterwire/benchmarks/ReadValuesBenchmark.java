@@ -10,7 +10,6 @@ import io.lettuce.core.output.ValueListOutput;
 import io.lettuce.core.output.ValueOutput;
 import io.lettuce.core.protocol.RedisStateMachine;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufInputStream;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.redis.RedisArrayAggregator;
 import io.netty.handler.codec.redis.RedisBulkStringAggregator;
@@ -37,12 +36,12 @@ public class ReadValuesBenchmark extends Timing {
     @Param({"bulks100", "integers100", "array100", "map50", "bulk4k", "bulk1m", "shards300"})
     public String replies;
 
-    @Param({"heap", "direct"})
+    @Param({"heap", "direct", "mixed"})
     public String buffer;
 
     private Supplier<CommandOutput<byte[], byte[], ?>> outputs;
-    private ByteBuf in;
-    private ByteBuf inOfNetty;
+    private InputBuffers input;
+    private InputBuffers inOfNetty;
     private int items;
     private final RespValueReader reader = new RespValueReader(push -> {});
     private final RedisStateMachine lettuce = new RedisStateMachine();
@@ -54,9 +53,9 @@ public class ReadValuesBenchmark extends Timing {
     @Setup
     public void prepare() {
         byte[] bytes = ReplyStreams.of(replies);
-        in = ReplyStreams.buffer(buffer, bytes);
-        inOfNetty = replies.equals("map50") ? ReplyStreams.buffer(buffer, ReplyStreams.of("array100")) : in;
-        jedis = new RedisInputStream(new ByteBufInputStream(in));
+        input = new InputBuffers(buffer, bytes);
+        inOfNetty = replies.equals("map50") ? new InputBuffers(buffer, ReplyStreams.of("array100")) : input;
+        jedis = new RedisInputStream(input.stream(Integer.MAX_VALUE));
         // The outputs of Lettuce's own commands for such replies.
         outputs = switch (replies) {
             case "bulks100", "bulk4k", "bulk1m" -> () -> new ValueOutput<>(ByteArrayCodec.INSTANCE);
@@ -69,7 +68,7 @@ public class ReadValuesBenchmark extends Timing {
 
     @Benchmark
     public List<RespValue> ours() {
-        in.readerIndex(0);
+        ByteBuf in = input.next();
         List<RespValue> values = new ArrayList<>(items);
         for (RespValue value = reader.next(in); value != null; value = reader.next(in)) {
             values.add(value);
@@ -79,7 +78,7 @@ public class ReadValuesBenchmark extends Timing {
 
     @Benchmark
     public List<Object> jedis() {
-        in.readerIndex(0);
+        input.next();
         List<Object> values = new ArrayList<>(items);
         for (int i = 0; i < items; i++) {
             values.add(Protocol.read(jedis));
@@ -89,7 +88,7 @@ public class ReadValuesBenchmark extends Timing {
 
     @Benchmark
     public List<Object> lettuce() {
-        in.readerIndex(0);
+        ByteBuf in = input.next();
         List<Object> values = new ArrayList<>(items);
         for (int i = 0; i < items; i++) {
             CommandOutput<byte[], byte[], ?> output = outputs.get();
@@ -103,7 +102,7 @@ public class ReadValuesBenchmark extends Timing {
 
     @Benchmark
     public List<Response> vertx() {
-        in.readerIndex(0);
+        ByteBuf in = input.next();
         vertx.expect(items);
         byte[] copy = new byte[in.readableBytes()];
         in.readBytes(copy);
@@ -119,9 +118,8 @@ public class ReadValuesBenchmark extends Timing {
     }
 
     List<Object> nettyValues() {
-        inOfNetty.readerIndex(0);
         List<Object> values = new ArrayList<>(items);
-        netty.writeInbound(inOfNetty.retainedDuplicate());
+        netty.writeInbound(inOfNetty.next().retainedDuplicate());
         for (Object value = netty.readInbound(); value != null; value = netty.readInbound()) {
             values.add(value);
         }

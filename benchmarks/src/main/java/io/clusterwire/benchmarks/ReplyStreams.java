@@ -66,11 +66,4 @@ final class ReplyStreams {
             }
         }
     }
-
-    /** Returns a buffer with the bytes; {@code kind} is {@code heap} or {@code direct}. */
-    static ByteBuf buffer(String kind, byte[] bytes) {
-        return kind.equals("heap")
-                ? Unpooled.wrappedBuffer(bytes)
-                : Unpooled.directBuffer(bytes.length).writeBytes(bytes);
-    }
 }

@@ -11,7 +11,7 @@ class BusBenchmarksTest {
     private static final int EXTENSIONS = 24 + 16 + 24 + 24 + 16 + 16 + 24 + 56 + 48;
 
     @ParameterizedTest
-    @CsvSource({"0, heap", "10, heap", "100, heap", "0, direct", "10, direct", "100, direct"})
+    @CsvSource({"0, heap", "10, heap", "100, heap", "0, direct", "10, direct", "100, direct", "100, mixed"})
     void shouldMeasureWholeFrames(int entries, String memory) {
         int length = 2256 + 104 * entries + EXTENSIONS;
         BusReadBenchmark read = new BusReadBenchmark();

@@ -27,6 +27,7 @@ class ReadBenchmarksTest {
         "bulks100,heap",
         "integers100,heap",
         "array100,direct",
+        "array100,mixed",
         "map50,heap",
         "bulk4k,direct",
         "bulk1m,heap",
@@ -38,8 +39,9 @@ class ReadBenchmarksTest {
         benchmark.replies = replies;
         benchmark.buffer = buffer;
         benchmark.prepare();
-        assertThat(benchmark.ours()).isPositive().isEqualTo(benchmark.floorNaiveLoop());
-        assertThat(benchmark.in.isReadable()).isFalse();
+        long sum = benchmark.floorNaiveLoop();
+        assertThat(benchmark.ours()).isPositive().isEqualTo(sum);
+        assertThat(benchmark.input.current().isReadable()).isFalse();
         assertThat(benchmark.oursSkipping())
                 .isEqualTo(replies.equals("bulks100") || replies.equals("integers100") ? 100 : 1);
     }
@@ -50,6 +52,7 @@ class ReadBenchmarksTest {
         "bulks100,direct",
         "integers100,heap",
         "array100,direct",
+        "array100,mixed",
         "map50,heap",
         "map50,direct",
         "bulk4k,direct",
@@ -71,7 +74,7 @@ class ReadBenchmarksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"heap", "direct"})
+    @ValueSource(strings = {"heap", "direct", "mixed"})
     void shouldReadTheSameInPieces(String buffer) {
         ReadPiecesBenchmark benchmark = new ReadPiecesBenchmark();
         benchmark.buffer = buffer;
@@ -87,7 +90,7 @@ class ReadBenchmarksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"heap", "direct"})
+    @ValueSource(strings = {"heap", "direct", "mixed"})
     void shouldReadTheSameRequests(String buffer) {
         ReadRequestsBenchmark benchmark = new ReadRequestsBenchmark();
         benchmark.buffer = buffer;
