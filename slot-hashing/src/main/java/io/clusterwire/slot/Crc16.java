@@ -78,7 +78,7 @@ final class Crc16 {
         long open = tagged ? Words.find(word, '{') : 0;
         if (open != 0) {
             // Two shifts, since a shift by 64 bits does nothing.
-            long rest = word >>> Long.numberOfTrailingZeros(open) >>> 1;
+            long rest = (byte) word == '{' ? word >>> Byte.SIZE : word >>> Long.numberOfTrailingZeros(open) >>> 1;
             long close = Words.find(rest, '}');
             int bits = Long.numberOfTrailingZeros(close) - 7;
             if (close != 0 && bits > 0) {

@@ -21,7 +21,8 @@ final class KeyBytes {
 
     /**
      * Returns the CRC of the bytes from {@code start} to {@code end} or, if {@code tagged} is set, of the hash tag if
-     * there is one. Each word is searched for an opening brace while it is hashed.
+     * there is one. Each word is searched for an opening brace while it is hashed: searching first would slow
+     * down all keys without a tag.
      */
     static int crc(Object bytes, int start, int end, boolean tagged) {
         int length = end - start;
@@ -29,6 +30,9 @@ final class KeyBytes {
             return Crc16.ofShortKey(upToEight(bytes, start, end), length, tagged);
         }
         long first = word(bytes, start);
+        if (tagged && (byte) first == '{') {
+            return crcOfLeadingTag(bytes, start, end, first ^ '{');
+        }
         long open = tagged ? Words.find(first, '{') : 0;
         if (open != 0) {
             return crcOfTag(bytes, start, end, start + index(open) + 1);
@@ -40,14 +44,19 @@ final class KeyBytes {
                     ? crcOfTag(bytes, start, end, end - 7 + index(open))
                     : Crc16.of(Long.reverseBytes(first) >>> ((16 - length) << 3), Long.reverseBytes(last));
         }
-        int at = start + (length - 1 & 7) + 1;
+        return crcOfLongKey(bytes, start, end, first, tagged);
+    }
+
+    /** Continues {@link #crc} for more than 16 bytes. One method would be too large for the compiler to inline. */
+    private static int crcOfLongKey(Object bytes, int start, int end, long first, boolean tagged) {
+        int at = start + (end - start - 1 & 7) + 1;
         long a = 0;
         long b = 0;
         long c = 0;
         long d = Long.reverseBytes(first) >>> ((start - at) << 3);
         for (; at < end; at += 8) {
             long word = word(bytes, at);
-            open = tagged ? Words.find(word, '{') : 0;
+            long open = tagged ? Words.find(word, '{') : 0;
             if (open != 0) {
                 return crcOfTag(bytes, start, end, at + index(open) + 1);
             }
@@ -71,11 +80,33 @@ final class KeyBytes {
         return -1;
     }
 
+    /**
+     * Returns the CRC of a key of more than eight bytes that starts with an opening brace. In {@code first}, its first
+     * word, the brace is replaced by a zero, which does not change a CRC: the tag need not be loaded again.
+     */
+    private static int crcOfLeadingTag(Object bytes, int start, int end, long first) {
+        long close = Words.find(first, '}');
+        if (close != 0) {
+            int bits = Long.numberOfTrailingZeros(close) - 7;
+            if (bits > Byte.SIZE) {
+                return Crc16.of(Long.reverseBytes(first << -bits));
+            }
+        } else if (end - start >= 16) {
+            long second = word(bytes, start + 8);
+            close = Words.find(second, '}');
+            if (close != 0) {
+                return Crc16.of(
+                        Long.reverseBytes(first), Long.reverseBytes(second), Long.numberOfTrailingZeros(close) - 7);
+            }
+        }
+        return crcOfTag(bytes, start, end, start + 1);
+    }
+
     /** Returns the CRC of a key of more than eight bytes whose first opening brace is right before {@code tag}. */
     private static int crcOfTag(Object bytes, int start, int end, int tag) {
         int from = tag;
         if (tag <= end - 8) {
-            // Fast path: most tags have at most 15 bytes, which are hashed as they are searched.
+            // Fast path: most tags have at most 15 bytes, which are hashed as they are searched, not loaded twice.
             long first = word(bytes, tag);
             int length = index(Words.find(first, '}'));
             if (length > 0 && length < 8) {

@@ -151,6 +151,15 @@ public final class NodeId implements Comparable<NodeId> {
                     + Words.get(array, offset + 24) * MIX
                     + Words.get(array, offset + 32));
         }
+        if (length > Long.BYTES && length <= 2 * Long.BYTES) {
+            // Most IPv4 addresses. Entering the loop costs more than hashing two words.
+            return mix(
+                    length * MIX_2 + Words.get(array, offset) * MIX + Words.get(array, offset + length - Long.BYTES));
+        }
+        return hashOfAnyLength(array, offset, length);
+    }
+
+    private static int hashOfAnyLength(byte[] array, int offset, int length) {
         long hash = length;
         int last = offset + length - Long.BYTES;
         for (int at = offset; at < last; at += Long.BYTES) {

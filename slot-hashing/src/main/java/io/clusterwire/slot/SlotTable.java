@@ -138,7 +138,10 @@ public final class SlotTable<T> {
         /** Assigned slots as bits; allocated when they are more than one run. */
         private long[] assigned = NO_BITS;
 
-        /** The slots from here to {@code runEnd - 1} are assigned too: most replies list all slots in their order. */
+        /**
+         * The slots from here to {@code runEnd - 1} are assigned too: most replies list all slots in their order, and
+         * extending one run costs less than setting the bits of each range.
+         */
         private int runStart;
 
         private int runEnd;

@@ -80,6 +80,64 @@ public final class Words {
     }
 
     /**
+     * Returns the eight bytes at {@code index}, with zeros for those after the end of the array.
+     *
+     * @param array the array
+     * @param index index of the first byte
+     * @return the word
+     */
+    public static long getPadded(byte[] array, int index) {
+        return index <= array.length - Long.BYTES ? get(array, index) : tail(array, index);
+    }
+
+    private static long tail(byte[] array, int index) {
+        long word = 0;
+        for (int at = array.length - 1; at >= index; at--) {
+            word = word << Byte.SIZE | (array[at] & 0xff);
+        }
+        return word;
+    }
+
+    /**
+     * Marks all bytes of a word that are in a range.
+     *
+     * @param word the word
+     * @param first the lowest value, 0..127
+     * @param last the highest value, {@code first}..127
+     * @return the highest bit of each such byte
+     */
+    public static long within(long word, int first, int last) {
+        return inRange(word & ~HIGH, first, last) & ~word & HIGH;
+    }
+
+    /**
+     * Marks all bytes of a word that {@link #within} does not mark.
+     *
+     * @param word the word
+     * @param first the lowest value, 0..127
+     * @param last the highest value, {@code first}..127
+     * @return the highest bit of each such byte
+     */
+    public static long outside(long word, int first, int last) {
+        return within(word, first, last) ^ HIGH;
+    }
+
+    /**
+     * Returns whether 40 bytes are digits or lower-case letters, {@code 0-9a-z}: what servers accept as a node id.
+     *
+     * @param array the array
+     * @param index index of the first byte
+     * @return true if they are
+     */
+    public static boolean isNodeId(byte[] array, int index) {
+        return areIdCharacters(get(array, index))
+                && areIdCharacters(get(array, index + 8))
+                && areIdCharacters(get(array, index + 16))
+                && areIdCharacters(get(array, index + 24))
+                && areIdCharacters(get(array, index + 32));
+    }
+
+    /**
      * Returns whether all eight bytes are digits or lower-case letters, {@code 0-9a-z}: the characters of a node id.
      * The order of the bytes does not matter.
      *
@@ -87,12 +145,13 @@ public final class Words {
      * @return true if they are
      */
     public static boolean areIdCharacters(long word) {
-        // Without their high bits, no sum carries into the next byte; the high bit of a sum says that a byte is at
-        // least the bound.
-        long low = word & ~HIGH;
-        long digits = low + atLeast('0') & ~(low + atLeast('9' + 1));
-        long letters = low + atLeast('a') & ~(low + atLeast('z' + 1));
-        return ((digits | letters) & ~word & HIGH) == HIGH;
+        // A byte above 127 is refused, so its carry into the next byte does not matter.
+        return ((inRange(word, '0', '9') | inRange(word, 'a', 'z')) & ~word & HIGH) == HIGH;
+    }
+
+    /** For bytes up to 127 no sum carries, and its high bit says that the byte is at least the bound. */
+    private static long inRange(long word, int first, int last) {
+        return (word + atLeast(first)) ^ (word + atLeast(last + 1));
     }
 
     private static long atLeast(int bound) {

@@ -48,4 +48,24 @@ class WordsTest {
     private static long withByte(long word, int index, int value) {
         return (word & ~(0xffL << (8 * index))) | (long) value << (8 * index);
     }
+
+    @Test
+    void shouldMarkEveryByteOfARange() {
+        for (int value = 0; value < 256; value++) {
+            for (int index = 0; index < 8; index++) {
+                long word = withByte(NEIGHBOURS, index, value);
+                long mark = value >= '0' && value <= '9' ? 0x80L << (8 * index) : 0;
+                assertThat(Words.within(word, '0', '9')).isEqualTo(mark);
+                assertThat(Words.outside(word, '0', '9')).isEqualTo(0x8080_8080_8080_8080L - mark);
+            }
+        }
+    }
+
+    @Test
+    void shouldPadAtTheEndOfTheArray() {
+        byte[] bytes = {1, 2, 3, 4, 5, 6, -1, 8};
+        assertThat(Words.getPadded(bytes, 0)).isEqualTo(0x08ff_0605_0403_0201L);
+        assertThat(Words.getPadded(bytes, 1)).isEqualTo(0x08_ff06_0504_0302L);
+        assertThat(Words.getPadded(bytes, 8)).isZero();
+    }
 }
