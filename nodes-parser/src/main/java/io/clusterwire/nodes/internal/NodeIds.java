@@ -10,14 +10,6 @@ public final class NodeIds {
 
     /** Whether {@code bytes[from..to)} is 40 characters of 0-9 and a-z, as servers require in nodes.conf. */
     public static boolean isWellFormed(byte[] bytes, int from, int to) {
-        if (to - from != LENGTH) {
-            return false;
-        }
-        for (int i = from; i < to; i += Long.BYTES) {
-            if (!Words.areIdCharacters(Words.get(bytes, i))) {
-                return false;
-            }
-        }
-        return true;
+        return to - from == LENGTH && Words.isNodeId(bytes, from);
     }
 }

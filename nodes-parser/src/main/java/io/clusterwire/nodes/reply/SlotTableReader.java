@@ -46,6 +46,7 @@ public final class SlotTableReader<T> {
     private static final int HEAD_LENGTH = 4;
 
     private final SlotGroups<T> groups;
+    private final SlotsReply parser = SlotsReply.ofEntries();
     private final RespReader head = new RespReader();
     private final RespValueReader values = new RespValueReader(LIMITS, push -> {});
 
@@ -142,12 +143,13 @@ public final class SlotTableReader<T> {
             if (entry > entries) {
                 return true;
             }
+            // New groups are rare after the first reply, so they are read as values and need no parser of their own.
             RespValue value = values.next(in);
             if (value == null) {
                 unfinished = true;
                 return false;
             }
-            SlotEntry read = SlotsReply.readEntry(entry++, value);
+            SlotEntry read = parser.readEntry(entry++, value);
             SlotGroups.Group<T> group = groups.of(read.nodes());
             int next = in.readerIndex() + shift;
             int nodes = unfinished ? -1 : (int) line(bytes, (int) line(bytes, at + HEAD_LENGTH, next), next);
@@ -161,7 +163,9 @@ public final class SlotTableReader<T> {
 
     private byte[] copyOf(ByteBuf in) {
         copy = copy.length < in.readableBytes() ? new byte[in.readableBytes()] : copy;
-        in.getBytes(in.readerIndex(), copy, 0, in.readableBytes());
+        // Unlike getBytes, readBytes can use the cached NIO view of the buffer if Netty runs without Unsafe.
+        int start = in.readerIndex();
+        in.readBytes(copy, 0, in.readableBytes()).readerIndex(start);
         return copy;
     }
 

@@ -8,7 +8,7 @@ import io.clusterwire.nodes.internal.ReplyFields;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotRange;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,11 +42,14 @@ final class SlotsReply {
         return slots.fields.elements(reply, "entry", slots::entry);
     }
 
-    /** Reads one entry, with the checks of a strict reader except that node ids of any form are accepted. */
-    static SlotEntry readEntry(int number, RespValue value) {
-        SlotsReply slots = new SlotsReply(ANY_IDS);
-        slots.fields.at("entry", number, 0);
-        return Objects.requireNonNull(slots.entry(value));
+    /** Creates a reader of single entries, with the checks of a strict reader except that node ids of any form are accepted. */
+    static SlotsReply ofEntries() {
+        return new SlotsReply(ANY_IDS);
+    }
+
+    SlotEntry readEntry(int number, RespValue value) {
+        fields.at("entry", number, 0);
+        return Objects.requireNonNull(entry(value));
     }
 
     private @Nullable SlotEntry entry(RespValue value) {
@@ -62,17 +65,18 @@ final class SlotsReply {
         if (slots == null) {
             return null;
         }
-        List<SlotEntry.Node> nodes = new ArrayList<>(parts.size() - 2);
+        SlotEntry.Node[] nodes = new SlotEntry.Node[parts.size() - 2];
+        int count = 0;
         for (int i = 2; i < parts.size(); i++) {
             fields.atNode(i - 1);
             SlotEntry.Node node = node(parts.get(i));
             if (node != null) {
-                nodes.add(node);
+                nodes[count++] = node;
             } else if (i == 2) {
                 return null; // An entry without its primary is of no use.
             }
         }
-        return new SlotEntry(slots, nodes);
+        return new SlotEntry(slots, List.of(count == nodes.length ? nodes : Arrays.copyOf(nodes, count)));
     }
 
     private SlotEntry.@Nullable Node node(RespValue value) {
@@ -91,7 +95,10 @@ final class SlotsReply {
             return null;
         }
         Map<String, String> metadata = parts.size() > 3 ? metadata(parts.get(3)) : Map.of();
-        Endpoint endpoint = Endpoint.of(host, port).withNames(metadata.get("ip"), metadata.get("hostname"));
+        Endpoint endpoint = Endpoint.of(host, port);
+        if (!metadata.isEmpty()) {
+            endpoint = endpoint.withNames(metadata.get("ip"), metadata.get("hostname"));
+        }
         return new SlotEntry.Node(endpoint, id, metadata);
     }
 

@@ -8,6 +8,7 @@ import io.clusterwire.nodes.internal.AuxFields;
 import io.clusterwire.nodes.internal.Numbers;
 import io.clusterwire.nodes.internal.Problems;
 import io.clusterwire.slot.internal.Escaped;
+import io.clusterwire.slot.internal.Words;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -30,12 +31,12 @@ final class AddressWords {
 
     /** Reads host and ports. Returns false, after a report, if the line cannot be used. */
     boolean parse(int line, int from, int to, ClusterNodeBuilder target) {
-        int comma = from;
+        int comma = skipDigitsAndDots(from, to);
         int colon = -1;
         int busAt = -1;
         int portColon = -1;
         boolean control = false;
-        for (; comma < to && in[comma] != ','; comma++) {
+        for (; comma < to && in[comma] != ','; comma = skipDigitsAndDots(comma + 1, to)) {
             byte c = in[comma];
             if (c == ':') {
                 colon = comma;
@@ -59,6 +60,12 @@ final class AddressWords {
         auxFrom = comma + 1;
         auxEnd = to;
         return true;
+    }
+
+    /** Skips up to eight characters from {@code -} to {@code 9}: most of an address, and no separator. */
+    private int skipDigitsAndDots(int from, int to) {
+        long others = Words.outside(Words.getPadded(in, from), '-', '9');
+        return Math.min(to, from + (Long.numberOfTrailingZeros(others) >>> 3));
     }
 
     private String host(int from, int to) {

@@ -7,6 +7,7 @@ import io.clusterwire.nodes.NodeRole;
 import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.internal.Problems;
 import io.clusterwire.slot.internal.Escaped;
+import io.clusterwire.slot.internal.Words;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -38,6 +39,9 @@ final class FlagWords {
     private final byte[] in;
     private final Problems problems;
     private final byte[] @Nullable [] texts = new byte[SHARED][];
+    /** Up to eight bytes of each text, which is all of most. */
+    private final long[] heads = new long[SHARED];
+
     private final List<List<String>> lists = new ArrayList<>(SHARED);
 
     FlagWords(byte[] in, Problems problems) {
@@ -46,12 +50,21 @@ final class FlagWords {
     }
 
     List<String> parse(int line, int from, int to) {
+        int length = to - from;
+        long head = Words.getPadded(in, from) << -(Math.min(length, Long.BYTES) * Byte.SIZE);
         for (int i = 0; i < lists.size(); i++) {
             byte[] text = texts[i];
-            if (text != null && Arrays.equals(text, 0, text.length, in, from, to)) {
+            if (heads[i] == head
+                    && text != null
+                    && text.length == length
+                    && (length <= Long.BYTES || Arrays.equals(text, 0, length, in, from, to))) {
                 return lists.get(i);
             }
         }
+        return parseNew(line, from, to, head);
+    }
+
+    private List<String> parseNew(int line, int from, int to, long head) {
         List<String> flags = new ArrayList<>(4);
         boolean sound = true;
         boolean primary = false;
@@ -82,9 +95,14 @@ final class FlagWords {
             sound = false;
             problems.add(Problem.UNKNOWN_FLAG, line, PLACE, Escaped.of(in, from, to), "one of master and slave");
         }
+        boolean shared = sound && lists.size() < SHARED;
+        if (shared) {
+            flags.replaceAll(String::intern); // Comparisons with the constants of ClusterNode then end at once.
+        }
         List<String> list = List.copyOf(flags);
-        if (sound && lists.size() < SHARED) {
+        if (shared) {
             texts[lists.size()] = Arrays.copyOfRange(in, from, to);
+            heads[lists.size()] = head;
             lists.add(list);
         }
         return list;

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** One pass over one text: lines, their eight fields, and what follows them. The grammar is in {@link NodesTextReader}. */
 final class NodesTextParser {
     private static final int FIELDS = 8;
+    private static final int ID_LENGTH = 40;
     private static final int SHORT_LINE = 80;
     private static final int MOST_EXPECTED = 4096;
     private static final byte[] VERBATIM = "txt:".getBytes(UTF_8);
@@ -54,6 +55,8 @@ final class NodesTextParser {
     private int at;
     private int line;
     private boolean carriageReturn;
+    /** Whether the line starts with a valid id and a space. The id is then not searched for separators. */
+    private boolean startsWithId;
 
     NodesTextParser(TopologyFormat format, byte[] in, int from, int to, Problems problems) {
         this.format = format;
@@ -80,13 +83,21 @@ final class NodesTextParser {
     ClusterView parse() {
         while (at < end) {
             line++;
-            int newline = Words.indexOf(in, at, end, '\n');
+            startsWithId = end - at > ID_LENGTH && in[at + ID_LENGTH] == ' ' && Words.isNodeId(in, at);
+            // The fields of most lines are split first, so that they need not be searched again for the line end.
+            boolean isSplit = startsWithId && split(at, end) == FIELDS;
+            int newline = Words.indexOf(in, isSplit ? starts[FIELDS] - 1 : at, end, '\n');
             int stop = newline;
             if (stop > at && in[stop - 1] == '\r') {
                 stop--;
                 reportCarriageReturn(newline == end ? "\\x0d" : "\\x0d\\x0a");
             }
-            parseLine(line == 1 ? skipVerbatimPrefix(stop) : at, stop);
+            if (isSplit) {
+                starts[FIELDS] = Math.min(starts[FIELDS], stop + 1);
+                parseNode(stop);
+            } else {
+                parseLine(line == 1 ? skipVerbatimPrefix(stop) : at, stop);
+            }
             at = newline + 1;
         }
         return ClusterView.of(format, nodes, vars);
@@ -127,14 +138,23 @@ final class NodesTextParser {
         }
     }
 
-    /** Notes where the first eight words begin and where the eighth ends. Returns how many of them there are. */
+    /** Notes where the first eight words of a line begin and where the eighth ends. Returns how many of them there are. */
     private int split(int from, int stop) {
         starts[0] = from;
         int word = 0;
-        for (int i = from - 1; i < stop && word < FIELDS; ) {
-            i = wordEnd(i + 1, stop);
-            starts[++word] = i + 1;
+        for (int i = from + (startsWithId ? ID_LENGTH : 0); i < stop; i += Long.BYTES) {
+            for (long marks = Words.within(Words.getPadded(in, i), '\n', ' '); marks != 0; marks &= marks - 1) {
+                int mark = Math.min(stop, i + (Long.numberOfTrailingZeros(marks) >>> 3));
+                boolean last = mark == stop || in[mark] == '\n';
+                if (last || in[mark] == ' ') {
+                    starts[++word] = mark + 1;
+                    if (last || word == FIELDS) {
+                        return word;
+                    }
+                }
+            }
         }
+        starts[++word] = stop + 1;
         return word;
     }
 
@@ -168,7 +188,7 @@ final class NodesTextParser {
         if (!address.parse(line, starts[1], starts[2] - 1, node)) {
             return;
         }
-        if (!isNodeId(starts[0], idEnd)) {
+        if (!startsWithId && !isNodeId(starts[0], idEnd)) {
             problem(Problem.BAD_NODE_ID, 1, "node id", starts[0], idEnd, ID_EXPECTED);
         }
         if (!ids.add(id)) {
@@ -214,7 +234,9 @@ final class NodesTextParser {
     private String linkState() {
         int from = starts[7];
         int to = starts[8] - 1;
-        if (to - from == CONNECTED.length && startsWith(CONNECTED, from, to)) {
+        if (to - from == CONNECTED.length
+                && in[from] == CONNECTED[0]
+                && Words.get(in, from + 1) == Words.get(CONNECTED, 1)) {
             return ClusterNode.CONNECTED;
         }
         if (to - from == DISCONNECTED.length && startsWith(DISCONNECTED, from, to)) {
