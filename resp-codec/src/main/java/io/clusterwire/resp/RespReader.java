@@ -1,5 +1,6 @@
 package io.clusterwire.resp;
 
+import io.clusterwire.resp.internal.Words;
 import io.netty.buffer.ByteBuf;
 
 /**
@@ -94,8 +95,10 @@ public final class RespReader extends TokenReader {
     public RespType next(ByteBuf in) {
         int start = in.readerIndex();
         begin(start);
+        byte[] array = Words.array(in);
+        int offset = Words.offset(in, array);
         depth = nesting.depth();
-        int next = read(in, start, in.writerIndex());
+        int next = read(in, array, offset, start, in.writerIndex());
         if (next < 0) {
             return RespType.NEED_MORE;
         }
@@ -116,10 +119,12 @@ public final class RespReader extends TokenReader {
         int end = in.writerIndex();
         boolean ended = false;
         begin(at);
+        byte[] array = Words.array(in);
+        int offset = Words.offset(in, array);
         inParts = true;
         try {
             while (!ended) {
-                int next = read(in, at, end);
+                int next = read(in, array, offset, at, end);
                 if (next < 0) {
                     break;
                 }

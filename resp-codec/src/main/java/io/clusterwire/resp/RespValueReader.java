@@ -128,10 +128,26 @@ public final class RespValueReader extends TokenReader {
         int at = in.readerIndex();
         int end = in.writerIndex();
         begin(at);
+        byte[] array = Words.array(in);
+        int offset = Words.offset(in, array);
+        int next = read(in, array, offset, at, end);
+        if (next >= 0 && type == '$' && length != STREAMED && isBetweenItems()) {
+            // The most common reply needs no loop and no state.
+            consume(in, next);
+            checkLength(in, at, next);
+            return bulkString(in, array, offset, end);
+        }
+        return assemble(in, array, offset, at, next, end);
+    }
+
+    /** Continues {@link #next} with the token from {@code start} to {@code first}, which is negative if the token is incomplete. */
+    private @Nullable RespValue assemble(
+            ByteBuf in, byte @Nullable [] array, int offset, int start, int first, int end) {
+        int at = start;
         long itemStart = at - received;
-        for (int next = read(in, at, end); next >= 0; next = read(in, at, end)) {
+        for (int next = first; next >= 0; next = read(in, array, offset, at, end)) {
             at = next;
-            RespValue complete = take(in, at, end);
+            RespValue complete = take(in, array, offset, at, end);
             if (complete != null) {
                 consume(in, at);
                 checkLength(in, itemStart, at);
@@ -158,9 +174,10 @@ public final class RespValueReader extends TokenReader {
     }
 
     /** Adds the value of the last token. Returns the reply or push that is complete with it, or null. */
-    private @Nullable RespValue take(ByteBuf in, int at, int end) {
+    private @Nullable RespValue take(ByteBuf in, byte @Nullable [] array, int offset, int at, int end) {
         return switch (type) {
-            case '$' -> length == STREAMED ? open(RespType.BULK_STRING, at, end) : add(bulkString(in, end));
+            case '$' ->
+                length == STREAMED ? open(RespType.BULK_STRING, at, end) : add(bulkString(in, array, offset, end));
             case ':' -> add(RespScalar.of(number));
             case '*', '~', '%', '>', '|' -> open(RespType.ofToken(type), at, end);
             case '.' -> close();
@@ -177,17 +194,15 @@ public final class RespValueReader extends TokenReader {
             case NULL_ARRAY -> RespScalar.NULL_ARRAY;
             case BIG_NUMBER -> RespText.bigNumber(bytes(in));
             case VERBATIM_STRING -> RespText.verbatim(in.toString(index - FORMAT, 3, ISO_8859_1), bytes(in));
-            default -> text(scalarType, in);
+            default -> RespText.owning(scalarType, bytes(in));
         };
     }
 
-    private RespText bulkString(ByteBuf in, int end) {
+    private RespText bulkString(ByteBuf in, byte @Nullable [] array, int offset, int end) {
         boolean isShort = length > 0 && length <= Long.BYTES && end - index >= Long.BYTES;
-        return isShort ? shortTexts.get(in, index, length) : text(RespType.BULK_STRING, in);
-    }
-
-    private RespText text(RespType textType, ByteBuf in) {
-        return RespText.owning(textType, bytes(in));
+        return isShort
+                ? shortTexts.get(Words.eight(in, array, offset, index), length)
+                : RespText.owning(RespType.BULK_STRING, bulkBytes(in, array, offset));
     }
 
     private @Nullable RespValue open(RespType openType, int at, int end) {
@@ -243,6 +258,23 @@ public final class RespValueReader extends TokenReader {
         groups.add((RespAggregate) complete);
         attributes = groups;
         return null;
+    }
+
+    private byte[] bulkBytes(ByteBuf in, byte @Nullable [] array, int offset) {
+        int last = length - Long.BYTES;
+        if (last < 0 || last > 3 * Long.BYTES) {
+            return bytes(in);
+        }
+        // Up to four words, which may overlap, cost less than a loop or a copying routine of the JVM.
+        int from = index;
+        byte[] bytes = new byte[length];
+        Words.set(bytes, 0, Words.eight(in, array, offset, from));
+        if (last > Long.BYTES) {
+            Words.set(bytes, Long.BYTES, Words.eight(in, array, offset, from + Long.BYTES));
+            Words.set(bytes, last - Long.BYTES, Words.eight(in, array, offset, from + last - Long.BYTES));
+        }
+        Words.set(bytes, last, Words.eight(in, array, offset, from + last));
+        return bytes;
     }
 
     private byte[] bytes(ByteBuf in) {

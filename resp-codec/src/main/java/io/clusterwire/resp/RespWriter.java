@@ -25,6 +25,9 @@ import io.netty.buffer.ByteBufUtil;
  * <p>Bytes are appended at the writer index of the buffer, which grows if its {@link ByteBuf#ensureWritable(int)} allows it. Bytes after the writer index may
  * change. Text is written as UTF-8, an unpaired surrogate as {@code ?}. Nothing is allocated apart from
  * the array of a command that is given at once. Not thread-safe; reusable.
+ *
+ * <p>Netty without Unsafe (4.2 on JDK 25) allocates a view to copy a payload of more than 1024 bytes from direct memory.
+ * The JVM option {@code --sun-misc-unsafe-memory-access=allow} avoids that.
  */
 public final class RespWriter extends CommandWriter {
     private int protocol = 2;

@@ -1,7 +1,5 @@
 package io.clusterwire.resp;
 
-import io.clusterwire.resp.internal.Words;
-import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,16 +15,18 @@ final class ShortTexts {
 
     private final @Nullable RespText[] texts = new RespText[1 << BITS];
 
-    /** {@return the text of {@code length} bytes at {@code index}, where eight bytes can be read} */
-    RespText get(ByteBuf in, int index, int length) {
-        long word = Words.eight(in, index) << -(length * Byte.SIZE); // without the bytes after the text
+    /** {@return the text in the first {@code length} of eight bytes, of which the first is in the lowest bits} */
+    RespText get(long eight, int length) {
+        long word = eight << -(length * Byte.SIZE); // without the bytes after the text
         int place = (int) ((word * MIX) >>> -BITS);
         RespText recent = texts[place];
         if (recent != null && words[place] == word && recent.length() == length) {
             return recent;
         }
         byte[] bytes = new byte[length];
-        in.getBytes(index, bytes);
+        for (int i = 0; i < length; i++) {
+            bytes[i] = (byte) (eight >>> (i * Byte.SIZE));
+        }
         RespText text = RespText.owning(RespType.BULK_STRING, bytes);
         words[place] = word;
         texts[place] = text;

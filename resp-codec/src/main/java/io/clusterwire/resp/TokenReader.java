@@ -4,6 +4,7 @@ import io.clusterwire.resp.RespException.Kind;
 import io.clusterwire.resp.internal.Nesting;
 import io.clusterwire.resp.internal.Words;
 import io.netty.buffer.ByteBuf;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads replies token by token: the state machine under {@link RespReader} and {@link RespValueReader}.
@@ -20,6 +21,8 @@ import io.netty.buffer.ByteBuf;
  * </pre>
  *
  * <p>A line is judged when all of it has arrived, or when it is longer than any valid one.
+ *
+ * <p>The state is kept in few fields, because each token must wait for the fields that the previous one has written.
  */
 abstract class TokenReader extends ScalarReader {
     private static final int NULL = -1;
@@ -69,22 +72,24 @@ abstract class TokenReader extends ScalarReader {
     /**
      * Reads the token at {@code start}.
      *
+     * @param array see {@link Words#array}
+     * @param offset see {@link Words#offset}
      * @return the index after it, or {@link #INCOMPLETE}
      */
-    final int read(ByteBuf in, int start, int end) {
-        int next = state == 0 ? readToken(in, start, end) : resume(in, start, end);
+    final int read(ByteBuf in, byte @Nullable [] array, int offset, int start, int end) {
+        int next = state == 0 ? readToken(in, array, offset, start, end) : resume(in, start, end);
         if (next >= 0 && nesting.childEnded()) {
             state = ATTRIBUTE;
         }
         return next;
     }
 
-    private int readToken(ByteBuf in, int start, int end) {
+    private int readToken(ByteBuf in, byte @Nullable [] array, int offset, int start, int end) {
         if (end - start < fastPathBytes) {
             return readAny(in, start, end);
         }
         // Fast path for most tokens: integers, and strings and arrays whose length or count has one or two digits.
-        long word = Words.eight(in, start);
+        long word = Words.eight(in, array, offset, start);
         int head = (byte) word;
         if (head == ':') {
             return integer(in, start, end);
@@ -106,7 +111,7 @@ abstract class TokenReader extends ScalarReader {
             if (cr > end - 2 && !inParts) {
                 return INCOMPLETE;
             }
-            if (cr > end - 2 || !Words.isCrLf(in, cr)) {
+            if (cr > end - 2 || !Words.isCrLf(in, array, offset, cr)) {
                 return readAny(in, start, end);
             }
             type = '$';
@@ -117,6 +122,11 @@ abstract class TokenReader extends ScalarReader {
         if (head != '*' || count == 0 || nesting.depth() >= limits.depth()) {
             return readAny(in, start, end);
         }
+        return openArray(count, next);
+    }
+
+    /** Keeps {@link #readToken} below the 325 bytes of code that HotSpot inlines. */
+    private int openArray(int count, int next) {
         type = '*';
         length = count;
         nesting.open('*', count);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterwire.testing.Allocation;
 import io.clusterwire.testing.BufferShape;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.CompositeByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.util.ResourceLeakDetector;
@@ -42,6 +43,7 @@ class RespWriterAllocationTest {
         return Stream.of(
                 Unpooled.buffer(CAPACITY),
                 Unpooled.directBuffer(CAPACITY),
+                ByteBufAllocator.DEFAULT.directBuffer(CAPACITY),
                 composite,
                 BufferShape.OPAQUE.of(new byte[CAPACITY]));
     }
@@ -50,6 +52,8 @@ class RespWriterAllocationTest {
         return Stream.of(
                 BufferShape.HEAP.of(BIG),
                 BufferShape.DIRECT.of(BIG),
+                BufferShape.DIRECT_SLICE.of(BIG),
+                ByteBufAllocator.DEFAULT.directBuffer().writeBytes(BIG),
                 BufferShape.COMPOSITE_OF_HALVES.of(BIG),
                 BufferShape.OPAQUE.of(BIG));
     }

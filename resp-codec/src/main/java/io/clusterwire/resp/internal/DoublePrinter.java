@@ -52,6 +52,7 @@ public final class DoublePrinter {
         }
         double magnitude = Math.abs(value);
         if (magnitude < MAX_IN_THOUSANDTHS) {
+            // Doubles with few decimals are common, and are printed faster without Grisu2.
             long thousandths = (long) (magnitude * 1000 + 0.5);
             if (thousandths / 1000.0 == magnitude) {
                 return decimals(thousandths, out, start);

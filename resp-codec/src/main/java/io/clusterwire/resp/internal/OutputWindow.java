@@ -238,7 +238,7 @@ public final class OutputWindow {
 
     public void payload(ByteBuf source, int index, int count) {
         if (fits(count)) {
-            source.getBytes(index, bytes, at, count);
+            BufferCopy.get(source, index, bytes, at, count);
             at += count;
         } else {
             commit();

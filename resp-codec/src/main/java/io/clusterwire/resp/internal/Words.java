@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads several bytes of a buffer as one number, the first byte in the lowest bits, and parses decimal digits in it. Buffers on the heap are read through
@@ -21,6 +22,23 @@ public final class Words {
 
     private Words() {}
 
+    /**
+     * {@return the array of a buffer, or null} Readers ask once for each call, not for each word: with more than two classes of buffers in a JVM, each
+     * method of a buffer is a virtual call.
+     */
+    public static byte @Nullable [] array(ByteBuf in) {
+        return in.hasArray() ? in.array() : null;
+    }
+
+    /** {@return the offset of a buffer in its {@link #array}} */
+    public static int offset(ByteBuf in, byte @Nullable [] array) {
+        return array == null ? 0 : in.arrayOffset();
+    }
+
+    public static long eight(ByteBuf in, byte @Nullable [] array, int offset, int index) {
+        return array == null ? in.getLongLE(index) : eight(array, offset + index);
+    }
+
     /** {@return the eight bytes at {@code index}} */
     public static long eight(ByteBuf in, int index) {
         return in.hasArray() ? eight(in.array(), in.arrayOffset() + index) : in.getLongLE(index);
@@ -37,6 +55,10 @@ public final class Words {
     /** {@return whether CR LF is at {@code index}} */
     public static boolean isCrLf(ByteBuf in, int index) {
         return in.hasArray() ? isCrLf(in.array(), in.arrayOffset() + index) : in.getShortLE(index) == CR_LF;
+    }
+
+    public static boolean isCrLf(ByteBuf in, byte @Nullable [] array, int offset, int index) {
+        return array == null ? in.getShortLE(index) == CR_LF : isCrLf(array, offset + index);
     }
 
     public static boolean isCrLf(byte[] in, int index) {
