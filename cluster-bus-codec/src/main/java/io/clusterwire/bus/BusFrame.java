@@ -58,6 +58,9 @@ public final class BusFrame {
     /**
      * Checks the frame at {@code index} and makes it readable if it is accepted. Moves no index of the buffer.
      *
+     * <p>Netty without Unsafe (4.2 on JDK 25) allocates a view to copy a frame of more than 1024 bytes from direct
+     * memory. {@link BusFrameSplitter} avoids that.
+     *
      * @param buf the buffer
      * @param index the index of the frame's first byte
      * @param available the number of bytes from {@code index} on; the frame can end before or after them
@@ -67,6 +70,11 @@ public final class BusFrame {
      *     {@code buf}
      */
     public int wrap(ByteBuf buf, int index, int available, BusReceiver receiver) {
+        return wrap(buf, index, available, receiver, false);
+    }
+
+    /** With {@code exclusive}, no other thread uses the buffer. */
+    int wrap(ByteBuf buf, int index, int available, BusReceiver receiver, boolean exclusive) {
         clear();
         Objects.checkFromIndexSize(index, available, buf.writerIndex());
         int verdict = FrameChecks.checkFraming(buf, index, available, receiver);
@@ -80,7 +88,7 @@ public final class BusFrame {
             bytes = buf.array();
             start = buf.arrayOffset() + index;
         } else {
-            bytes = copyOf(buf, index);
+            bytes = copyOf(buf, index, exclusive);
             start = 0;
         }
         layout = receiver.layoutOf(version(), type() >= BusMessageType.LIGHT_BIT);
@@ -94,10 +102,14 @@ public final class BusFrame {
         return verdict;
     }
 
-    private byte[] copyOf(ByteBuf buf, int index) {
+    private byte[] copyOf(ByteBuf buf, int index, boolean exclusive) {
         byte[] target = length <= copy.length ? copy : new byte[Math.max(length, MIN_COPY)];
         copy = length <= MAX_KEPT_COPY ? target : copy;
-        buf.getBytes(index, target, 0, length);
+        if (exclusive) {
+            BufferBytes.getExclusively(buf, index, target, length);
+        } else {
+            BufferBytes.get(buf, index, target, 0, length);
+        }
         return target;
     }
 

@@ -47,7 +47,7 @@ public final class BusFrameSplitter {
             return closed;
         }
         int index = in.readerIndex();
-        int verdict = frame.wrap(in, index, in.readableBytes(), receiver);
+        int verdict = frame.wrap(in, index, in.readableBytes(), receiver, true);
         switch (BusVerdict.action(verdict)) {
             case BusVerdict.ACCEPT, BusVerdict.DROP -> in.readerIndex(index + FrameChecks.totalLength(in, index));
             case BusVerdict.CLOSE_LINK -> closed = verdict;

@@ -21,6 +21,9 @@ import io.netty.buffer.Unpooled;
  * {@link PingWriter#end} completes. If a method throws, the buffer is unchanged. A message type that the layout of the
  * header does not have causes an {@link IllegalArgumentException}. Allocates nothing; the buffer can grow. Not
  * thread-safe.
+ *
+ * <p>Netty without Unsafe (4.2 on JDK 25) allocates a view to copy a payload of more than 1024 bytes from direct memory.
+ * The JVM option {@code --sun-misc-unsafe-memory-access=allow} avoids that.
  */
 public final class BusFrameWriter {
     private final PingWriter ping = new PingWriter();

@@ -85,25 +85,6 @@ final class Bytes {
         LONG.set(bytes, at, value);
     }
 
-    /** Sets a high bit for each byte that is not in {@code a-z0-9}, if no byte has its high bit set. */
-    private static long others(long word) {
-        // Adding 0x80 - n sets the high bit of bytes that are at least n.
-        long outside = ~(word + (0x80 - '0') * ONES) | word + (0x80 - 'z' - 1) * ONES;
-        long between = word + (0x80 - '9' - 1) * ONES & ~(word + (0x80 - 'a') * ONES);
-        return outside | between;
-    }
-
-    /** Whether the 40 bytes at {@code at} are in {@code a-z0-9}, which is what servers accept as a node id. */
-    static boolean isNodeId(byte[] bytes, int at) {
-        long word0 = word(bytes, at);
-        long word1 = word(bytes, at + 8);
-        long word2 = word(bytes, at + 16);
-        long word3 = word(bytes, at + 24);
-        long word4 = word(bytes, at + 32);
-        long others = others(word0) | others(word1) | others(word2) | others(word3) | others(word4);
-        return ((others | word0 | word1 | word2 | word3 | word4) & HIGH) == 0;
-    }
-
     /** Whether the 40 bytes at {@code at} are zero, which stands for "no node". */
     static boolean isNoNode(byte[] bytes, int at) {
         return word(bytes, at) == 0

@@ -1,5 +1,6 @@
 package io.clusterwire.bus;
 
+import io.clusterwire.slot.internal.Words;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +40,7 @@ public enum Family {
             if (type > ExtensionType.INTERNAL_SECRET) {
                 byNumber = VALKEY;
             } else if (type == ExtensionType.INTERNAL_SECRET && length > PingExtension.HEADER_LENGTH) {
-                if (length == SECRET_LENGTH && Bytes.isNodeId(bytes, payload)) {
+                if (length == SECRET_LENGTH && Words.isNodeId(bytes, payload)) {
                     return REDIS;
                 }
                 byPayload = bytes[at + length - 1] == 0 ? VALKEY : REDIS;

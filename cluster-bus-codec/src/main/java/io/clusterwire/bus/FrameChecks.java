@@ -6,6 +6,7 @@ import static io.clusterwire.bus.BusVerdict.DROP;
 import static io.clusterwire.bus.BusVerdict.NEED_MORE;
 
 import io.clusterwire.bus.PingExtension.Form;
+import io.clusterwire.slot.internal.Words;
 import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
 
@@ -136,8 +137,8 @@ final class FrameChecks {
     private static int checkStrictly(BusFrame frame) {
         byte[] bytes = frame.bytes;
         int replicaOf = frame.at(WireField.HEADER_REPLICA_OF);
-        if (!Bytes.isNodeId(bytes, frame.at(WireField.HEADER_SENDER))
-                || !(Bytes.isNoNode(bytes, replicaOf) || Bytes.isNodeId(bytes, replicaOf))) {
+        if (!Words.isNodeId(bytes, frame.at(WireField.HEADER_SENDER))
+                || !(Bytes.isNoNode(bytes, replicaOf) || Words.isNodeId(bytes, replicaOf))) {
             return DROP | BusVerdict.STRICT_NODE_ID;
         }
         if (frame.layout.hasBusPort() && !endsInNul(bytes, frame.at(WireField.HEADER_IP))) {
@@ -158,7 +159,7 @@ final class FrameChecks {
         byte[] bytes = frame.bytes;
         int end = frame.extensionsStart();
         for (int entry = frame.bodyStart(); entry < end; entry += GossipEntry.LENGTH) {
-            if (!Bytes.isNodeId(bytes, entry)) {
+            if (!Words.isNodeId(bytes, entry)) {
                 return DROP | BusVerdict.STRICT_NODE_ID;
             }
             if (!endsInNul(bytes, entry + GOSSIP_IP_AT)) {
@@ -201,7 +202,7 @@ final class FrameChecks {
     }
 
     private static int nodeId(byte[] bytes, int at) {
-        return Bytes.isNodeId(bytes, at) ? ACCEPT : DROP | BusVerdict.STRICT_NODE_ID;
+        return Words.isNodeId(bytes, at) ? ACCEPT : DROP | BusVerdict.STRICT_NODE_ID;
     }
 
     /** Whether an address ends. Servers pad it with NUL to its end, so the last byte nearly always decides. */

@@ -82,8 +82,8 @@ class FrameImage {
         if (bytes == own) {
             out.setBytes(at, bytes, 0, length);
         }
-        out.setBytes(at + length, first, first.readerIndex(), firstLength);
-        out.setBytes(at + length + firstLength, second, second.readerIndex(), secondLength);
+        BufferBytes.set(out, at + length, first);
+        BufferBytes.set(out, at + length + firstLength, second);
         out.writerIndex(at + (int) total);
         out = Unpooled.EMPTY_BUFFER;
         bytes = own;

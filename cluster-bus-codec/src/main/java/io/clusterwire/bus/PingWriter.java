@@ -142,7 +142,7 @@ public final class PingWriter extends FrameImage {
     public PingWriter payload(int type, ByteBuf payload) {
         int length = payload.readableBytes();
         int at = extension(type, length);
-        payload.getBytes(payload.readerIndex(), bytes, at, length);
+        BufferBytes.get(payload, payload.readerIndex(), bytes, at, length);
         return this;
     }
 

@@ -44,9 +44,10 @@ public final class SlotBitmap {
 
     /** {@return the number of slots in the set, 0..16384} */
     public int size() {
+        byte[] bytes = frame.bytes;
         int size = 0;
-        for (int i = 0; i < SlotSet.WORDS; i++) {
-            size += Long.bitCount(Bytes.word(frame.bytes, start + i * Long.BYTES));
+        for (int at = start, end = at + SlotSet.BITMAP_LENGTH; at < end; at += Long.BYTES) {
+            size += Long.bitCount(Bytes.word(bytes, at));
         }
         return size;
     }

@@ -6,8 +6,10 @@ import io.clusterwire.slot.SlotSet;
 import io.clusterwire.testing.Allocation;
 import io.clusterwire.testing.BufferShape;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.util.ResourceLeakDetector;
+import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +35,7 @@ class BusFrameAllocationTest {
     @ParameterizedTest
     @EnumSource(
             value = BufferShape.class,
-            names = {"HEAP", "DIRECT", "HEAP_SLICE", "COMPOSITE_OF_HALVES"})
+            names = {"HEAP", "DIRECT", "HEAP_SLICE", "DIRECT_SLICE", "COMPOSITE_OF_HALVES"})
     void shouldSplitValidateAndReadWithoutAllocating(BufferShape shape) {
         ByteBuf in = shape.of(Frames.ping(BusLayout.V1_7_0, 100));
         BusFrame frame = new BusFrame();
@@ -97,5 +99,30 @@ class BusFrameAllocationTest {
                     }
                 }))
                 .isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 7, 8, 9, 1024})
+    void shouldCopyPayloadsBetweenDirectBuffersWithoutAllocating(int length) {
+        byte[] bytes = new byte[length];
+        new Random(length).nextBytes(bytes);
+        ByteBuf content = ByteBufAllocator.DEFAULT
+                .directBuffer()
+                .writeByte(0)
+                .writeBytes(bytes)
+                .skipBytes(1);
+        ByteBuf out = ByteBufAllocator.DEFAULT.directBuffer(1 << 14);
+        HeaderTemplate header = Frames.header(BusLayout.V1_7_0);
+        BusFrameWriter writer = new BusFrameWriter();
+        BusFrameSplitter splitter = new BusFrameSplitter(BusReceiver.STRICT);
+        BusFrame frame = new BusFrame();
+        assertThat(Allocation.bytesPerCall(() -> {
+                    writer.publish(out.clear(), header, BusMessageType.PUBLISH, content, content);
+                    sink += splitter.next(out, frame);
+                }))
+                .isZero();
+        assertThat(frame.body().message().toByteArray()).isEqualTo(bytes);
+        content.release();
+        out.release();
     }
 }

@@ -1,0 +1,67 @@
+package io.clusterwire.bus;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledUnsafeHeapByteBuf;
+
+/** Copies bytes out of buffers, avoiding the NIO view that Netty allocates for each copy from direct memory if it runs without Unsafe. */
+final class BufferBytes {
+    /** For more bytes, copying by words costs much more than a view. */
+    private static final int MAX_BY_WORDS = 1024;
+
+    private static final boolean UNSAFE = Unpooled.buffer(1) instanceof UnpooledUnsafeHeapByteBuf;
+
+    private BufferBytes() {}
+
+    /** Copies from a buffer that other threads may read. */
+    static void get(ByteBuf source, int index, byte[] target, int at, int count) {
+        if (UNSAFE || count > MAX_BY_WORDS || source.hasArray()) {
+            source.getBytes(index, target, at, count);
+        } else {
+            getByWords(source, index, target, at, count);
+        }
+    }
+
+    /** Copies from a buffer that no other thread uses, so that its cached view is free. Derived buffers cache none. */
+    static void getExclusively(ByteBuf source, int index, byte[] target, int count) {
+        if (UNSAFE) {
+            source.getBytes(index, target, 0, count);
+        } else if (source.isDirect() && source.isContiguous() && source.unwrap() == null) {
+            source.internalNioBuffer(index, count).get(target, 0, count);
+        } else {
+            getByWords(source, index, target, 0, count);
+        }
+    }
+
+    /** Copies the readable bytes of {@code source} to an index of {@code target}. Moves no index. */
+    static void set(ByteBuf target, int at, ByteBuf source) {
+        int index = source.readerIndex();
+        int count = source.readableBytes();
+        if (count == 0) {
+            return;
+        }
+        if (source.hasArray()) {
+            target.setBytes(at, source.array(), source.arrayOffset() + index, count);
+        } else if (count > MAX_BY_WORDS || (UNSAFE && source.hasMemoryAddress())) {
+            target.setBytes(at, source, index, count);
+        } else {
+            int words = count & -Long.BYTES;
+            for (int i = 0; i < words; i += Long.BYTES) {
+                target.setLongLE(at + i, source.getLongLE(index + i));
+            }
+            for (int i = words; i < count; i++) {
+                target.setByte(at + i, source.getByte(index + i));
+            }
+        }
+    }
+
+    private static void getByWords(ByteBuf source, int index, byte[] target, int at, int count) {
+        int words = count & -Long.BYTES;
+        for (int i = 0; i < words; i += Long.BYTES) {
+            Bytes.setWord(target, at + i, source.getLongLE(index + i));
+        }
+        for (int i = words; i < count; i++) {
+            target[at + i] = source.getByte(index + i);
+        }
+    }
+}
