@@ -1,0 +1,80 @@
+package io.clusterwire.examples.guide;
+
+import io.clusterwire.resp.ErrorReply;
+import io.clusterwire.resp.HelloRequest;
+import io.clusterwire.resp.RespLimits;
+import io.clusterwire.resp.RespReader;
+import io.clusterwire.resp.RespRequestReader;
+import io.clusterwire.resp.RespType;
+import io.clusterwire.resp.RespValue;
+import io.clusterwire.resp.RespValueReader;
+import io.clusterwire.resp.RespWriter;
+import io.clusterwire.resp.command.CommandCursor;
+import io.clusterwire.resp.command.CommandTable;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** The code of <em>Read and write RESP</em>. */
+final class RespGuide {
+    private RespGuide() {}
+
+    static ByteBuf commands() {
+        ByteBuf out = Unpooled.buffer();
+        RespWriter writer = new RespWriter().wrap(out);
+        HelloRequest.of(3).writeTo(writer); // selects RESP3; withAuth adds user and password
+        writer.command("GET", "greeting");
+        writer.command(3).argument("INCRBY").argument("visits").argument(5);
+        return out;
+    }
+
+    static void replies(ByteBuf in, List<RespValue> replies, List<RespValue> pushes, List<String> codes) {
+        RespValueReader reader = new RespValueReader(pushes::add);
+        for (RespValue reply = reader.next(in); reply != null; reply = reader.next(in)) {
+            ErrorReply error = ErrorReply.of(reply);
+            if (error == null) {
+                replies.add(reply);
+            } else {
+                codes.add(error.code()); // MOVED, WRONGTYPE …
+            }
+        }
+    }
+
+    static long payloadBytes(ByteBuf in) {
+        RespReader reader = new RespReader();
+        long bytes = 0;
+        for (RespType type = reader.next(in); type != RespType.NEED_MORE; type = reader.next(in)) {
+            if (type == RespType.BULK_STRING && !reader.isStreamed()) {
+                bytes += reader.payloadLength(); // they are at reader.payloadIndex()
+            }
+        }
+        return bytes;
+    }
+
+    static void keys(ByteBuf in, List<String> keys) {
+        RespRequestReader reader = new RespRequestReader();
+        CommandCursor command = new CommandCursor(CommandTable.builtIn());
+        for (int count = reader.next(in); count != RespRequestReader.NEED_MORE; count = reader.next(in)) {
+            if (count == RespRequestReader.NO_REQUEST) {
+                continue; // a blank line gets no reply
+            }
+            command.read(reader, in);
+            for (int i = 0; i < command.keyCount(); i++) {
+                int key = command.keyArgument(i);
+                keys.add(command.buffer().toString(command.index(key), command.length(key), StandardCharsets.UTF_8));
+            }
+        }
+    }
+
+    static void reply(ByteBuf out, int protocol) {
+        RespWriter writer = new RespWriter().wrap(out).protocol(protocol);
+        writer.map(1).bulkString("score").doubleValue(1.5);
+    }
+
+    static RespValueReader limited() {
+        RespLimits limits = RespLimits.DEFAULT.withBulk(1 << 20).withReply(16 << 20);
+        RespValueReader reader = new RespValueReader(limits, push -> {});
+        return reader;
+    }
+}

@@ -1,0 +1,56 @@
+package io.clusterwire.examples.guide;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.clusterwire.resp.RespException;
+import io.clusterwire.resp.RespText;
+import io.clusterwire.resp.RespValue;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RespGuideTest {
+    @Test
+    void shouldFindTheKeysOfWrittenAndInlineCommands() {
+        List<String> keys = new ArrayList<>();
+        RespGuide.keys(RespGuide.commands().writeBytes(bytes("\r\nMSET a 1 b 2\r\nNOSUCH c\r\nGET d")), keys);
+        assertThat(keys).containsExactly("greeting", "visits", "a", "b");
+    }
+
+    @Test
+    void shouldReadValuesAndTokens() {
+        String stream = ">1\r\n+news\r\n$5\r\nhello\r\n-MOVED 1 a:1\r\n$3\r\nab";
+        List<RespValue> replies = new ArrayList<>();
+        List<RespValue> pushes = new ArrayList<>();
+        List<String> codes = new ArrayList<>();
+        RespGuide.replies(bytes(stream), replies, pushes, codes);
+        assertThat(replies).containsExactly(RespText.bulk("hello"));
+        assertThat(pushes).hasSize(1);
+        assertThat(codes).containsExactly("MOVED");
+        assertThat(RespGuide.payloadBytes(bytes(stream))).isEqualTo(5);
+    }
+
+    @Test
+    void shouldWriteAReplyInBothProtocols() {
+        ByteBuf out = Unpooled.buffer();
+        RespGuide.reply(out, 2);
+        assertThat(out.toString(UTF_8)).isEqualTo("*2\r\n$5\r\nscore\r\n$3\r\n1.5\r\n");
+        RespGuide.reply(out.clear(), 3);
+        assertThat(out.toString(UTF_8)).isEqualTo("%1\r\n$5\r\nscore\r\n,1.5\r\n");
+    }
+
+    @Test
+    void shouldEnforceTheLimit() {
+        assertThat(RespGuide.limited().next(bytes("$1048576\r\n"))).isNull();
+        assertThatThrownBy(() -> RespGuide.limited().next(bytes("$1048577\r\n")))
+                .isInstanceOf(RespException.class);
+    }
+
+    private static ByteBuf bytes(String text) {
+        return Unpooled.copiedBuffer(text, UTF_8);
+    }
+}
