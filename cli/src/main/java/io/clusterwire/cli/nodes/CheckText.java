@@ -55,7 +55,13 @@ final class CheckText {
     /** The views of findings that several views share. */
     private final Map<List<Object>, Set<String>> views = new LinkedHashMap<>();
 
+    private final List<Finding> strays;
+    private final Set<RepairStep> printed = new HashSet<>();
+
     CheckText(CheckReport report, Terminal terminal) {
+        this.strays = report.findings()
+                .filter(finding -> finding.code().equals(Finding.STRAY_NODE))
+                .toList();
         this.report = report;
         this.terminal = terminal;
         this.style = new Style(terminal.colour());
@@ -66,16 +72,29 @@ final class CheckText {
         terminal.out().line(state());
         Map<String, List<Finding>> byCode = new LinkedHashMap<>();
         Set<NodeId> down = new HashSet<>();
-        report.findings().sorted(Comparator.comparing(Finding::severity)).forEach(finding -> {
-            if (Set.of(Finding.FAILED_PRIMARY, Finding.FAILED_MEMBER, Finding.SUSPECTED)
-                    .contains(finding.code())) {
-                down.addAll(finding.nodes());
-            }
-            if (isNew(finding) && !(finding.code().equals(Finding.LINK_DOWN) && down.containsAll(finding.nodes()))) {
-                byCode.computeIfAbsent(finding.severity() + finding.code(), key -> new ArrayList<>())
-                        .add(finding);
-            }
-        });
+        // A stray node is one incident: it comes first, and explains the warnings about its former id.
+        Set<Object> formerIds = new HashSet<>();
+        strays.forEach(stray -> formerIds.add(stray.details().get(Finding.DETAIL_FORMER_ID)));
+        report.findings()
+                .filter(finding -> finding.severity() == Severity.ERROR
+                        || finding.nodes().size() != 1
+                        || !formerIds.contains(finding.nodes().get(0)))
+                .sorted(Comparator.comparing(
+                                (Finding finding) -> !finding.code().equals(Finding.STRAY_NODE))
+                        .thenComparing(Finding::severity))
+                .forEach(finding -> {
+                    if (Set.of(Finding.FAILED_PRIMARY, Finding.FAILED_MEMBER, Finding.SUSPECTED)
+                            .contains(finding.code())) {
+                        down.addAll(finding.nodes());
+                    }
+                    if (isNew(finding)
+                            && !(finding.code().equals(Finding.LINK_DOWN) && down.containsAll(finding.nodes()))) {
+                        byCode.computeIfAbsent(
+                                        finding.severity() + finding.code() + finding.advice(),
+                                        key -> new ArrayList<>())
+                                .add(finding);
+                    }
+                });
         byCode.values().forEach(this::print);
     }
 
@@ -125,7 +144,9 @@ final class CheckText {
         terminal.out().line("").line(one.severity() == Severity.INFO ? head : style.paint(tone, head));
         for (Finding finding : alike.subList(0, Math.min(SHOWN_OF_A_CODE, alike.size()))) {
             Set<String> names = views.getOrDefault(key(finding), Set.of());
-            boolean everywhere = names.isEmpty() || names.size() == report.views();
+            boolean everywhere = names.isEmpty()
+                    || names.size() == report.views() - strays.size()
+                    || finding.details().containsKey(Finding.DETAIL_PLACE);
             paragraph.print(2, finding.message() + (everywhere ? "" : " [" + someOf(names) + "]"));
         }
         if (alike.size() > SHOWN_OF_A_CODE) {
@@ -141,7 +162,7 @@ final class CheckText {
         paragraph.print(2, one.advice());
         printCommands(alike.stream()
                 .flatMap(finding -> finding.repair().stream())
-                .distinct()
+                .filter(printed::add)
                 .toList());
     }
 

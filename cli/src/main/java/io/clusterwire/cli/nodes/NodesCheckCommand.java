@@ -6,6 +6,7 @@ import io.clusterwire.cli.console.Terminal;
 import io.clusterwire.cli.console.Version;
 import io.clusterwire.nodes.check.CheckReport;
 import io.clusterwire.nodes.check.ClusterCheck;
+import io.clusterwire.nodes.check.Diagnosis;
 import io.clusterwire.nodes.check.Finding.Severity;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Option;
             "",
             "Exit status: 1 if there is a finding of the severity of --fail-on or above.",
             "",
-            "redis-cli --cluster call HOST:PORT cluster nodes | clusterwire nodes check",
+            "clusterwire nodes collect HOST:PORT | sh | clusterwire nodes check",
             "",
             "Example: clusterwire nodes check --sample"
         },
@@ -48,6 +49,12 @@ final class NodesCheckCommand implements Callable<Integer> {
     @Mixin
     private DumpInputs inputs;
 
+    @Mixin
+    private CliOption cli;
+
+    @Mixin
+    private ZoneOption zones;
+
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
@@ -69,7 +76,8 @@ final class NodesCheckCommand implements Callable<Integer> {
 
     @Option(
             names = "--repair",
-            description = "Print the commands that repair it as a shell script, those with a risk commented out.")
+            description =
+                    "Print the repairs as a shell script. Run as it is, it only asks; with --allow outage or --allow data-loss it repairs.")
     private boolean repair;
 
     NodesCheckCommand(Terminal terminal) {
@@ -83,9 +91,11 @@ final class NodesCheckCommand implements Callable<Integer> {
             return dumps.status();
         }
         ClusterCheck check = ignoreEpochs ? ClusterCheck.standard().ignoringEpochs() : ClusterCheck.standard();
-        CheckReport report = check.checkDumps(dumps.dumps());
+        Diagnosis diagnosis =
+                zones.applyTo(cli.applyTo(check, terminal), dumps, terminal).diagnose(dumps.observations());
+        CheckReport report = diagnosis.report();
         if (repair) {
-            new RepairScript(report).print(terminal.out());
+            terminal.out().text(RepairScript.of(diagnosis));
         } else if (format == Format.json) {
             terminal.out().json(json -> ReportJson.write(report, dumps.flaws(), json));
         } else {
@@ -95,7 +105,7 @@ final class NodesCheckCommand implements Callable<Integer> {
         if (format == Format.text) {
             dumps.complain(terminal);
         }
-        boolean flawed = !dumps.flaws().isEmpty() && failOn.severity.compareTo(Severity.WARNING) >= 0;
+        boolean flawed = dumps.isFlawed() && failOn.severity.compareTo(Severity.WARNING) >= 0;
         boolean failed =
                 report.findings().anyMatch(finding -> finding.severity().compareTo(failOn.severity) <= 0);
         return ExitStatus.gravest(dumps.status(), flawed || failed ? ExitStatus.FINDINGS : ExitStatus.OK);

@@ -25,6 +25,7 @@ public final class NodesCommand implements Runnable {
     /** Creates the command with its subcommands, which read from and write to {@code terminal}. */
     public static CommandLine of(Terminal terminal) {
         return new CommandLine(new NodesCommand())
+                .addSubcommand(new NodesCollectCommand(terminal))
                 .addSubcommand(new NodesShowCommand(terminal))
                 .addSubcommand(new NodesCheckCommand(terminal))
                 .addSubcommand(new NodesDiffCommand(terminal))

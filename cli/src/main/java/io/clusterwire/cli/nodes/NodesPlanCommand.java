@@ -8,19 +8,23 @@ import io.clusterwire.cli.console.Terminal;
 import io.clusterwire.cli.console.TextTable;
 import io.clusterwire.cli.console.Version;
 import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.check.CheckReport;
 import io.clusterwire.nodes.check.ClusterCheck;
+import io.clusterwire.nodes.check.Diagnosis;
 import io.clusterwire.nodes.check.Finding;
 import io.clusterwire.nodes.check.Finding.Severity;
-import io.clusterwire.nodes.dump.Dump;
 import io.clusterwire.nodes.plan.SlotPlan;
 import io.clusterwire.slot.NodeId;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -48,6 +52,12 @@ final class NodesPlanCommand implements Callable<Integer> {
 
     @Mixin
     private DumpInputs inputs;
+
+    @Mixin
+    private CliOption cli;
+
+    @Mixin
+    private ZoneOption zones;
 
     @Option(names = "--to", paramLabel = "NODE", description = "Move slots to this primary.")
     private @Nullable String to;
@@ -103,13 +113,15 @@ final class NodesPlanCommand implements Callable<Integer> {
         String name = dumps.only();
         ClusterView view = dumps.view(name);
         dumps.complain(terminal);
-        List<String> errors = errors(dumps, name);
+        ClusterCheck check = zones.applyTo(cli.applyTo(ClusterCheck.standard(), terminal), dumps, terminal);
+        Diagnosis diagnosis = check.diagnose(dumps.observations());
+        List<String> errors = errors(diagnosis.report());
         if (!force && !errors.isEmpty()) {
             terminal.complain("no plan for a cluster with errors: " + String.join(", ", errors)
                     + " (repair it first, see clusterwire nodes check; --force plans anyway)");
             return ExitStatus.FINDINGS;
         }
-        Optional<String> obstacle = SlotPlan.obstacle(view);
+        Optional<String> obstacle = SlotPlan.obstacle(view).or(() -> openSlot(diagnosis.report()));
         if (obstacle.isPresent()) {
             terminal.complain("no plan is possible: " + obstacle.get());
             return ExitStatus.FINDINGS;
@@ -120,14 +132,54 @@ final class NodesPlanCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw CliException.usage(String.valueOf(e.getMessage()));
         }
-        print(plan, view);
-        return dumps.flaws().isEmpty() ? ExitStatus.OK : ExitStatus.FINDINGS;
+        print(plan, view, diagnosis.cli());
+        warn(check.check(withZones(plan.applyTo(view), dumps)), diagnosis.report());
+        return dumps.isFlawed() ? ExitStatus.FINDINGS : ExitStatus.OK;
     }
 
-    private static List<String> errors(DumpViews dumps, String name) {
-        Map<String, Dump> one =
-                Map.of(name, Objects.requireNonNull(dumps.dumps().get(name)));
-        return ClusterCheck.standard().checkDumps(one).checks().stream()
+    /** Only the two nodes of a move show it, and the plan may be made from the view of a third. */
+    private static Optional<String> openSlot(CheckReport report) {
+        return report.findings()
+                .filter(finding -> finding.code().startsWith(Finding.OPEN_SLOT)
+                        && !finding.details().containsKey("replicaOf"))
+                .findFirst()
+                .map(finding ->
+                        EscapedText.harmless(finding.message()) + " Finish that first, see clusterwire nodes check");
+    }
+
+    /** The view with the zones that any view shows. */
+    private static ClusterView withZones(ClusterView view, DumpViews dumps) {
+        Map<NodeId, Map<String, String>> fields = new HashMap<>();
+        dumps.dumps().values().stream()
+                .flatMap(dump -> dump.view().stream())
+                .flatMap(each -> each.nodes().stream())
+                .filter(node -> node.aux().containsKey("availability-zone"))
+                .forEach(node -> fields.put(node.id(), node.aux()));
+        return view.withNodes(view.nodes().stream()
+                .map(node -> node.toBuilder()
+                        .aux(fields.getOrDefault(node.id(), node.aux()))
+                        .build())
+                .toList());
+    }
+
+    /** Reports the failures that the planned cluster would not survive. */
+    private void warn(CheckReport after, CheckReport before) {
+        Set<List<Object>> known = before.findings()
+                .map(finding -> List.<Object>of(finding.code(), finding.nodes()))
+                .collect(Collectors.toSet());
+        Stream.concat(
+                        after.findings()
+                                .filter(finding -> finding.details().containsKey(Finding.DETAIL_PLACE)
+                                        || (Set.of(Finding.NO_REPLICA, Finding.QUORUM_AT_RISK)
+                                                        .contains(finding.code())
+                                                && !known.contains(List.<Object>of(finding.code(), finding.nodes())))),
+                        before.findings().filter(finding -> finding.code().equals(Finding.REPLICA_NOT_SYNCED)))
+                .forEach(finding -> terminal.complain("warning: after this plan, " + finding.code() + ": "
+                        + EscapedText.harmless(finding.message())));
+    }
+
+    private static List<String> errors(CheckReport report) {
+        return report.findings()
                 .filter(finding -> finding.severity() == Severity.ERROR)
                 .map(Finding::code)
                 .distinct()
@@ -186,15 +238,15 @@ final class NodesPlanCommand implements Callable<Integer> {
         return text.matches("[0-9]{1,18}(\\.[0-9]{1,18})?") ? new BigDecimal(text) : null;
     }
 
-    private static String script(ClusterView view, SlotPlan plan) {
+    private static String script(ClusterView view, SlotPlan plan, String words) {
         try {
-            return plan.script(view);
+            return plan.script(view, words);
         } catch (IllegalArgumentException e) {
             throw CliException.unreadable(String.valueOf(e.getMessage()));
         }
     }
 
-    private void print(SlotPlan plan, ClusterView view) {
+    private void print(SlotPlan plan, ClusterView view, String words) {
         Output out = terminal.out();
         if (format == Format.json) {
             for (SlotPlan.Move move : plan.moves()) {
@@ -207,7 +259,7 @@ final class NodesPlanCommand implements Callable<Integer> {
                 });
             }
         } else if (format == Format.commands) {
-            out.text(script(view, plan));
+            out.text(script(view, plan, words));
         } else {
             TextTable table = new TextTable();
             for (SlotPlan.Move move : plan.moves()) {

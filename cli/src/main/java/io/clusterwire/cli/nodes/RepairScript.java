@@ -1,60 +1,63 @@
 package io.clusterwire.cli.nodes;
 
 import io.clusterwire.cli.console.EscapedText;
-import io.clusterwire.cli.console.Output;
-import io.clusterwire.nodes.check.CheckReport;
-import io.clusterwire.nodes.check.Finding;
-import io.clusterwire.nodes.check.Finding.RepairStep;
-import java.util.Comparator;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
+import io.clusterwire.nodes.check.Diagnosis;
+import io.clusterwire.nodes.check.Finding.RepairStep.Risk;
+import io.clusterwire.nodes.internal.ShellScript;
+import io.clusterwire.nodes.internal.ShellWords;
+import java.util.stream.Collectors;
 
-/** Prints the repairs of a report as a shell script: first the commands without risk, then the others as comments, with their risks. */
+/** Writes the repairs of a diagnosis as a shell script: the functions that they need, then one step for each. */
 final class RepairScript {
-    private final List<Finding> findings;
-    private final Set<String> printed = new HashSet<>();
+    private static final String USAGE = """
+        Repairs a cluster. The steps are at the end of this file.
 
-    RepairScript(CheckReport report) {
-        findings = report.findings()
-                .filter(finding -> !finding.repair().isEmpty())
-                .sorted(Comparator.comparing(Finding::severity))
-                .toList();
-    }
+          sh repair.sh                    only asks the nodes, and says what it would do
+          sh repair.sh --allow outage     runs steps that can interrupt service for a moment
+          sh repair.sh --allow data-loss  also runs steps that can lose keys or writes
+          --gone                          confirms that the nodes that do not reply will never return
 
-    void print(Output out) {
-        out.line("#!/bin/sh");
-        if (findings.isEmpty()) {
-            out.line("# No command repairs these problems. Run without --repair to read the advice.");
-            return;
+        Each step checks the ids of its nodes, its conditions and every reply. The script stops at the first refusal.
+        It can be interrupted and run again. REPLY_SECONDS (15) limits each reply, WAIT_SECONDS (600) each wait.
+        """;
+
+    private RepairScript() {}
+
+    static String of(Diagnosis diagnosis) {
+        if (diagnosis.actions().isEmpty()) {
+            return "#!/bin/sh\nprintf '%s\\n' 'No command to run. clusterwire nodes check without --repair prints the state and the advice.'\n";
         }
-        out.line("# As it is, this script only runs commands without risk. To run one of the others, remove its first"
-                + " \"#\".");
-        out.line("# Password: set REDISCLI_AUTH.");
-        out.line("set -x");
-        print(out, true);
-        print(out, false);
+        ShellScript script = new ShellScript(USAGE, diagnosis.cli()).withGuards();
+        include(script, "steps");
+        diagnosis.actions().forEach(action -> define(script, action.name()));
+        for (Diagnosis.Action action : diagnosis.actions()) {
+            script.line("\nstep " + action.risk() + " " + word(action.summary().replace("…", "...")) + " \\");
+            script.line("    " + (action.onlyIfGone() ? "if_gone " : "") + action.name() + " "
+                    + action.arguments().stream().map(RepairScript::word).collect(Collectors.joining(" ")));
+        }
+        boolean losing = diagnosis.actions().stream().anyMatch(action -> action.risk() == Risk.DATA_LOSS);
+        return script.line("\nconclude " + (losing ? Risk.DATA_LOSS : Risk.OUTAGE))
+                .toString();
     }
 
-    private void print(Output out, boolean safe) {
-        for (Finding finding : findings) {
-            boolean first = true;
-            for (RepairStep step : finding.repair()) {
-                boolean wanted = (step.risk() == RepairStep.Risk.NONE) == safe;
-                if (!wanted || !printed.add(step.command())) {
-                    continue;
-                }
-                if (first) {
-                    out.line("").line(comment(finding + " " + finding.advice()));
-                    first = false;
-                }
-                out.line(comment((safe ? "" : step.risk() + ": ") + step.note()));
-                out.line((safe ? "" : "#") + EscapedText.harmless(step.command()));
-            }
+    private static void define(ShellScript script, String function) {
+        switch (function) {
+            case "finish_move" -> script.withKeyMoves();
+            case "meet", "meet_if_there" -> include(script, "introduce", "meet");
+            case "rejoin" -> include(script, "introduce", "rejoin");
+            case "restore" -> include(script, "introduce", "add-slots", "restore");
+            case "assign", "claim" -> include(script, "add-slots", "owners");
+            default -> include(script, function.replace('_', '-'));
         }
     }
 
-    private static String comment(String text) {
-        return "# " + EscapedText.harmless(text);
+    private static void include(ShellScript script, String... files) {
+        for (String file : files) {
+            script.include(RepairScript.class, "repair/" + file + ".sh");
+        }
+    }
+
+    private static String word(String text) {
+        return ShellWords.quote(EscapedText.harmless(text));
     }
 }

@@ -105,26 +105,16 @@ class NodesCheckTest {
                 .allMatch(line -> line.length() <= 60 || line.contains("redis-cli"));
     }
 
-    @Test
-    void shouldCommentOutRepairsWithARisk() {
-        CliRun run = CliRun.of("nodes", "check", "--sample", "--repair");
-
-        assertThat(run.status()).isEqualTo(ExitStatus.FINDINGS);
-        assertThat(run.lines()[0]).isEqualTo("#!/bin/sh");
-        assertThat(run.out().lines().filter(line -> !line.startsWith("#") && !line.isEmpty()))
-                .containsExactly("set -x", "redis-cli -h 192.0.2.15 -p 6379 DBSIZE");
-        assertThat(run.lines()).contains("#redis-cli -h 192.0.2.15 -p 6379 CLUSTER FAILOVER TAKEOVER");
-    }
-
     @ParameterizedTest
     @CsvSource({
         "nodes-3.0-basic.txt, error, 0",
         "nodes-3.0-basic.txt, warning, 1",
         "nodes-3.0-basic.txt, info, 1",
         "nodes-epoch-collision.txt, error, 1",
-        "nodes-6.2-nofailover.txt, info, 0",
+        "nodes-6.2-nofailover.txt, warning, 0",
+        "nodes-6.2-nofailover.txt, info, 1",
         "nodes-crlf.txt, error, 0",
-        "nodes-crlf.txt, warning, 1"
+        "nodes-crlf.txt, warning, 0"
     })
     void shouldFailFromTheSeverityAskedForOn(String name, String severity, int status) {
         assertThat(CliRun.of("nodes", "check", "--fail-on", severity, vector(name))

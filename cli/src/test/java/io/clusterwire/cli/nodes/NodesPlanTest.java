@@ -6,14 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterwire.cli.CliRun;
 import io.clusterwire.cli.console.ExitStatus;
-import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -161,76 +157,5 @@ class NodesPlanTest {
         assertThat(run.status()).isEqualTo(ExitStatus.UNREADABLE);
         assertThat(run.err()).contains("no address for node 54bbde0d");
         assertThat(run.out()).isEmpty();
-    }
-
-    /** Runs the script against a redis-cli that logs its arguments and replies as a server without slot migration does. */
-    private Process run(String script, String replies) throws Exception {
-        Path client = Files.writeString(
-                folder.resolve("redis-cli"),
-                "#!/bin/sh\necho \"$*\" | head -n 1 >> calls\ncase \"$*\" in\n" + replies + "esac\n");
-        assertThat(client.toFile().setExecutable(true)).isTrue();
-        Path file = Files.writeString(folder.resolve("plan.sh"), script);
-        ProcessBuilder shell = new ProcessBuilder("sh", file.toString()).directory(folder.toFile());
-        shell.environment().put("PATH", folder + File.pathSeparator + System.getenv("PATH"));
-        return shell.redirectErrorStream(true).start();
-    }
-
-    private static final String CLASSIC = """
-          *MIGRATESLOTS*|*IMPORT\\ *) echo "ERR unknown subcommand 'X'. Try CLUSTER HELP.";;
-          *SETSLOT*) echo OK;;
-        """;
-
-    @Test
-    @EnabledOnOs(OS.LINUX)
-    void shouldPrintAScriptThatMovesSlotsInOrderAndRunsNothingElse() throws Exception {
-        String odd = "$(touch${IFS}gone)';touch'gone;";
-        Path dump = Files.writeString(folder.resolve("n.txt"), TWO.formatted(odd));
-        CliRun run =
-                CliRun.of("nodes", "plan", dump.toString(), "--to", "bed2", "--slots", "2", "--format", "commands");
-        assertThat(run.status()).isZero();
-        assertThat(run.out()).matches("[ -~\n]+");
-
-        Process process = run(run.out(), CLASSIC + "  *EVAL*) [ -f moved ] && echo 0 || { touch moved; echo 2; };;\n");
-
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(said).isZero();
-        assertThat(Files.readAllLines(folder.resolve("calls")))
-                .contains(
-                        "-h 192.0.2.12 -p 6379 CLUSTER SETSLOT 0 IMPORTING 54bbde0d83dc401e6a9aebce5d38a6f0312dcafe",
-                        "-h " + odd + " -p 6379 CLUSTER SETSLOT 0 MIGRATING bed2c1d4dab4dd641ab6eb4b52b6e167d7507416")
-                .endsWith(
-                        "-h " + odd + " -p 6379 CLUSTER SETSLOT 1 NODE bed2c1d4dab4dd641ab6eb4b52b6e167d7507416",
-                        "-h 192.0.2.12 -p 6379 CLUSTER SETSLOT 1 NODE bed2c1d4dab4dd641ab6eb4b52b6e167d7507416");
-        assertThat(folder.resolve("gone")).doesNotExist();
-    }
-
-    @ParameterizedTest
-    @EnabledOnOs(OS.LINUX)
-    @CsvSource(delimiter = '|', textBlock = """
-        *EVAL*) echo BUSYKEY Target key name already exists;;  | slot 0: BUSYKEY
-        *EVAL*) echo 3;;                                       | slot 0: 3 keys do not move
-        *EVAL*) ;;                                             | slot 0:
-        """)
-    void shouldStopAndSayWhereIfKeysDoNotMove(String reply, String reason) throws Exception {
-        CliRun run = CliRun.of("nodes", "plan", HEALTHY, "--to", "af4a", "--slots", "2", "--format", "commands");
-
-        Process process = run(run.out(), CLASSIC + reply + "\n");
-
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).isEqualTo(1);
-        assertThat(said).contains("stopped at " + reason);
-        assertThat(Files.readString(folder.resolve("calls"))).doesNotContain("SETSLOT 0 NODE");
-    }
-
-    @Test
-    @EnabledOnOs(OS.LINUX)
-    void shouldStopAtTheFirstRefusal() throws Exception {
-        CliRun run = CliRun.of("nodes", "plan", HEALTHY, "--to", "af4a", "--slots", "2", "--format", "commands");
-
-        Process process = run(run.out(), "  *) echo ERR no such thing;;\n");
-
-        process.getInputStream().readAllBytes();
-        assertThat(process.waitFor()).isEqualTo(1);
-        assertThat(Files.readAllLines(folder.resolve("calls"))).hasSize(1);
     }
 }

@@ -2,6 +2,9 @@ package io.clusterwire.nodes.check;
 
 /** What an operator should do about each kind of finding. The commands are in {@link Finding#repair()}. */
 final class Advice {
+    static final String MARK_AT_REPLICA =
+            "Replicas refuse CLUSTER SETSLOT. If the primary has no such mark, there is no move to finish: if this replica is promoted, check again.";
+
     private Advice() {}
 
     /** The advice for a code; empty if there is nothing to do, or for an unknown code. */
@@ -23,7 +26,15 @@ final class Advice {
             case Finding.SUSPECTED -> "Check that it runs, and that the network reaches its bus port.";
             case Finding.NO_ADDRESS ->
                 "Another node replies at its former address, or it announces none. If it lost its nodes.conf, it is"
-                        + " back under a new id.";
+                        + " back under a new id: give its address to clusterwire nodes collect too.";
+            case Finding.STRAY_NODE ->
+                "Clients that connect to it get errors or old data. Bring it back with the script of --repair, which needs its address (see clusterwire nodes collect). Never give it all slots: that makes a second cluster.";
+            case Finding.REPLICA_NOT_SYNCED ->
+                "Promoting it would lose keys. If this lasts, read its log, and check masterauth, tls-replication and that it reaches the client port of its primary.";
+            case Finding.SHARD_ON_ONE_HOST, Finding.SHARD_IN_ONE_ZONE ->
+                "One failure takes every copy of these slots. Repair other problems first; then exchange replicas between shards, or add a replica elsewhere.";
+            case Finding.QUORUM_ON_ONE_HOST, Finding.QUORUM_IN_ONE_ZONE ->
+                "After that loss no replica can be elected. Spread the primaries over at least three, with planned failovers or new nodes.";
             case Finding.LINK_DOWN -> "Check that it runs, and that its bus port is reachable.";
             case Finding.HANDSHAKE ->
                 "If this lasts longer than the node timeout, check that its client port and its bus port are"
@@ -43,7 +54,7 @@ final class Advice {
             case Finding.SLOT_CLAIMED_TWICE ->
                 "A server prints one owner for a slot, so the text is damaged or contains several views.";
             case Finding.OPEN_SLOT, Finding.OPEN_SLOT_SOURCE_ONLY, Finding.OPEN_SLOT_TARGET_ONLY ->
-                "If no tool is moving slots now, count the keys at both nodes, then finish or cancel the move.";
+                "If no tool is moving slots now, finish the move: the script of --repair does, wherever the keys are.";
             case Finding.EPOCH_COLLISION ->
                 "Nodes that can communicate correct this within seconds. If it remains, check the links between them.";
             case Finding.EPOCH_AHEAD -> "Servers never write this, but correct it when they load the file.";

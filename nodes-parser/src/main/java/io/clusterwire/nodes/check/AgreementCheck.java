@@ -6,6 +6,7 @@ import io.clusterwire.nodes.check.Finding.Severity;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares what views report for each node: role, epoch, health, address, membership. */
 final class AgreementCheck {
+    /** Most views that one finding names as lacking a member: a cluster has about as many nodes at most. */
+    private static final int MOST_VIEWS = 1000;
+
     private final List<ViewFacts> views;
     private final boolean epochsMatter;
     private final Findings findings;
@@ -28,21 +32,25 @@ final class AgreementCheck {
     }
 
     void run() {
-        Map<NodeId, Map<ViewFacts, ClusterNode>> members = new TreeMap<>();
+        Map<NodeId, List<ViewFacts>> members = new HashMap<>();
         for (ViewFacts view : views) {
             for (ClusterNode node : view.view.nodes()) {
                 if (!node.hasFlag(ClusterNode.HANDSHAKE)) {
-                    members.computeIfAbsent(node.id(), id -> new LinkedHashMap<>())
-                            .putIfAbsent(view, node);
+                    members.computeIfAbsent(node.id(), id -> new ArrayList<>()).add(view);
                 }
             }
         }
-        members.values().forEach(reports -> {
+        List<ViewFacts> complete = views.stream()
+                .filter(view -> ViewFacts.listsMembers(view.format()) && !view.lacksLines)
+                .toList();
+        new TreeMap<>(members).forEach((id, listing) -> {
+            Map<ViewFacts, ClusterNode> reports = new LinkedHashMap<>();
+            listing.forEach(view -> reports.put(view, view.view.node(id).orElseThrow()));
             checkRole(reports);
             checkEpoch(reports);
             checkHealth(reports);
             checkAddress(reports);
-            checkMembership(reports);
+            checkMembership(reports, complete);
         });
     }
 
@@ -130,16 +138,16 @@ final class AgreementCheck {
     }
 
     private static boolean isLiteral(@Nullable String host) {
-        return host != null && (host.indexOf(':') >= 0 || host.matches("[0-9.]+"));
+        return host != null
+                && (host.indexOf(':') >= 0 || host.chars().allMatch(c -> c == '.' || (c >= '0' && c <= '9')));
     }
 
-    private void checkMembership(Map<ViewFacts, ClusterNode> reports) {
-        List<String> missingIn = new ArrayList<>();
-        for (ViewFacts view : views) {
-            if (!reports.containsKey(view) && ViewFacts.listsMembers(view.format()) && !view.lacksLines) {
-                missingIn.add(view.name);
-            }
-        }
+    private void checkMembership(Map<ViewFacts, ClusterNode> reports, List<ViewFacts> complete) {
+        List<String> missingIn = complete.stream()
+                .filter(view -> !reports.containsKey(view))
+                .limit(MOST_VIEWS)
+                .map(view -> view.name)
+                .toList();
         if (!missingIn.isEmpty()) {
             String predicate = "is not a member in " + Findings.list(missingIn) + ".";
             add(Severity.WARNING, Finding.MEMBER_MISSING, reports, predicate, Finding.DETAIL_MISSING_IN, missingIn);

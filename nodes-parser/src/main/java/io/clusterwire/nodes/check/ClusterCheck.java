@@ -1,16 +1,13 @@
 package io.clusterwire.nodes.check;
 
 import io.clusterwire.nodes.ClusterInfo;
-import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
-import io.clusterwire.nodes.TopologyFormat;
 import io.clusterwire.nodes.dump.Dump;
-import io.clusterwire.slot.SlotSet;
+import io.clusterwire.nodes.dump.Observation;
+import io.clusterwire.nodes.internal.ShellWords;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,11 +29,15 @@ import org.jspecify.annotations.Nullable;
  * input. Findings do not depend on the order of lines. Instances are immutable and safe to share; equal input gives equal reports.
  */
 public final class ClusterCheck {
-    private static final ClusterCheck STANDARD = new ClusterCheck(true);
+    private static final ClusterCheck STANDARD = new ClusterCheck(true, null, Map.of());
 
     private final boolean epochsMatter;
+    private final @Nullable String cli;
+    private final Map<String, String> zones;
 
-    private ClusterCheck(boolean epochsMatter) {
+    private ClusterCheck(boolean epochsMatter, @Nullable String cli, Map<String, String> zones) {
+        this.cli = cli;
+        this.zones = zones;
         this.epochsMatter = epochsMatter;
     }
 
@@ -47,7 +48,27 @@ public final class ClusterCheck {
 
     /** {@return the check for systems whose epochs have no meaning, such as Kvrocks, which prints one version number for all nodes} */
     public ClusterCheck ignoringEpochs() {
-        return new ClusterCheck(false);
+        return new ClusterCheck(false, cli, zones);
+    }
+
+    /**
+     * {@return this check with another command in its repairs} The default is the program of a prompt in the text, or {@code redis-cli}.
+     *
+     * @param words words of a POSIX shell, such as {@code valkey-cli --user admin}; printed as they are, before {@code -h HOST -p PORT}. Without
+     *     {@code --tls} they get the TLS options that the text shows
+     * @throws IllegalArgumentException if they are blank or have control characters
+     */
+    public ClusterCheck withCli(String words) {
+        return new ClusterCheck(epochsMatter, ShellWords.requireCommand(words), zones);
+    }
+
+    /**
+     * {@return this check with the zones of hosts} They replace those that the views show.
+     *
+     * @param byHost names of zones by the IP address or hostname of nodes; copied
+     */
+    public ClusterCheck withZones(Map<String, String> byHost) {
+        return new ClusterCheck(epochsMatter, cli, Map.copyOf(byHost));
     }
 
     /**
@@ -80,113 +101,34 @@ public final class ClusterCheck {
      * @return the report
      */
     public CheckReport checkDumps(Map<String, Dump> dumps) {
-        List<ViewFacts> views = new ArrayList<>();
-        Set<@Nullable ClusterInfo> included = new HashSet<>();
-        dumps.values().forEach(dump -> included.add(dump.context().info()));
-        dumps.forEach((name, dump) -> {
-            if (!(dump.content() instanceof Dump.Info info && included.contains(info.info()))) {
-                views.add(new ViewFacts(name, dump));
-            }
-        });
-        List<CheckReport> clusters = clusters(views).stream()
-                .map(cluster -> check(cluster, views.size() > 1))
-                .toList();
-        return clusters.size() == 1 ? clusters.get(0) : CheckReport.join(clusters);
-    }
-
-    private CheckReport check(List<ViewFacts> views, boolean named) {
-        Set<ViewFacts> current = current(views);
-        Map<ViewFacts, Findings> found = new LinkedHashMap<>();
-        views.forEach(facts -> found.put(facts, checkOne(facts)));
-        Findings between = new Findings();
-        SlotSet disowned = compare(List.copyOf(current), between);
-
-        List<Finding> all = new ArrayList<>(between.sorted());
-        found.values().forEach(findings -> all.addAll(findings.sorted()));
-        TroubleCheck troubles = new TroubleCheck(all);
-        found.forEach(troubles::addUnexplained);
-
-        Repairs repairs = new Repairs(current);
-        StateSummary summary = new StateSummary(disowned);
-        List<Finding> checks = new ArrayList<>();
-        found.forEach((facts, findings) -> {
-            List<Finding> sorted = findings.sorted();
-            if (current.contains(facts)) {
-                summary.add(facts, sorted);
-            }
-            for (Finding finding : sorted) {
-                Finding repaired = finding.with(repairs.of(facts, finding));
-                checks.add(named ? repaired.in(facts.name) : repaired);
-            }
-        });
-        checks.sort(Findings.MOST_SEVERE_FIRST);
-        List<Finding> viewChecks = between.sorted().stream()
-                .map(finding -> finding.with(repairs.of(finding)))
-                .toList();
-        return new CheckReport(summary.state(viewChecks), summary.slotsNotServed(), views.size(), checks, viewChecks);
+        Map<String, Observation> observations = new LinkedHashMap<>();
+        dumps.forEach((name, dump) -> observations.put(name, Observation.of(dump)));
+        return diagnose(observations).report();
     }
 
     /**
-     * The views of each cluster in their order: nothing follows from differences between clusters, and MEET would merge them. Views without slot owners, such
-     * as that of a new node, belong to the first.
+     * As {@link #checkDumps}, with the other replies of the nodes: INFO replication, ROLE and DBSIZE.
+     *
+     * @param observations the listings in the order in which they were printed, by the names that findings use
+     * @return the report and the sequence of its repairs
      */
-    private static List<List<ViewFacts>> clusters(List<ViewFacts> views) {
-        List<Set<ViewFacts>> clusters = new ArrayList<>();
-        List<ViewFacts> others = new ArrayList<>();
-        for (ViewFacts facts : views) {
-            if (!facts.hasOwners() || !ViewFacts.showsVoters(facts.format())) {
-                others.add(facts);
-                continue;
+    public Diagnosis diagnose(Map<String, Observation> observations) {
+        String words = NodeCli.words(cli, observations.values());
+        List<ViewFacts> views = new ArrayList<>();
+        Set<@Nullable ClusterInfo> included = new HashSet<>();
+        observations.values().forEach(each -> included.add(each.dump().context().info()));
+        observations.forEach((name, each) -> {
+            if (!(each.dump().content() instanceof Dump.Info info && included.contains(info.info()))) {
+                views.add(new ViewFacts(name, each, words));
             }
-            Set<ViewFacts> cluster = new HashSet<>(Set.of(facts));
-            clusters.removeIf(known -> known.stream().anyMatch(facts::sharesMember) && cluster.addAll(known));
-            clusters.add(cluster);
+        });
+        List<CheckReport> reports = new ArrayList<>();
+        List<Diagnosis.Action> actions = new ArrayList<>();
+        for (ViewGroup group : ViewGroup.of(views)) {
+            GroupCheck check = new GroupCheck(group, epochsMatter, zones);
+            reports.add(check.report(views.size() > 1));
+            actions.addAll(check.actions());
         }
-        if (clusters.size() < 2) {
-            return List.of(views);
-        }
-        clusters.get(0).addAll(others);
-        return clusters.stream()
-                .map(cluster -> views.stream().filter(cluster::contains).toList())
-                .toList();
-    }
-
-    /** All views but the older ones of nodes that have several, in their order. */
-    private static Set<ViewFacts> current(List<ViewFacts> views) {
-        Map<Object, ViewFacts> last = new HashMap<>();
-        for (ViewFacts facts : views) {
-            last.put(facts.view.myself().<Object>map(ClusterNode::id).orElse(facts), facts);
-        }
-        Set<ViewFacts> current = new LinkedHashSet<>(views);
-        current.retainAll(new HashSet<>(last.values()));
-        return current;
-    }
-
-    private Findings checkOne(ViewFacts facts) {
-        Findings findings = new Findings();
-        TroubleCheck.addReported(facts, findings);
-        new UniquenessCheck(facts, findings).checkAddresses();
-        if (facts.format() == TopologyFormat.CLUSTER_PLAN) {
-            return findings; // Nothing in it exists yet.
-        }
-        new MemberCheck(facts, findings).run();
-        new HealthCheck(facts, findings).run();
-        new SlotCheck(facts, findings).run();
-        if (epochsMatter) {
-            new UniquenessCheck(facts, findings).checkEpochs();
-        }
-        return findings;
-    }
-
-    /** Returns the slots that no view serves because each owner ascribes them to another. */
-    private SlotSet compare(List<ViewFacts> views, Findings findings) {
-        if (views.size() < 2) {
-            return SlotSet.EMPTY;
-        }
-        new AgreementCheck(views, epochsMatter, findings).run();
-        OwnerAgreementCheck owners = new OwnerAgreementCheck(views, epochsMatter, findings);
-        owners.run();
-        new OpenSlotAgreementCheck(views, findings).run();
-        return owners.disownedSlots();
+        return new Diagnosis(reports.size() == 1 ? reports.get(0) : CheckReport.join(reports), words, actions);
     }
 }

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Repairs that promote replicas. FORCE needs the votes of a majority; TAKEOVER does not, and also works when the other nodes have forgotten the primary.
@@ -28,22 +29,43 @@ final class FailoverRepair {
 
     private final ViewFacts facts;
     private final Set<NodeId> alive;
+    private final ReplicationCheck replication;
+    /** Whether a majority can vote. A voter without an address cannot, although Redis never marks it as failed. */
+    private final boolean majority;
 
     /** Repairs for one view; nodes that are {@code alive} have printed a view themselves. */
-    FailoverRepair(ViewFacts facts, Set<NodeId> alive) {
+    FailoverRepair(ViewFacts facts, Set<NodeId> alive, ReplicationCheck replication) {
+        this.replication = replication;
+        long silent = facts.view.nodes().stream()
+                .filter(node -> node.hasFlag(ClusterNode.NOADDR) && facts.quorum.reachable.contains(node.id()))
+                .count();
+        majority = !facts.quorum.isLost()
+                && (silent == 0 || facts.quorum.reachable.size() - silent >= facts.quorum.needed());
         this.facts = facts;
         this.alive = alive;
     }
 
-    /** Promotes a replica of a primary that is down, by vote. */
-    List<RepairStep> ofPrimary(NodeId primary) {
-        return facts.quorum.isLost() || alive.contains(primary)
-                ? List.of()
-                : promote(replicas(primary), "FORCE", FORCE);
+    /** Promotes a replica of a primary that is down, unless {@link #ofQuorum} has to come first. */
+    List<Repair> ofPrimary(NodeId primary) {
+        return facts.quorum.isLost() || alive.contains(primary) ? List.of() : ofLostPrimary(primary, null);
+    }
+
+    /** Promotes a replica, by vote if that is possible; {@code stray} is the primary under a new id. */
+    List<Repair> ofLostPrimary(NodeId primary, @Nullable NodeCli stray) {
+        return promote(replicas(primary), !majority, stray);
+    }
+
+    /** The replica that would be promoted; null if there is none, or if keys are needed and it has none. */
+    @Nullable
+    NodeCli successor(NodeId primary, boolean withKeys) {
+        return replicas(primary).stream()
+                .filter(replica -> !withKeys || !replication.isEmpty(replica.id()))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Promotes replicas of as many unreachable voters as a majority lacks; none if there are not enough. */
-    List<RepairStep> ofQuorum() {
+    List<Repair> ofQuorum() {
         Quorum quorum = facts.quorum;
         long living = quorum.unreachable.stream().filter(alive::contains).count();
         long missing = quorum.needed() - quorum.reachable.size() - living;
@@ -51,28 +73,31 @@ final class FailoverRepair {
                 .filter(id -> !alive.contains(id))
                 .map(this::replicas)
                 .filter(replicas -> !replicas.isEmpty())
+                .sorted(Comparator.comparing(
+                        replicas -> replication.isEmpty(replicas.get(0).id())))
                 .toList();
-        List<RepairStep> steps = new ArrayList<>();
-        for (int i = 0; i < missing && missing <= promotable.size(); i++) {
-            steps.addAll(promote(promotable.get(i), "TAKEOVER", TAKEOVER));
-        }
-        return steps;
+        return missing <= 0 || missing > promotable.size()
+                ? List.of()
+                : promotable.stream()
+                        .limit(missing)
+                        .flatMap(replicas -> promote(replicas, true, null).stream())
+                        .toList();
     }
 
     /** Promotes replicas whose primary is not in the text: it did not reply to the tool, or the nodes have forgotten it. */
-    List<RepairStep> ofUnlistedPrimaries() {
+    List<Repair> ofUnlistedPrimaries() {
         if (facts.quorum.isLost()) {
             return List.of();
         }
-        List<RepairStep> steps = new ArrayList<>();
         if (facts.format() == TopologyFormat.CLUSTER_CHECK) {
-            facts.unlisted.forEach(primary -> steps.addAll(promote(replicas(primary), "FORCE", FORCE)));
-            return steps;
+            return facts.unlisted.stream()
+                    .flatMap(primary -> promote(replicas(primary), false, null).stream())
+                    .toList();
         }
         List<NodeCli> orphans = reachable(facts.view.nodes().stream()
                 .filter(node -> node.role() == NodeRole.REPLICA && node.primaryId() == null)
                 .toList());
-        return promote(orphans, "TAKEOVER", TAKEOVER);
+        return promote(orphans, true, null);
     }
 
     private List<NodeCli> replicas(NodeId primary) {
@@ -85,13 +110,14 @@ final class FailoverRepair {
                 .filter(node -> node.role() == NodeRole.REPLICA)
                 .map(node -> NodeCli.of(facts, node))
                 .filter(Objects::nonNull)
-                .sorted(Comparator.comparing((NodeCli each) -> -each.node.replicationOffset())
+                .sorted(Comparator.comparing((NodeCli each) -> replication.isEmpty(each.id()))
+                        .thenComparing(each -> -replication.offset(each.node))
                         .thenComparing(each -> each.node.linkState().equals(ClusterNode.DISCONNECTED))
                         .thenComparing(NodeCli::id))
                 .toList();
     }
 
-    private static List<RepairStep> promote(List<NodeCli> replicas, String how, String note) {
+    private List<Repair> promote(List<NodeCli> replicas, boolean takeover, @Nullable NodeCli stray) {
         if (replicas.isEmpty()) {
             return List.of();
         }
@@ -102,8 +128,17 @@ final class FailoverRepair {
                 steps.add(replica.step(Risk.NONE, compare, "INFO replication"));
             }
         }
-        steps.add(replicas.get(0).step(Risk.NONE, EMPTY, "DBSIZE"));
-        steps.add(replicas.get(0).step(Risk.DATA_LOSS, note, "CLUSTER FAILOVER " + how));
-        return steps;
+        NodeCli best = replicas.get(0);
+        String how = takeover ? "TAKEOVER" : "FORCE";
+        String stale = replication.isUnsynced(best.id()) ? " This replica is not synchronised." : "";
+        String warning = replication.isEmpty(best.id()) ? " This replica had no keys." : stale;
+        steps.add(best.step(Risk.NONE, EMPTY, "DBSIZE"));
+        steps.add(best.step(Risk.DATA_LOSS, (takeover ? TAKEOVER : FORCE) + warning, "CLUSTER FAILOVER " + how));
+        NodeId old = best.node.primaryId();
+        List<Object> arguments = new ArrayList<>(List.of(old == null ? "-" : old, how, stray == null ? "-" : stray));
+        arguments.addAll(replicas);
+        String summary = "Promote " + best.address() + (replicas.size() > 1 ? ", or a replica with newer data," : "")
+                + " with CLUSTER FAILOVER " + how + "; writes that it has not received are lost." + warning;
+        return List.of(Repair.of(Repair.Kind.PROMOTE, best.id(), Risk.DATA_LOSS, summary, arguments, steps));
     }
 }

@@ -114,6 +114,23 @@ public record Finding(
     /** A slot is marked as importing at its target and not as migrating at its source. */
     public static final String OPEN_SLOT_TARGET_ONLY = "open-slot-target-only";
 
+    /** A node knows no other node because it lost its nodes.conf; its view counts for nothing else. Detail: {@link #DETAIL_FORMER_ID}. */
+    public static final String STRAY_NODE = "stray-node";
+    /** A replica has no current copy: its link is down, it is loading, or it has never synchronised. */
+    public static final String REPLICA_NOT_SYNCED = "replica-not-synced";
+    /** A primary with slots shares one of several hosts with all its healthy replicas. Detail: {@link #DETAIL_PLACE}. */
+    public static final String SHARD_ON_ONE_HOST = "shard-on-one-host";
+    /** As {@link #SHARD_ON_ONE_HOST}, for a zone. */
+    public static final String SHARD_IN_ONE_ZONE = "shard-in-one-zone";
+    /** The loss of one host causes {@link #QUORUM_LOST}; an info if there are only two hosts. Detail: {@link #DETAIL_PLACE}. */
+    public static final String QUORUM_ON_ONE_HOST = "quorum-on-one-host";
+    /** As {@link #QUORUM_ON_ONE_HOST}, for a zone. */
+    public static final String QUORUM_IN_ONE_ZONE = "quorum-in-one-zone";
+
+    /** The {@code NodeId} that a stray node probably had; absent if the cluster has forgotten it. */
+    public static final String DETAIL_FORMER_ID = "formerId";
+    /** The host or zone whose loss the cluster would not survive, a {@code String}. */
+    public static final String DETAIL_PLACE = "place";
     /** Name of the view that the finding is about, a {@code String}; present if several views were checked. */
     public static final String DETAIL_VIEW = "view";
     /** {@code "migrating"} or {@code "importing"}, as the node itself marks the slot. */
@@ -177,7 +194,7 @@ public record Finding(
 
     /** {@return what to do about findings of this code, in one or a few sentences; empty for nothing} */
     public String advice() {
-        return Advice.of(code);
+        return details.containsKey(SlotCheck.AT_REPLICA) ? Advice.MARK_AT_REPLICA : Advice.of(code);
     }
 
     /** {@return the finding as one line, such as {@code error uncovered-slots: Slots 5461-10922 (5462) have no owner.}} */

@@ -51,8 +51,11 @@ final class HealthCheck {
             findings.add(ERROR, Finding.QUORUM_LOST, quorum.unreachable, quorum.slots, message, details);
         } else if (quorum.isAtRisk()) {
             boolean complete = quorum.unreachable.isEmpty();
+            String few = quorum.voters() == 1
+                    ? "Only one primary has slots: if it fails, no node has a vote to elect its replica."
+                    : "Only two primaries have slots, and both are needed.";
             String message = complete
-                    ? "Only two primaries have slots, and both are needed."
+                    ? few
                     : quorum.reachable.size() + " of " + quorum.voters()
                             + " primaries with slots can be reached, and all of these are needed.";
             Severity severity = complete ? INFO : WARNING;

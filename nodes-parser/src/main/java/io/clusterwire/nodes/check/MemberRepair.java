@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -27,16 +28,23 @@ final class MemberRepair {
     /** An empty primary for each primary without a replica, as far as there are any. */
     private final Map<NodeId, NodeCli> spares = new HashMap<>();
 
-    MemberRepair(ViewFacts facts) {
+    /** Repairs that send nothing to the members that are {@code gone}, whatever their flags. */
+    MemberRepair(ViewFacts facts, Set<NodeId> gone) {
         this.facts = facts;
         for (ClusterNode node : facts.view.nodes()) {
             NodeCli cli = NodeCli.of(facts, node);
-            if (cli != null) {
+            if (cli != null && !gone.contains(node.id())) {
                 healthy.add(cli);
             }
         }
         healthy.sort(Comparator.comparing(NodeCli::id));
         assignSpares();
+    }
+
+    /** A healthy member; null if there is none. */
+    @Nullable
+    NodeCli any() {
+        return healthy.isEmpty() ? null : healthy.get(0);
     }
 
     private void assignSpares() {
@@ -48,29 +56,42 @@ final class MemberRepair {
                 (cli.node.slotRangeCount() == 0 ? empty : unprotected).add(cli);
             }
         }
-        for (int i = 0; i < Math.min(empty.size(), unprotected.size()); i++) {
-            spares.put(unprotected.get(i).id(), empty.get(i));
+        for (NodeCli primary : unprotected.subList(0, Math.min(empty.size(), unprotected.size()))) {
+            NodeCli spare = empty.stream()
+                    .limit(MOST_CALLS)
+                    .filter(node -> !Objects.equals(node.node.host(), primary.node.host()))
+                    .findFirst()
+                    .orElse(empty.get(0));
+            empty.remove(spare);
+            spares.put(primary.id(), spare);
         }
     }
 
     /** Makes an empty primary a replica of {@code primary}. */
-    List<RepairStep> ofMissingReplica(NodeId primary) {
+    List<Repair> ofMissingReplica(NodeId primary) {
         NodeCli spare = spares.get(primary);
         String note = "This node owns no slots. It refuses if it has keys.";
-        return spare == null ? List.of() : List.of(spare.step(Risk.NONE, note, replicate(primary)));
+        return spare == null
+                ? List.of()
+                : replicate(spare, facts.view.node(primary).orElseThrow(), Risk.NONE, note);
     }
 
     /** Lets a replica of a replica replicate the primary at the top of the chain. */
-    List<RepairStep> ofChain(NodeId replica) {
+    List<Repair> ofChain(NodeId replica) {
         NodeCli cli = NodeCli.of(facts, replica);
         ClusterNode top = top(replica);
-        return cli == null || top == null || !ViewFacts.isHealthy(top)
+        return cli == null || top == null || !ViewFacts.isHealthy(top) || top.slotRangeCount() == 0
                 ? List.of()
-                : List.of(cli.step(Risk.OUTAGE, "The replica may have to copy all data again.", replicate(top.id())));
+                : replicate(cli, top, Risk.OUTAGE, "The replica may have to copy all data again.");
     }
 
-    private static String replicate(NodeId primary) {
-        return "CLUSTER REPLICATE " + ShellWords.quote(primary.toString());
+    private static List<Repair> replicate(NodeCli node, ClusterNode primary, Risk risk, String note) {
+        RepairStep step = node.step(
+                risk, note, "CLUSTER REPLICATE " + ShellWords.quote(primary.id().toString()));
+        String summary = "Make " + node.address() + " a replica of " + Findings.name(primary) + ".";
+        String slot = String.valueOf(primary.firstSlot(0));
+        List<Object> arguments = List.of(node, slot, node.node.role() == NodeRole.PRIMARY ? "-" : slot);
+        return List.of(Repair.of(Repair.Kind.REPLICATE, node.id(), risk, summary, arguments, List.of(step)));
     }
 
     private @Nullable ClusterNode top(NodeId replica) {
@@ -84,7 +105,7 @@ final class MemberRepair {
     }
 
     /** Removes a member without slots; none if it may hold the last copy of a failed primary's keys. */
-    List<RepairStep> forget(NodeId id) {
+    List<Repair> forget(NodeId id) {
         ClusterNode node = facts.view.node(id).orElseThrow();
         NodeId primaryId = ViewFacts.primaryId(node);
         boolean spareable = node.role() == NodeRole.PRIMARY
@@ -96,26 +117,46 @@ final class MemberRepair {
         if (!spareable || healthy.isEmpty()) {
             return List.of();
         }
+        return List.of(remove(id, "Only if the node is gone permanently.").onlyIfGone(true));
+    }
+
+    /** Removes a member at all healthy nodes, of which there must be one. */
+    Repair remove(NodeId id, String condition) {
         String forget = "CLUSTER FORGET " + ShellWords.quote(id.toString());
-        String note = "Only if the node is gone permanently. Run all of these within 60 seconds.";
-        if (healthy.size() > MOST_CALLS) {
-            NodeCli any = healthy.get(0);
-            String command = "redis-cli --cluster call " + ShellWords.quote(any.address()) + " " + forget;
-            return List.of(new RepairStep(command, Risk.OUTAGE, "Only if the node is gone permanently."));
-        }
-        return healthy.stream().map(cli -> cli.step(Risk.OUTAGE, note, forget)).toList();
+        NodeCli any = healthy.get(0);
+        List<RepairStep> steps = healthy.size() > MOST_CALLS
+                ? List.of(new RepairStep(
+                        facts.cli + " --cluster call " + ShellWords.quote(any.address()) + " " + forget,
+                        Risk.OUTAGE,
+                        condition))
+                : healthy.stream()
+                        .map(cli -> cli.step(Risk.OUTAGE, condition + " Run all of these within 60 seconds.", forget))
+                        .toList();
+        String summary = "Let all members forget node " + Findings.name(facts, id) + ".";
+        return Repair.of(Repair.Kind.FORGET, id, Risk.OUTAGE, summary, List.of(any, id), steps);
     }
 
     /** Lets {@code lacking} meet a node that it does not know, or knows by another address. */
-    static List<RepairStep> meet(NodeCli node, NodeCli lacking) {
-        return List.of(askForId(node), meetAfterAsking(node, lacking));
+    static List<Repair> meet(NodeCli node, NodeCli lacking) {
+        return List.of(meet(Repair.Kind.MEET, node, lacking));
+    }
+
+    private static Repair meet(Repair.Kind kind, NodeCli node, NodeCli lacking) {
+        String summary = "Let " + lacking.address() + " meet " + node.address() + ".";
+        return Repair.of(
+                kind,
+                summary,
+                Risk.DATA_LOSS,
+                summary,
+                List.of(lacking, node),
+                List.of(askForId(node), meetAfterAsking(node, lacking)));
     }
 
     static RepairStep askForId(NodeCli node) {
         return node.step(Risk.NONE, "Does it return " + node.id() + "?", "CLUSTER MYID");
     }
 
-    static RepairStep meetAfterAsking(NodeCli node, NodeCli lacking) {
+    private static RepairStep meetAfterAsking(NodeCli node, NodeCli lacking) {
         return lacking.step(
                 Risk.DATA_LOSS,
                 "Only if " + node.address() + " returned " + node.id()
@@ -125,7 +166,7 @@ final class MemberRepair {
     }
 
     /** Finds the address of a node for which views have different addresses, and sends it to a node that has another one. */
-    static List<RepairStep> ofAddresses(Collection<ViewFacts> views, NodeId id) {
+    static List<Repair> ofAddresses(Collection<ViewFacts> views, NodeId id) {
         Map<String, NodeCli> addresses = new LinkedHashMap<>();
         for (ViewFacts facts : views) {
             NodeCli node = NodeCli.of(facts, id);
@@ -133,15 +174,14 @@ final class MemberRepair {
                 addresses.putIfAbsent(node.address(), node);
             }
         }
-        List<RepairStep> steps = new ArrayList<>();
-        addresses.values().forEach(node -> steps.add(askForId(node)));
+        List<Repair> repairs = new ArrayList<>();
         for (NodeCli node : addresses.values()) {
             NodeCli lacking = withOtherAddress(views, id, node);
             if (lacking != null) {
-                steps.add(meetAfterAsking(node, lacking));
+                repairs.add(meet(Repair.Kind.MEET_IF_THERE, node, lacking));
             }
         }
-        return steps;
+        return repairs;
     }
 
     /** A node, not the one itself, whose view has another address for it; there it can have failed, because nobody is at that address. */

@@ -3,11 +3,14 @@ package io.clusterwire.nodes.check;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.Endpoint;
 import io.clusterwire.nodes.check.Finding.RepairStep;
+import io.clusterwire.nodes.dump.Observation;
 import io.clusterwire.nodes.internal.ShellWords;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
+import java.util.Collection;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -19,13 +22,13 @@ final class NodeCli {
     final ClusterNode node;
     private final String host;
     private final int port;
-    private final boolean tls;
+    private final String cli;
 
-    private NodeCli(ClusterNode node, String host, int port, boolean tls) {
+    private NodeCli(ClusterNode node, String host, int port, String cli) {
         this.node = node;
         this.host = host;
         this.port = port;
-        this.tls = tls;
+        this.cli = cli;
     }
 
     /** The node with this id; null if it is not healthy or has no address that a command can name. */
@@ -37,7 +40,7 @@ final class NodeCli {
     /** As {@link #of(ViewFacts, NodeId)}. */
     static @Nullable NodeCli of(ViewFacts facts, ClusterNode node) {
         String host = node.host() == null ? node.hostname() : node.host();
-        boolean tls = node.port() == 0 && ViewFacts.tlsPort(node) > 0;
+
         int port = ViewFacts.port(node);
         Endpoint queried = facts.dump.context().queried();
         if (host == null && node.isMyself() && queried != null) {
@@ -47,7 +50,42 @@ final class NodeCli {
         if (host == null || port == 0 || !ViewFacts.isHealthy(node)) {
             return null;
         }
-        return ShellWords.isPrintable(host + node.id()) ? new NodeCli(node, host, port, tls) : null;
+        return ShellWords.isPrintable(host + node.id()) ? new NodeCli(node, host, port, facts.cli) : null;
+    }
+
+    /** The words that reach the nodes: those given, or the program of a prompt; with TLS options if the text shows that they are needed. */
+    static String words(@Nullable String given, Collection<Observation> all) {
+        String cli = given != null
+                ? given
+                : all.stream()
+                        .flatMap(each -> each.program().stream())
+                        .findFirst()
+                        .map(ShellWords::quote)
+                        .orElse("redis-cli");
+        if ((cli + " ").contains(" --tls ")) {
+            return cli;
+        }
+        for (Observation each : all) {
+            if (!each.tlsOptions().isEmpty()) {
+                boolean printable = each.tlsOptions().stream().allMatch(ShellWords::isPrintable);
+                return cli + " "
+                        + (printable
+                                ? each.tlsOptions().stream()
+                                        .map(ShellWords::quotePath)
+                                        .collect(Collectors.joining(" "))
+                                : "--tls");
+            }
+        }
+        boolean onlyTls = all.stream()
+                .flatMap(each -> each.dump().view().stream())
+                .flatMap(view -> view.nodes().stream())
+                .anyMatch(node -> node.port() == 0 && ViewFacts.tlsPort(node) > 0);
+        return onlyTls ? cli + " --tls" : cli;
+    }
+
+    /** The id as a word of a command. */
+    String idWord() {
+        return ShellWords.quote(id().toString());
     }
 
     NodeId id() {
@@ -61,12 +99,12 @@ final class NodeCli {
 
     /** Whether a view has the node at this address. */
     boolean hasAddressOf(ClusterNode known) {
-        return host.equals(known.host()) && port == (tls ? ViewFacts.tlsPort(known) : known.port());
+        return host.equals(known.host()) && port == ViewFacts.port(known);
     }
 
     /** A call of redis-cli with this command. */
     String call(String command) {
-        return "redis-cli -h " + ShellWords.quote(host) + " -p " + port + (tls ? " --tls " : " ") + command;
+        return cli + " -h " + ShellWords.quote(host) + " -p " + port + " " + command;
     }
 
     RepairStep step(RepairStep.Risk risk, String note, String command) {
@@ -80,12 +118,11 @@ final class NodeCli {
                 + (busPort > 0 && busPort != port + BUS_PORT_OFFSET ? " " + busPort : "");
     }
 
-    /** A call for each of several slots; {@code $slot} is the slot in {@code command}. */
-    String callForEach(SlotSet slots, String command) {
-        String call = call(command);
+    /** Commands for each of several slots; the function gets the shell word for the slot. */
+    static String forEach(SlotSet slots, UnaryOperator<String> commands) {
         return slots.size() == 1
-                ? call.replace("$slot", slots.toString())
-                : "for slot in " + shellWords(slots) + "; do " + call + "; done";
+                ? commands.apply(slots.toString())
+                : "for slot in " + shellWords(slots) + "; do " + commands.apply("$slot") + "; done";
     }
 
     /** Counts the keys that the node has in these slots. */

@@ -2,6 +2,7 @@ package io.clusterwire.nodes.check;
 
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterNode.OpenSlot;
+import io.clusterwire.nodes.NodeRole;
 import io.clusterwire.nodes.check.Finding.Severity;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
@@ -59,7 +60,10 @@ final class OpenSlotAgreementCheck {
             if (node.isMyself() && ViewFacts.hasLines(facts.format())) {
                 queried.add(node.id());
             }
-            NodeId marked = SlotCheck.markedNode(facts, node).id();
+            if (node.role() == NodeRole.REPLICA) {
+                continue; // Its marks can be left over: only those of primaries make a move.
+            }
+            NodeId marked = node.id();
             for (OpenSlot open : node.migrating()) {
                 add(migrating, new Move(marked, open.node()), open);
             }

@@ -3,9 +3,10 @@ package io.clusterwire.nodes.check;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.check.Finding.Severity;
 import io.clusterwire.slot.NodeId;
-import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,16 +35,17 @@ final class OwnerAgreementCheck {
     }
 
     void run() {
+        int[] bounds = bounds();
         List<@Nullable NodeId[]> owners = new ArrayList<>();
-        views.forEach(facts -> owners.add(ViewDiff.owners(facts.view)));
+        views.forEach(facts -> owners.add(owners(facts, bounds)));
         Map<List<@Nullable NodeId>, SlotSet.Builder> differing = new LinkedHashMap<>();
-        for (int slot = 0; slot < SlotHash.SLOT_COUNT; slot++) {
-            if (differ(owners, slot)) {
+        for (int run = 0; run < bounds.length - 1; run++) {
+            if (differ(owners, run)) {
                 List<@Nullable NodeId> named = new ArrayList<>(owners.size());
                 for (@Nullable NodeId[] view : owners) {
-                    named.add(view[slot]);
+                    named.add(view[run]);
                 }
-                differing.computeIfAbsent(named, key -> SlotSet.builder()).add(slot);
+                differing.computeIfAbsent(named, key -> SlotSet.builder()).addRange(bounds[run], bounds[run + 1] - 1);
             }
         }
         for (Map.Entry<List<@Nullable NodeId>, SlotSet.Builder> each : differing.entrySet()) {
@@ -51,15 +53,44 @@ final class OwnerAgreementCheck {
         }
     }
 
+    /** The slots at which the owner changes in some view, ascending. */
+    private int[] bounds() {
+        BitSet bounds = new BitSet();
+        for (ViewFacts facts : views) {
+            for (ClusterNode node : facts.view.nodes()) {
+                for (int i = 0; i < node.slotRangeCount(); i++) {
+                    bounds.set(node.firstSlot(i));
+                    bounds.set(node.lastSlot(i) + 1);
+                }
+            }
+        }
+        return bounds.stream().toArray();
+    }
+
+    /** The first owner of each run of slots between two bounds. */
+    private static @Nullable NodeId[] owners(ViewFacts facts, int[] bounds) {
+        @Nullable NodeId[] owners = new NodeId[bounds.length];
+        for (ClusterNode node : facts.view.nodes()) {
+            for (int i = 0; i < node.slotRangeCount(); i++) {
+                for (int run = Arrays.binarySearch(bounds, node.firstSlot(i)); bounds[run] <= node.lastSlot(i); run++) {
+                    if (owners[run] == null) {
+                        owners[run] = node.id();
+                    }
+                }
+            }
+        }
+        return owners;
+    }
+
     /** The slots that every owner named by a view denies in its own view: clients are redirected in a loop. */
     SlotSet disownedSlots() {
         return disowned.build();
     }
 
-    private static boolean differ(List<@Nullable NodeId[]> owners, int slot) {
-        NodeId first = owners.get(0)[slot];
+    private static boolean differ(List<@Nullable NodeId[]> owners, int run) {
+        NodeId first = owners.get(0)[run];
         for (@Nullable NodeId[] view : owners) {
-            if (!Objects.equals(view[slot], first)) {
+            if (!Objects.equals(view[run], first)) {
                 return true;
             }
         }

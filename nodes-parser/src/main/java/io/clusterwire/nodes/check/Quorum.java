@@ -18,12 +18,14 @@ final class Quorum {
     final SlotSet slots;
 
     private final boolean known;
+    private final boolean alone;
 
     Quorum(ViewFacts facts) {
         boolean hidden = facts.lacksReplies()
                 && facts.unlisted.isEmpty()
                 && !facts.missingSlots().isEmpty();
         known = ViewFacts.showsVoters(facts.format()) && !facts.lacksLines && !hidden;
+        alone = facts.view.nodes().size() < 2;
         SlotSet.Builder lost = SlotSet.builder();
         for (ClusterNode node : facts.view.nodes()) {
             if (node.role() != NodeRole.PRIMARY || node.slotRangeCount() == 0) {
@@ -61,6 +63,6 @@ final class Quorum {
 
     /** Whether the loss of one more voter stops elections and writes. */
     boolean isAtRisk() {
-        return known && voters() > 1 && reachable.size() == needed();
+        return known && !alone && reachable.size() == needed();
     }
 }

@@ -2,15 +2,18 @@ package io.clusterwire.nodes.check;
 
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.TopologyFormat;
-import io.clusterwire.nodes.check.Finding.RepairStep;
 import io.clusterwire.slot.NodeId;
+import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -25,27 +28,96 @@ final class Repairs {
     /** The views from which repairs can be derived, in their order. */
     private final Set<ViewFacts> views = new LinkedHashSet<>();
 
-    private final Map<ViewFacts, ViewRepairs> repairs = new HashMap<>();
+    /** The repairs that findings have got, by kind and subject. */
+    private final Map<List<Object>, Repair> chosen = new LinkedHashMap<>();
+    /** Each node in the first view in which it is healthy and has an address. */
+    private final Map<NodeId, NodeCli> reachable = new HashMap<>();
+    /** The former ids of stray nodes. */
+    private final Set<NodeId> replaced = new HashSet<>();
+    /** Nodes that slots are being moved to: they are no spare nodes. */
+    private final Set<NodeId> targets = new HashSet<>();
+
+    private final ReplicationCheck replication;
+    private final Map<Integer, Optional<NodeId>> namedOwners = new HashMap<>();
+    private final Map<NodeId, List<Repair>> strays;
+    private final List<Repair> spreading;
+    /** The slots that nodes claim in their own views. */
+    private final SlotSet claimed;
     /** Nodes that have printed a view themselves. */
     private final Set<NodeId> alive = new HashSet<>();
     /** Nodes that some view shows as healthy or as owners of slots: they are never forgotten. */
     private final Set<NodeId> inUse = new HashSet<>();
 
-    /** Repairs for the findings about these views. */
-    Repairs(Collection<ViewFacts> all) {
-        for (ViewFacts facts : all) {
+    /** Repairs for the findings about these views; {@code spreading} repairs the placement. */
+    Repairs(ViewGroup group, ReplicationCheck replication, List<Repair> spreading) {
+        this.replication = replication;
+        this.spreading = spreading;
+        SlotSet.Builder own = SlotSet.builder();
+        for (ViewFacts facts : group.current) {
             if (facts.format() == TopologyFormat.NODES) {
-                facts.view.myself().map(ClusterNode::id).ifPresent(alive::add);
+                facts.view.myself().ifPresent(node -> {
+                    alive.add(node.id());
+                    own.addAll(node.slots());
+                    node.migrating().forEach(open -> targets.add(open.node()));
+                    if (!node.importing().isEmpty()) {
+                        targets.add(node.id());
+                    }
+                });
             }
             facts.view.nodes().stream()
                     .filter(node -> node.slotRangeCount() > 0 || ViewFacts.isHealthy(node))
                     .map(ClusterNode::id)
                     .forEach(inUse::add);
         }
-        all.stream().filter(Repairs::allowsRepair).forEach(views::add);
+        claimed = own.build();
+        group.current.stream().filter(Repairs::allowsRepair).forEach(views::add);
+        views.forEach(facts -> facts.view
+                .nodes()
+                .forEach(node -> reachable.computeIfAbsent(node.id(), id -> NodeCli.of(facts, node))));
+        group.strays.stream()
+                .map(Strays.Stray::former)
+                .filter(Objects::nonNull)
+                .forEach(former -> replaced.add(former.id()));
+        reachable.keySet().removeAll(replaced);
+        strays = StrayRepair.of(group.strays, alive, replication);
     }
 
-    private static boolean allowsRepair(ViewFacts facts) {
+    /** The repairs that findings have got, in the order to run them. */
+    List<Diagnosis.Action> actions() {
+        return chosen.values().stream()
+                .sorted(Comparator.comparing(Repair::kind))
+                .map(Repair::action)
+                .toList();
+    }
+
+    private Finding choose(Finding finding, List<Repair> repairs) {
+        repairs.forEach(repair -> chosen.putIfAbsent(List.of(repair.kind(), repair.subject()), repair));
+        return finding.with(
+                repairs.stream().flatMap(repair -> repair.steps().stream()).toList());
+    }
+
+    /** A finding about differences between views, with its commands. */
+    Finding addTo(Finding finding) {
+        return finding.nodes().isEmpty() ? finding : choose(finding, between(finding));
+    }
+
+    /** The findings about one view, with their commands. The first one about placement has those for all. */
+    List<Finding> addTo(ViewFacts facts, List<Finding> findings) {
+        if (!views.contains(facts) || findings.isEmpty()) {
+            return findings;
+        }
+        ViewRepairs view = new ViewRepairs(
+                new FailoverRepair(facts, alive, replication),
+                new MemberRepair(facts, replaced),
+                new SlotRepair(facts));
+        Finding placement =
+                findings.stream().filter(PlacementRepair::repairs).findFirst().orElse(null);
+        return findings.stream()
+                .map(finding -> choose(finding, finding.equals(placement) ? spreading : of(facts, view, finding)))
+                .toList();
+    }
+
+    static boolean allowsRepair(ViewFacts facts) {
         return !facts.isExtract()
                 && facts.format() != TopologyFormat.CLIENT
                 && facts.format() != TopologyFormat.CLUSTER_PLAN
@@ -53,38 +125,36 @@ final class Repairs {
     }
 
     /** The commands for a finding about one view. */
-    List<RepairStep> of(ViewFacts facts, Finding finding) {
+    private List<Repair> of(ViewFacts facts, ViewRepairs view, Finding finding) {
         boolean aboutANode = !finding.nodes().isEmpty();
         if (finding.severity() == Finding.Severity.INFO
-                || !views.contains(facts)
                 || !(aboutANode || finding.code().equals(Finding.UNCOVERED_SLOTS))) {
             return List.of();
         }
-        ViewRepairs view = repairs.computeIfAbsent(
-                facts,
-                key -> new ViewRepairs(
-                        new FailoverRepair(facts, alive), new MemberRepair(facts), new SlotRepair(facts)));
+
         FailoverRepair failover = view.failover;
         MemberRepair members = view.members;
         SlotRepair slots = view.slots;
         return switch (finding.code()) {
             case Finding.QUORUM_LOST -> failover.ofQuorum();
-            case Finding.FAILED_PRIMARY -> failover.ofPrimary(finding.nodes().get(0));
+            case Finding.FAILED_PRIMARY -> promote(finding.nodes().get(0), failover);
             case Finding.NO_ADDRESS -> ofNoAddress(facts, finding, failover, members);
             case Finding.UNCOVERED_SLOTS -> {
-                List<RepairStep> promotion = failover.ofUnlistedPrimaries();
-                yield promotion.isEmpty() && !facts.quorum.isLost() ? slots.ofUnowned(finding.slots()) : promotion;
+                List<Repair> promotion = failover.ofUnlistedPrimaries();
+                yield promotion.isEmpty() && !facts.quorum.isLost() ? ofUnowned(finding.slots(), slots) : promotion;
             }
             case Finding.OPEN_SLOT -> slots.ofOpen(finding);
-            case Finding.NO_REPLICA -> members.ofMissingReplica(finding.nodes().get(0));
+            case Finding.NO_REPLICA ->
+                members.ofMissingReplica(finding.nodes().get(0)).stream()
+                        .filter(repair -> !targets.contains(repair.subject()))
+                        .toList();
             case Finding.REPLICA_OF_REPLICA -> members.ofChain(finding.nodes().get(0));
             case Finding.FAILED_MEMBER -> forget(finding.nodes().get(0), members);
             default -> List.of();
         };
     }
 
-    private List<RepairStep> ofNoAddress(
-            ViewFacts facts, Finding finding, FailoverRepair failover, MemberRepair members) {
+    private List<Repair> ofNoAddress(ViewFacts facts, Finding finding, FailoverRepair failover, MemberRepair members) {
         NodeId id = finding.nodes().get(0);
         boolean lost = facts.view
                 .node(id)
@@ -93,21 +163,44 @@ final class Repairs {
         if (!lost) {
             return List.of(); // CLUSTER SLOTS and SHARDS: the node has no port of the kind that was asked for.
         }
-        NodeCli elsewhere = reach(id);
+        NodeCli elsewhere = reachable.get(id);
         NodeCli asked = queried(facts);
         if (elsewhere != null && asked != null) {
             return MemberRepair.meet(elsewhere, asked);
         }
-        return finding.slots().isEmpty() ? forget(id, members) : failover.ofPrimary(id);
+        return finding.slots().isEmpty() ? forget(id, members) : promote(id, failover);
     }
 
-    private List<RepairStep> forget(NodeId id, MemberRepair members) {
-        return inUse.contains(id) ? List.of() : members.forget(id);
+    private List<Repair> promote(NodeId primary, FailoverRepair failover) {
+        return chosen.containsKey(List.<Object>of(Repair.Kind.RESTORE, primary))
+                ? List.of()
+                : failover.ofPrimary(primary);
+    }
+
+    /** Slots that a node claims in its own view need no new owner, and those of a failed owner need a failover. */
+    private List<Repair> ofUnowned(SlotSet unowned, SlotRepair slots) {
+        SlotSet free = unowned.minus(claimed);
+        if (free.isEmpty()) {
+            return List.of();
+        }
+        Optional<NodeId> named = namedOwners.computeIfAbsent(
+                free.nextSet(0),
+                slot -> views.stream()
+                        .map(facts -> facts.owner(slot))
+                        .filter(Objects::nonNull)
+                        .map(ClusterNode::id)
+                        .findFirst());
+        return slots.ofUnowned(free, named.orElse(null));
+    }
+
+    private List<Repair> forget(NodeId id, MemberRepair members) {
+        return inUse.contains(id) || replaced.contains(id) ? List.of() : members.forget(id);
     }
 
     /** The commands for a finding about differences between views. */
-    List<RepairStep> of(Finding finding) {
+    private List<Repair> between(Finding finding) {
         return switch (finding.code()) {
+            case Finding.STRAY_NODE -> strays.getOrDefault(finding.nodes().get(0), List.of());
             case Finding.MEMBER_MISSING -> ofMissing(finding);
             case Finding.ADDRESS_DIFFERS ->
                 MemberRepair.ofAddresses(views, finding.nodes().get(0));
@@ -116,8 +209,8 @@ final class Repairs {
         };
     }
 
-    private List<RepairStep> ofMissing(Finding finding) {
-        NodeCli missing = reach(finding.nodes().get(0));
+    private List<Repair> ofMissing(Finding finding) {
+        NodeCli missing = reachable.get(finding.nodes().get(0));
         for (ViewFacts facts : views) {
             NodeCli asked = facts.isMember(finding.nodes().get(0)) ? null : queried(facts);
             if (asked != null && missing != null) {
@@ -127,7 +220,7 @@ final class Repairs {
         return List.of();
     }
 
-    private List<RepairStep> ofOwners(Finding finding) {
+    private List<Repair> ofOwners(Finding finding) {
         for (NodeId owner : finding.nodes()) {
             boolean denies = views.stream()
                     .flatMap(facts -> facts.view.myself().stream())
@@ -137,7 +230,7 @@ final class Repairs {
             }
         }
         List<@Nullable NodeCli> owners = new ArrayList<>();
-        finding.nodes().forEach(owner -> owners.add(reach(owner)));
+        finding.nodes().forEach(owner -> owners.add(reachable.get(owner)));
         return finding.nodes().size() == 2
                 ? SlotRepair.ofOwners(owners.get(0), owners.get(1), finding.slots())
                 : List.of();
@@ -146,16 +239,5 @@ final class Repairs {
     /** The node that printed a view. */
     static @Nullable NodeCli queried(ViewFacts facts) {
         return facts.view.myself().map(node -> NodeCli.of(facts, node)).orElse(null);
-    }
-
-    /** The node in the first view in which it is healthy and has an address. */
-    private @Nullable NodeCli reach(NodeId id) {
-        for (ViewFacts facts : views) {
-            NodeCli node = NodeCli.of(facts, id);
-            if (node != null) {
-                return node;
-            }
-        }
-        return null;
     }
 }

@@ -10,8 +10,12 @@ import io.clusterwire.nodes.ClusterNode.OpenSlot;
 import io.clusterwire.nodes.NodeRole;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,11 +23,18 @@ import org.jspecify.annotations.Nullable;
 final class SlotCheck {
     static final String MIGRATING = "migrating";
     static final String IMPORTING = "importing";
+    /** The detail of an open slot that only a replica has marked: the id of its primary. */
+    static final String AT_REPLICA = "replicaOf";
+
+    static final String ALONE =
+            " This node knows no other node: the cluster was never formed, or the node lost its nodes.conf. Check it together with the other nodes: see clusterwire nodes collect.";
 
     private final ViewFacts facts;
     private final Findings findings;
+    private final Map<NodeId, ClusterNode> ownLines;
 
-    SlotCheck(ViewFacts facts, Findings findings) {
+    SlotCheck(ViewFacts facts, Map<NodeId, ClusterNode> ownLines, Findings findings) {
+        this.ownLines = ownLines;
         this.facts = facts;
         this.findings = findings;
     }
@@ -45,21 +56,45 @@ final class SlotCheck {
                         () -> "Replica " + name(node) + " owns " + Findings.slots(node.slots()) + ".";
                 findings.add(ERROR, Finding.SLOTS_ON_REPLICA, node, true, message);
             }
-            node.migrating().forEach(open -> reportOpen(node, open, MIGRATING));
-            node.importing().forEach(open -> reportOpen(node, open, IMPORTING));
+            reportOpen(node, ClusterNode::migrating, MIGRATING);
+            reportOpen(node, ClusterNode::importing, IMPORTING);
         }
     }
 
     private void checkUnowned() {
         SlotSet unowned = facts.unownedSlots();
         if (!unowned.isEmpty()) {
-            String message = sentence(unowned, "has", "have") + "no owner.";
+            String message = sentence(unowned, "has", "have") + "no owner." + (facts.isAlone() ? ALONE : "");
             findings.add(ERROR, Finding.UNCOVERED_SLOTS, List.of(), unowned, message);
         }
     }
 
-    private void reportOpen(ClusterNode shownBy, OpenSlot open, String direction) {
-        ClusterNode node = markedNode(facts, shownBy);
+    /** From Valkey 8.0 on a replica also shows the marks of its primary. Any replica can have one from its own time as a primary. */
+    private void reportOpen(ClusterNode node, Function<ClusterNode, List<OpenSlot>> marks, String direction) {
+        NodeId primaryId = ViewFacts.primaryId(node);
+        if (primaryId == null || marks.apply(node).isEmpty()) {
+            marks.apply(node).forEach(open -> reportMove(node, open, direction));
+            return;
+        }
+        ClusterNode primary = ownLines.get(primaryId);
+        Set<OpenSlot> confirmed = primary == null ? Set.of() : new HashSet<>(marks.apply(primary));
+        for (OpenSlot open : marks.apply(node)) {
+            if (primary != null && confirmed.contains(open)) {
+                reportMove(primary, open, direction);
+                continue;
+            }
+            SlotSet slots = SlotSet.ofRange(open.slots().first(), open.slots().last());
+            String message = sentence(slots, "is", "are") + "marked as " + direction + " at replica " + name(node)
+                    + (primary == null ? "; the text lacks the view of its primary " : ", and not at its primary ")
+                    + name(facts, primaryId) + ".";
+            Map<String, @Nullable Object> details = new LinkedHashMap<>();
+            details.put(Finding.DETAIL_DIRECTION, direction);
+            details.put(AT_REPLICA, primaryId);
+            findings.add(WARNING, Finding.OPEN_SLOT, List.of(node.id(), open.node()), slots, message, details);
+        }
+    }
+
+    private void reportMove(ClusterNode node, OpenSlot open, String direction) {
         boolean leaving = direction.equals(MIGRATING);
         SlotSet slots = SlotSet.ofRange(open.slots().first(), open.slots().last());
         String peer = Findings.name(facts, open.node());
@@ -67,11 +102,5 @@ final class SlotCheck {
                 + (leaving ? name(node) + " to " + peer : peer + " to " + name(node)) + ".";
         Map<String, @Nullable Object> details = Map.of(Finding.DETAIL_DIRECTION, direction);
         findings.add(WARNING, Finding.OPEN_SLOT, List.of(node.id(), open.node()), slots, message, details);
-    }
-
-    /** The node whose slots are open: from Valkey 8.0 on a replica also shows the open slots of its primary. */
-    static ClusterNode markedNode(ViewFacts facts, ClusterNode shownBy) {
-        NodeId primary = ViewFacts.primaryId(shownBy);
-        return primary == null ? shownBy : facts.view.node(primary).orElse(shownBy);
     }
 }

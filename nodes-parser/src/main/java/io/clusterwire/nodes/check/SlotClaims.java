@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 
 /**
  * Finds the slots of a view that several members own, grouped by their owners. The work is linear in the size of the view: owners enter and leave
@@ -61,6 +62,9 @@ final class SlotClaims {
 
     /** Calls {@code action} for each group of slots that several members own, with the owners ascending. */
     void forEachContested(BiConsumer<List<NodeId>, SlotSet> action) {
+        if (IntStream.range(1, starts.length).allMatch(i -> starts[i] >> Integer.SIZE >= ends[i - 1] >> Integer.SIZE)) {
+            return;
+        }
         Map<Long, Group> groups = new LinkedHashMap<>();
         BitSet current = new BitSet();
         BitSet contesting = new BitSet();

@@ -23,11 +23,11 @@ final class SlotRepair {
         this.facts = facts;
     }
 
-    /** Gives slots without an owner to the node that has their keys. */
-    List<RepairStep> ofUnowned(SlotSet slots) {
-        // Either the cluster was never created, or the owner did not reply to the tool: servers refuse to give its
-        // slots away.
-        if (!facts.hasOwners() || facts.lacksReplies()) {
+    /** Gives slots without an owner to the node that has their keys; without keys to {@code named}, their owner in other views. */
+    List<Repair> ofUnowned(SlotSet slots, @Nullable NodeId named) {
+        // The cluster was never created; or the owner did not reply to the tool, and servers refuse to give its
+        // slots away; or the node has lost its cluster, and would become a second one.
+        if (!facts.hasOwners() || facts.lacksReplies() || facts.isAlone()) {
             return List.of();
         }
         List<NodeCli> nodes = facts.view.nodes().stream()
@@ -36,7 +36,7 @@ final class SlotRepair {
                 .sorted(Comparator.comparing(NodeCli::id))
                 .toList();
         NodeCli primary = nodes.stream()
-                .filter(cli -> cli.node.role() == NodeRole.PRIMARY)
+                .filter(cli -> cli.node.role() == NodeRole.PRIMARY && (named == null || named.equals(cli.id())))
                 .findFirst()
                 .orElse(null);
         if (primary == null) {
@@ -51,54 +51,87 @@ final class SlotRepair {
                 "Send this to the node that has the keys; to this one only if none has any. If the former owner is"
                         + " started later, the keys of one side are lost: look for it and for its replicas first.",
                 "CLUSTER ADDSLOTS " + NodeCli.shellWords(slots)));
-        return steps;
+        String summary = "Give " + Findings.slots(slots) + " to the primary that has the keys; without keys to "
+                + primary.address() + ".";
+        return List.of(Repair.of(Repair.Kind.ASSIGN, slots, Risk.DATA_LOSS, summary, List.of(primary, slots), steps));
     }
 
     /** Finishes or cancels the move of an open slot. */
-    List<RepairStep> ofOpen(Finding finding) {
+    List<Repair> ofOpen(Finding finding) {
         ClusterNode queried = facts.view.myself().orElse(null);
         if (finding.nodes().size() < 2 || queried == null || queried.role() == NodeRole.REPLICA) {
             return List.of(); // The peer is unknown, or a replica shows the marks of its primary.
         }
         boolean leaving = SlotCheck.MIGRATING.equals(finding.details().get(Finding.DETAIL_DIRECTION));
         NodeCli marked = NodeCli.of(facts, finding.nodes().get(0));
-        NodeCli peer = NodeCli.of(facts, finding.nodes().get(1));
-        if (!leaving && marked != null && marked.node.slots().containsAll(finding.slots())) {
+        SlotSet slots = finding.slots();
+        if (!leaving && marked != null && marked.node.slots().containsAll(slots)) {
             String note = "The node imports a slot that it owns: only the mark is removed.";
-            return List.of(step(marked, finding.slots(), Risk.NONE, note, "STABLE"));
+            String summary = "Remove the mark of " + Findings.slots(slots) + " at the owner, " + marked.address() + ".";
+            return List.of(Repair.of(
+                    Repair.Kind.UNMARK,
+                    slots,
+                    Risk.NONE,
+                    summary,
+                    List.of(marked, slots),
+                    List.of(step(marked, slots, Risk.NONE, note, "STABLE"))));
         }
-        return leaving ? move(marked, peer, finding.slots()) : move(peer, marked, finding.slots());
+        // After a failover the mark still names the former primary.
+        NodeId named = finding.nodes().get(1);
+        if (leaving) {
+            return move(
+                    marked,
+                    NodeCli.of(
+                            facts,
+                            facts.view.node(named).map(ViewFacts::primaryId).orElse(named)),
+                    slots);
+        }
+        ClusterNode owner = facts.owner(slots.nextSet(0));
+        return move(NodeCli.of(facts, owner == null ? named : owner.id()), marked, slots);
     }
 
-    private static List<RepairStep> move(@Nullable NodeCli source, @Nullable NodeCli target, SlotSet slots) {
-        if (source == null || target == null) {
+    /** Each command tests its own condition: the target accepts a slot at any time, and the source then deletes its keys. */
+    private static List<Repair> move(@Nullable NodeCli source, @Nullable NodeCli target, SlotSet slots) {
+        if (source == null || target == null || source.id().equals(target.id())) {
             return List.of();
         }
-        String owner = ShellWords.quote(target.id().toString());
-        String finish =
-                "If the source has no keys: finish the move. Run this at the source first, and at the target only"
-                        + " after it returned OK.";
-        String cancel =
-                "If the source has keys and the target has none: cancel the move. Count again right before, because"
-                        + " new keys are created at the target.";
-        return List.of(
+        String owner = "NODE " + target.idWord();
+        String finish = NodeCli.forEach(
+                slots, slot -> setSlot(source, slot, owner) + " | grep ^OK && " + setSlot(target, slot, owner));
+        String cancel = NodeCli.forEach(
+                slots,
+                slot -> target.call("CLUSTER COUNTKEYSINSLOT " + slot) + " | grep -qx 0 && "
+                        + setSlot(source, slot, "STABLE") + " && " + setSlot(target, slot, "STABLE"));
+        List<RepairStep> steps = List.of(
                 source.countKeys(slots, "The keys at the source. Do nothing while a tool is still moving the slot."),
                 target.countKeys(
-                        slots,
-                        "The keys at the target. If both have keys, move the rest with GETKEYSINSLOT and MIGRATE, then"
-                                + " count again."),
-                step(source, slots, Risk.OUTAGE, finish, "NODE " + owner),
-                step(target, slots, Risk.OUTAGE, finish, "NODE " + owner),
-                step(source, slots, Risk.DATA_LOSS, cancel, "STABLE"),
-                step(target, slots, Risk.DATA_LOSS, cancel, "STABLE"));
+                        slots, "The keys at the target. If both have keys, the script of --repair moves the rest."),
+                new RepairStep(finish, Risk.OUTAGE, "If the source has no keys: finish the move."),
+                new RepairStep(
+                        cancel,
+                        Risk.DATA_LOSS,
+                        "If the source has keys and the target has none: cancel the move. A key that is created at this moment becomes unreachable."));
+        String summary = "Finish the move of " + Findings.slots(slots) + " from " + source.address() + " to "
+                + target.address() + ", with all keys.";
+        return List.of(Repair.of(
+                Repair.Kind.FINISH_MOVE,
+                List.of(slots, target.id()),
+                Risk.OUTAGE,
+                summary,
+                List.of(source, target, slots),
+                steps));
+    }
+
+    private static String setSlot(NodeCli node, String slot, String state) {
+        return node.call("CLUSTER SETSLOT " + slot + " " + state);
     }
 
     private static RepairStep step(NodeCli node, SlotSet slots, Risk risk, String note, String state) {
-        return new RepairStep(node.callForEach(slots, "CLUSTER SETSLOT $slot " + state), risk, note);
+        return new RepairStep(NodeCli.forEach(slots, slot -> setSlot(node, slot, state)), risk, note);
     }
 
     /** Gives slots that each of two nodes ascribes to the other to the one that has the keys. */
-    static List<RepairStep> ofOwners(@Nullable NodeCli one, @Nullable NodeCli other, SlotSet slots) {
+    static List<Repair> ofOwners(@Nullable NodeCli one, @Nullable NodeCli other, SlotSet slots) {
         if (one == null || other == null) {
             return List.of();
         }
@@ -108,7 +141,9 @@ final class SlotRepair {
         }
         steps.addAll(claim(one, other.id(), slots));
         steps.addAll(claim(other, one.id(), slots));
-        return steps;
+        String summary = "Give " + Findings.slots(slots) + " to " + one.address() + " or " + other.address()
+                + ", whichever has the keys.";
+        return List.of(Repair.of(Repair.Kind.CLAIM, slots, Risk.DATA_LOSS, summary, List.of(one, other, slots), steps));
     }
 
     /** The mark makes the node take a new epoch, which all nodes accept at once. */

@@ -14,6 +14,8 @@ import java.util.OptionalInt;
 final class StateSummary {
     private final SlotSet disowned;
     private State state = State.UNKNOWN;
+    private boolean unread;
+    private boolean warned;
     private OptionalInt notServed = OptionalInt.empty();
 
     /** A summary without views; slots that are {@code disowned} are not served, whatever single views show. */
@@ -27,6 +29,8 @@ final class StateSummary {
         if (count.orElse(-1) > notServed.orElse(-1)) {
             notServed = count;
         }
+        unread |= facts.dump.hasUnreadText();
+        warned |= warns(findings);
         State one = stateOf(facts, count.orElse(0), findings);
         if (one.compareTo(state) < 0) {
             state = one;
@@ -64,12 +68,14 @@ final class StateSummary {
             return State.DOWN;
         }
         boolean incomplete = facts.isExtract() || facts.format() == TopologyFormat.CLIENT;
-        if (facts.view.nodes().isEmpty()
+        ClusterInfo info = facts.info();
+        boolean members = !facts.view.nodes().isEmpty();
+        if (!(members || (info != null && info.isOk()))
                 || facts.format() == TopologyFormat.CLUSTER_PLAN
-                || (incomplete && !facts.missingSlots().isEmpty())) {
+                || (members && incomplete && !facts.missingSlots().isEmpty())) {
             return State.UNKNOWN;
         }
-        if (findings.stream().anyMatch(finding -> finding.severity() != Severity.INFO)) {
+        if (warns(findings)) {
             return State.DEGRADED;
         }
         return facts.format() == TopologyFormat.SLOTS ? State.UNKNOWN : State.OK;
@@ -77,8 +83,17 @@ final class StateSummary {
 
     /** The state of the cluster, given the findings about differences between the views. */
     State state(List<Finding> viewChecks) {
-        boolean differing = viewChecks.stream().anyMatch(finding -> finding.severity() != Severity.INFO);
-        return state == State.OK && differing ? State.DEGRADED : state;
+        if (state != State.OK) {
+            return state;
+        }
+        if (warned || warns(viewChecks)) {
+            return State.DEGRADED;
+        }
+        return unread ? State.UNKNOWN : State.OK;
+    }
+
+    private static boolean warns(List<Finding> findings) {
+        return findings.stream().anyMatch(finding -> finding.severity() != Severity.INFO);
     }
 
     /** The greatest number of slots that a view shows as not served; empty if none shows any. */

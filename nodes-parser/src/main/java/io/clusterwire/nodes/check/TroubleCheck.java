@@ -1,5 +1,6 @@
 package io.clusterwire.nodes.check;
 
+import io.clusterwire.nodes.ClusterInfo;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.Endpoint;
 import io.clusterwire.nodes.check.Finding.Severity;
@@ -20,13 +21,17 @@ final class TroubleCheck {
     private final Set<NodeId> troubled = new HashSet<>();
     private final Set<NodeId> unknownPrimaries = new HashSet<>();
     private final SlotSet open;
+    private final Set<String> troubledAddresses = new HashSet<>();
 
     /** Knows all other findings of the run. */
-    TroubleCheck(List<Finding> others) {
+    TroubleCheck(List<Finding> others, List<ViewFacts> views) {
         SlotSet.Builder slots = SlotSet.builder();
         for (Finding finding : others) {
             codes.add(finding.code());
-            if (finding.severity() != Severity.INFO) {
+            boolean aboutRisk = finding.details().containsKey(Finding.DETAIL_PLACE)
+                    || finding.code().equals(Finding.NO_REPLICA)
+                    || finding.code().equals(Finding.QUORUM_AT_RISK);
+            if (finding.severity() != Severity.INFO && !aboutRisk) {
                 troubled.addAll(finding.nodes());
             }
             if (finding.code().equals(Finding.UNKNOWN_PRIMARY)
@@ -38,6 +43,11 @@ final class TroubleCheck {
             }
         }
         open = slots.build();
+        views.stream()
+                .flatMap(facts -> facts.view.nodes().stream())
+                .filter(node -> troubled.contains(node.id()))
+                .forEach(node -> troubledAddresses.add(
+                        Endpoint.of(node.host(), node.port()).toString()));
     }
 
     /** Adds what lines of a tool report about open slots and about a truncated file. */
@@ -74,13 +84,17 @@ final class TroubleCheck {
     }
 
     /** Adds the lines of one view that nothing explains; equal lines once. */
-    void addUnexplained(ViewFacts facts, Findings findings) {
-        List<Trouble> troubles = troubles(facts);
-        Map<String, NodeId> nodes = troubles.isEmpty() ? Map.of() : byAddress(facts);
+    void addUnexplained(ViewFacts facts, boolean stray, Findings findings) {
         Set<String> texts = new HashSet<>();
-        for (Trouble trouble : troubles) {
-            if (texts.add(trouble.text()) && !isExplained(trouble, nodes)) {
-                String message = "The input reports: \"" + trouble.text() + "\"." + advice(trouble.kind());
+        for (Trouble trouble : troubles(facts)) {
+            boolean down = trouble.kind() == Trouble.Kind.CLUSTER_DOWN;
+            if (texts.add(trouble.text()) && !isExplained(trouble) && !(stray && down)) {
+                ClusterInfo info = facts.info();
+                boolean alone = down
+                        && info != null
+                        && info.number("cluster_known_nodes").orElse(0) == 1;
+                String message = "The input reports: \"" + trouble.text() + "\"."
+                        + (alone ? SlotCheck.ALONE : advice(trouble.kind()));
                 Severity severity = severity(trouble.kind());
                 findings.add(severity, Finding.REPORTED_TROUBLE, List.of(), SlotSet.EMPTY, message, line(trouble));
             }
@@ -105,7 +119,7 @@ final class TroubleCheck {
         return details;
     }
 
-    private boolean isExplained(Trouble trouble, Map<String, NodeId> nodes) {
+    private boolean isExplained(Trouble trouble) {
         return switch (trouble.kind()) {
             case DISAGREEMENT -> codes.contains(Finding.SLOT_OWNER_DIFFERS);
             case CLUSTER_DOWN, UNCOVERED_SLOTS ->
@@ -115,7 +129,7 @@ final class TroubleCheck {
             case IMPORTING_SLOTS, MIGRATING_SLOTS, OPEN_SLOTS ->
                 !trouble.slots().isEmpty() && open.containsAll(trouble.slots());
             case UNKNOWN_PRIMARY -> trouble.primary() != null && unknownPrimaries.contains(trouble.primary());
-            case UNREACHABLE -> troubled.contains(nodes.get(String.valueOf(trouble.node())));
+            case UNREACHABLE -> troubledAddresses.contains(String.valueOf(trouble.node()));
             case TRUNCATED -> true;
             case ERROR, WARNING, NOT_JOINED -> false;
         };
@@ -131,8 +145,7 @@ final class TroubleCheck {
     private static String advice(Trouble.Kind kind) {
         return switch (kind) {
             case CLUSTER_DOWN, UNCOVERED_SLOTS -> " Check the output of CLUSTER NODES to find out why.";
-            case DISAGREEMENT ->
-                " Check CLUSTER NODES of all nodes together: redis-cli --cluster call HOST:PORT cluster nodes.";
+            case DISAGREEMENT -> " Check CLUSTER NODES of all nodes together: see clusterwire nodes collect.";
             case NOT_JOINED ->
                 " The nodes do not reach each other: check that the bus ports (client port + 10000) are open and that"
                         + " the nodes announce addresses that the others can reach.";

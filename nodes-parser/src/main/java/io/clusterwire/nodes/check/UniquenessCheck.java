@@ -99,6 +99,17 @@ final class UniquenessCheck {
                 || (host.startsWith("127.") && host.matches("127\\.[0-9]{1,3}\\.[0-9]{1,3}\\.[0-9]{1,3}"));
     }
 
+    /** Kvrocks prints one version and the same times on every line; a Redis or Valkey node does not ping itself. */
+    static boolean hasVersionsForEpochs(ViewFacts facts) {
+        ClusterNode own = facts.view.myself().orElse(null);
+        return own != null
+                && own.pingSent() != 0
+                && facts.view.nodes().stream()
+                        .allMatch(node -> node.configEpoch() == own.configEpoch()
+                                && node.pingSent() == own.pingSent()
+                                && node.pongReceived() == own.pongReceived());
+    }
+
     void checkEpochs() {
         SharedValues<Long> primaries = new SharedValues<>();
         OptionalLong current = currentEpoch();

@@ -209,7 +209,7 @@ public final class ViewDiff {
     }
 
     /** Returns the owner of each slot, the first of several; null for none. */
-    static @Nullable NodeId[] owners(ClusterView view) {
+    private static @Nullable NodeId[] owners(ClusterView view) {
         @Nullable NodeId[] owners = new NodeId[SlotHash.SLOT_COUNT];
         for (ClusterNode node : view.nodes()) {
             for (SlotRange range : node.slots().ranges()) {

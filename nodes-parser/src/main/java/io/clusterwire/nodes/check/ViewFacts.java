@@ -7,16 +7,14 @@ import io.clusterwire.nodes.NodeRole;
 import io.clusterwire.nodes.Shard;
 import io.clusterwire.nodes.TopologyFormat;
 import io.clusterwire.nodes.dump.Dump;
+import io.clusterwire.nodes.dump.Observation;
 import io.clusterwire.nodes.dump.Trouble;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +25,10 @@ final class ViewFacts {
 
     final String name;
     final Dump dump;
+    final Observation observation;
+    /** The shell words that reach a node. */
+    final String cli;
+
     final ClusterView view;
     /** Ids that some line mentions and that have no line, ascending. */
     final SortedSet<NodeId> unlisted = new TreeSet<>();
@@ -37,15 +39,18 @@ final class ViewFacts {
 
     final Quorum quorum;
 
-    private final Set<NodeId> ids = new HashSet<>();
-    private final Map<NodeId, List<ClusterNode>> replicas = new HashMap<>();
+    /** The nodes that have a primary, sorted by its id: a map for each of a thousand views would be too large. */
+    private final List<ClusterNode> replicas = new ArrayList<>();
+
     private final SlotSet covered;
 
-    ViewFacts(String name, Dump dump) {
+    ViewFacts(String name, Observation observation, String cli) {
         this.name = name;
-        this.dump = dump;
+        this.observation = observation;
+        this.cli = cli;
+        this.dump = observation.dump();
         this.view = dump.view().orElseGet(() -> ClusterView.of(TopologyFormat.CLIENT, List.of()));
-        view.nodes().forEach(node -> ids.add(node.id()));
+
         boolean unknownPrimary = false;
         boolean shortened = false;
         SlotSet.Builder owned = SlotSet.builder();
@@ -53,8 +58,8 @@ final class ViewFacts {
             NodeId primary = primaryId(node);
             shortened |= node.id().length() < ID_LENGTH;
             if (primary != null) {
-                replicas.computeIfAbsent(primary, id -> new ArrayList<>()).add(node);
-                unknownPrimary |= !ids.contains(primary) && primary.length() == ID_LENGTH;
+                replicas.add(node);
+                unknownPrimary |= !isMember(primary) && primary.length() == ID_LENGTH;
                 mention(primary);
             }
             node.migrating().forEach(open -> mention(open.node()));
@@ -64,6 +69,7 @@ final class ViewFacts {
             }
         }
         covered = owned.build();
+        replicas.sort(Comparator.comparing(ViewFacts::followed));
         lacksLines = dump.lacksLines()
                 || (hasLines(format()) && (unknownPrimary || view.myself().isEmpty() || isSmallerThanInfoSays()));
         lacksParts = dump.lacksParts() || omitsSlots(dump) || (shortened && hasLines(format()));
@@ -71,14 +77,15 @@ final class ViewFacts {
     }
 
     private void mention(NodeId id) {
-        if (!ids.contains(id)) {
+        if (!isMember(id)) {
             unlisted.add(id);
         }
     }
 
     private boolean isSmallerThanInfoSays() {
         ClusterInfo info = info();
-        return info != null && info.number("cluster_known_nodes").orElse(0) > ids.size();
+        return info != null
+                && info.number("cluster_known_nodes").orElse(0) > view.nodes().size();
     }
 
     /** After a failover some releases print a shard's primary without its slots. */
@@ -108,7 +115,7 @@ final class ViewFacts {
     }
 
     boolean isMember(NodeId id) {
-        return ids.contains(id);
+        return view.node(id).isPresent();
     }
 
     /** The id of the node's primary; null for none. */
@@ -116,13 +123,55 @@ final class ViewFacts {
         return node.role() == NodeRole.PRIMARY ? null : node.primaryId();
     }
 
-    boolean sharesMember(ViewFacts other) {
-        return !Collections.disjoint(ids, other.ids);
+    private static NodeId followed(ClusterNode replica) {
+        return Objects.requireNonNull(replica.primaryId());
+    }
+
+    /** Whether the node that printed the view knows no other node. */
+    boolean isAlone() {
+        return hasLines(format())
+                && !isExtract()
+                && view.nodes().stream().allMatch(node -> node.isMyself() || node.hasFlag(ClusterNode.HANDSHAKE));
+    }
+
+    /** The primaries that own slots, by their first slot. */
+    List<ClusterNode> voters() {
+        return view.nodes().stream()
+                .filter(node -> node.role() == NodeRole.PRIMARY && node.slotRangeCount() > 0)
+                .sorted(Comparator.comparingInt((ClusterNode node) -> node.firstSlot(0))
+                        .thenComparing(ClusterNode::id))
+                .toList();
+    }
+
+    /** The first member that owns a slot; unlike {@link ClusterView#owner} it builds no set for each node. */
+    @Nullable
+    ClusterNode owner(int slot) {
+        for (ClusterNode node : view.nodes()) {
+            for (int i = 0; i < node.slotRangeCount(); i++) {
+                if (node.firstSlot(i) <= slot && slot <= node.lastSlot(i)) {
+                    return node;
+                }
+            }
+        }
+        return null;
     }
 
     /** The nodes that replicate {@code id}, in the order of the text. */
     List<ClusterNode> replicasOf(NodeId id) {
-        return replicas.getOrDefault(id, List.of());
+        int first = 0;
+        int end = replicas.size();
+        while (first < end) {
+            int middle = (first + end) >>> 1;
+            if (followed(replicas.get(middle)).compareTo(id) < 0) {
+                first = middle + 1;
+            } else {
+                end = middle;
+            }
+        }
+        while (end < replicas.size() && followed(replicas.get(end)).equals(id)) {
+            end++;
+        }
+        return replicas.subList(first, end);
     }
 
     /** The slots without an owner, if the text shows them; else none. */

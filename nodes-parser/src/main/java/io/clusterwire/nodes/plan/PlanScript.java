@@ -2,23 +2,26 @@ package io.clusterwire.nodes.plan;
 
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.internal.ShellScript;
 import io.clusterwire.nodes.internal.ShellWords;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotRange;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 
 /** Writes a plan as a shell script: functions that move slots, and a call of them for each move. */
 final class PlanScript {
-    private static final String FUNCTIONS = "move-slots.sh";
+    private static final String USAGE = """
+        The script stops at the first refusal and says where. It can be interrupted and run again.
+        REPLY_SECONDS (15) limits each reply, WAIT_SECONDS (600) each wait. KEY_BY_KEY=1 avoids atomic migration.
+        """;
 
     private PlanScript() {}
 
-    static String of(ClusterView view, SlotPlan plan) {
-        StringBuilder script =
-                new StringBuilder("#!/bin/sh\n# Moves " + plan.slotCount() + " slots.\n").append(functions());
+    static String of(ClusterView view, SlotPlan plan, String cli) {
+        ShellScript functions = new ShellScript("Moves " + plan.slotCount() + " slots.\n" + USAGE, cli)
+                .withGuards()
+                .withKeyMoves()
+                .include(ShellScript.class, "move-slots.sh");
+        StringBuilder script = new StringBuilder(functions.toString());
         for (SlotPlan.Move move : plan.moves()) {
             script.append("move ").append(words(view, move.from())).append(' ').append(words(view, move.to()));
             for (SlotRange range : move.slots().ranges()) {
@@ -33,21 +36,13 @@ final class PlanScript {
     private static String words(ClusterView view, NodeId id) {
         ClusterNode node = view.node(id).orElse(null);
         String host = node == null ? null : node.host() == null ? node.hostname() : node.host();
-        if (node == null || host == null || node.port() == 0 || !ShellWords.isPrintable(host + id)) {
+        String port = node == null
+                ? "0"
+                : node.port() > 0 ? String.valueOf(node.port()) : node.aux().getOrDefault("tls-port", "0");
+        if (host == null || !port.matches("[1-9][0-9]{0,4}") || !ShellWords.isPrintable(host + id)) {
             throw new IllegalArgumentException(
                     "view: no address for node " + id + " (expected: host and port, without control characters)");
         }
-        return ShellWords.quote(host) + " " + node.port() + " " + ShellWords.quote(id.toString());
-    }
-
-    private static String functions() {
-        try (InputStream in = PlanScript.class.getResourceAsStream(FUNCTIONS)) {
-            if (in == null) {
-                throw new IllegalStateException(FUNCTIONS + " is missing from the jar");
-            }
-            return new String(in.readAllBytes(), StandardCharsets.US_ASCII);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ShellWords.quote(host) + " " + port + " " + ShellWords.quote(id.toString());
     }
 }

@@ -1,6 +1,7 @@
 package io.clusterwire.nodes.plan;
 
 import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.internal.ShellWords;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import java.math.BigDecimal;
@@ -165,14 +166,26 @@ public final class SlotPlan {
 
     /**
      * Returns a POSIX shell script that carries out the plan with redis-cli. It migrates whole slots on servers that can (Valkey 9.0, Redis 8.4), and key
-     * by key on others, whatever bytes the keys contain. It stops at the first refusal, names the slot and the reason, and can be run again from there.
+     * by key on others, whatever bytes the keys contain. It stops at the first refusal, names the slot and the reason, and can be interrupted and run again.
      *
      * @param view the view that the plan was made from
      * @return the lines of the script, each with its line end; words from the view are quoted
      * @throws IllegalArgumentException if the view has no address, or none without control characters, for a node of the plan
      */
     public String script(ClusterView view) {
-        return PlanScript.of(view, this);
+        return script(view, "redis-cli");
+    }
+
+    /**
+     * As {@link #script(ClusterView)}, with another command that reaches a node.
+     *
+     * @param view the view that the plan was made from
+     * @param cli words of a POSIX shell, such as {@code valkey-cli --tls}; printed as they are, before {@code -h HOST -p PORT}
+     * @return the lines of the script
+     * @throws IllegalArgumentException if a node has no address, or {@code cli} is blank or has control characters
+     */
+    public String script(ClusterView view, String cli) {
+        return PlanScript.of(view, this, ShellWords.requireCommand(cli));
     }
 
     /**

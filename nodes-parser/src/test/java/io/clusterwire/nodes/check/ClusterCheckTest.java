@@ -285,7 +285,7 @@ class ClusterCheckTest {
     }
 
     @Test
-    void shouldTellOpenSlotsOfAReplicaAsItsPrimarys() {
+    void shouldReportAMarkAtAReplicaUnlessItsPrimaryHasItToo() {
         OpenSlot open = new OpenSlot(new SlotRange(5, 5), id(2));
         ClusterView primary = view(
                 node(1, "myself,master", 1, "0-99").migrating(List.of(open)),
@@ -298,8 +298,11 @@ class ClusterCheckTest {
 
         Finding shown = only(check(replica), Finding.OPEN_SLOT);
         Finding own = only(check(primary), Finding.OPEN_SLOT);
-        assertThat(shown.nodes()).isEqualTo(own.nodes());
-        assertThat(shown.message()).isEqualTo(own.message());
+        assertThat(shown.nodes()).containsExactly(id(3), id(2));
+        assertThat(ClusterCheck.standard().check(views(primary, replica)).checks())
+                .filteredOn(each -> each.code().equals(Finding.OPEN_SLOT))
+                .extracting(Finding::message)
+                .containsExactly(own.message(), own.message());
         assertThat(own.repair()).isNotEmpty();
         assertThat(shown.repair()).as("SETSLOT is refused at a replica").isEmpty();
         assertThat(compare(views(primary, replica)))

@@ -66,6 +66,7 @@ class ClusterCheckVectorsTest {
     private static final Set<String> OF_REPORTS = Set.of(
             Finding.QUORUM_LOST,
             Finding.QUORUM_AT_RISK,
+            Finding.QUORUM_ON_ONE_HOST,
             Finding.FAILED_MEMBER,
             Finding.EMPTY_PRIMARY,
             Finding.ADDRESS_DIFFERS,

@@ -76,7 +76,7 @@ class PastedCheckTest {
                 + "11111111  192.0.2.1:6379  myself,master  -  0-16383\n"
                 + "22222222  192.0.2.2:6379  slave  " + "1".repeat(40) + "\n");
 
-        assertThat(codes(report)).containsExactly(Finding.EXTRACT);
+        assertThat(codes(report)).containsExactly(Finding.EXTRACT, Finding.QUORUM_AT_RISK);
     }
 
     @Test

@@ -15,11 +15,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands for each situation. Nodes are written by number: node 1 is at 10.0.0.1:7001. */
 class RepairsTest {
-    private static String id(int node) {
+    static String id(int node) {
         return String.valueOf((char) ('a' + node)).repeat(40);
     }
 
-    private static String line(int node, String flags, int primary, String slots) {
+    static String line(int node, String flags, int primary, String slots) {
         return id(node) + " 10.0.0." + node + ":700" + node + "@1700" + node + " " + flags + " "
                 + (primary == 0 ? "-" : id(primary)) + " 0 0 " + node + " connected " + slots + "\n";
     }
@@ -151,10 +151,8 @@ class RepairsTest {
                 .containsExactly(
                         "1 -p 7001 CLUSTER COUNTKEYSINSLOT 5 # none",
                         "2 -p 7002 CLUSTER COUNTKEYSINSLOT 5 # none",
-                        "1 -p 7001 CLUSTER SETSLOT 5 NODE c # outage",
-                        "2 -p 7002 CLUSTER SETSLOT 5 NODE c # outage",
-                        "1 -p 7001 CLUSTER SETSLOT 5 STABLE # data-loss",
-                        "2 -p 7002 CLUSTER SETSLOT 5 STABLE # data-loss");
+                        "1 -p 7001 CLUSTER SETSLOT 5 NODE c | grep ^OK && 2 -p 7002 CLUSTER SETSLOT 5 NODE c # outage",
+                        "2 -p 7002 CLUSTER COUNTKEYSINSLOT 5 | grep -qx 0 && 1 -p 7001 CLUSTER SETSLOT 5 STABLE && 2 -p 7002 CLUSTER SETSLOT 5 STABLE # data-loss");
     }
 
     @Test

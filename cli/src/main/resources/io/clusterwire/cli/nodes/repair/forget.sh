@@ -1,0 +1,20 @@
+# forget MEMBER ID: removes a node that is down and owns no slots from all members.
+forget() {
+    survey "$1" "$2"
+    say "$seen" | grep -q "^$2 " || return 0
+    require_down "$2"
+    [ -z "$(owned "$seen")" ] || stop "node $2 owns slots"
+    ! field 4 "$own" | grep -qxF "$2" || stop "node $2 still has a replica"
+    primary=$(line_of "$(field 4 "$(line_of "$2")")")
+    case $live in
+        *" ${primary%% *}@"*) ;;
+        *) [ -z "$(owned "$primary")" ] || stop "its primary is down too: node $2 may have the last copy of the keys" ;;
+    esac
+    for member in $live; do
+        offer "$member" CLUSTER FORGET "$2"
+        case $reply in
+            OK | *'Unknown node'*) ;;
+            *) stop "$called refused CLUSTER FORGET: $reply" ;;
+        esac
+    done
+}

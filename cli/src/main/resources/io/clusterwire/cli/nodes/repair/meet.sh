@@ -1,0 +1,19 @@
+# meet NODE MISSING: lets a node meet a member of its cluster that it lacks.
+meet() {
+    knows "$1" "$2" && return
+    taken=$(owned "$(say "$view" | awk -v id="${2%%@*}" '$1 "" != id')")
+    [ -z "$taken" ] || require_no_other_cluster "$2" "$1"
+    look "$2"
+    taken=$(slots_of "$taken" in "$(owned "$me")")
+    [ -z "$taken" ] || stop "${2#*@} claims slots $taken, which have another owner: one of the two would delete its keys"
+    introduce "$1" "$2"
+}
+
+# meet_if_there NODE MISSING: as meet, for one of several addresses.
+meet_if_there() {
+    if ! call "$2" CLUSTER MYID || [ "$reply" != "${2%%@*}" ]; then
+        say "  skipped: the node is not at $called: $reply"
+        exit 4
+    fi
+    meet "$@"
+}

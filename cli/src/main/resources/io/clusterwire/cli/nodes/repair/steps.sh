@@ -1,0 +1,94 @@
+usage() {
+    say "usage: sh repair.sh [--allow outage|data-loss] [--gone]" >&2
+    exit 64
+}
+
+allow='' gone=no number=0 pending=0 skipped=0
+while [ $# -gt 0 ]; do
+    case $1:${2-} in
+        --allow:outage | --allow:data-loss) allow=$2; shift ;;
+        --allow=outage:* | --allow=data-loss:*) allow=${1#*=} ;;
+        --gone:*) gone=yes ;;
+        *) usage ;;
+    esac
+    shift
+done
+
+# step RISK TEXT FUNCTION WORD...: runs one repair; if its risk is not allowed, only up to its first change.
+step() {
+    number=$((number + 1))
+    place="step $number" risk=$1
+    say "$place (risk: $risk): $2"
+    shift 2
+    case $allow:$risk in
+        :* | outage:data-loss) allowed=no ;;
+        *) allowed=yes ;;
+    esac
+    ("$@")
+    case $?:$allow in
+        0:*) say "  done" ;;
+        4:*) skipped=$((skipped + 1)) ;;
+        3:) pending=$((pending + 1)) ;;
+        3:*) allowed=yes; stop "it needs --allow $risk" ;;
+        *) [ "$pending" -gt 0 ] || exit 1; say "  (an earlier step may change that)" ;;
+    esac
+}
+
+# if_gone FUNCTION WORD...: runs a repair whose condition only the operator knows.
+if_gone() {
+    if [ "$gone" = no ]; then
+        say "  skipped: start the missing node, or add --gone if it will never return"
+        exit 4
+    fi
+    "$@"
+}
+
+# conclude RISK
+conclude() {
+    if [ -z "$allow" ]; then
+        say "Nothing was changed. To repair, run this script with --allow $1."
+    else
+        say "$((number - skipped)) of $number steps are done. Collect and check again."
+    fi
+}
+
+# require_down ID: after a survey of it, stops if the node replies to this script or to a member.
+require_down() {
+    case $live in
+        *" $1@"*) stop "node $1 replies. Collect and check again" ;;
+    esac
+    say "$seen" | awk '$8 == "connected" && ("," $3 ",") !~ /,(fail|fail[?]|noaddr),/ { exit 1 }' \
+        || stop "a member still reaches node $1. Check the network, or wait for the node timeout"
+}
+
+# find_owner NODE SLOT: sets $owner to the healthy primary that has the slot in the view of the node and in its own, and looks at it.
+find_owner() {
+    look "$1"
+    owner=$(say "$view" | awk -v slot="$2" '{
+        for (i = 9; i <= NF; i++) if ($i ~ /^[0-9]/ && (n = split($i, r, "-")) && r[1] + 0 <= slot && slot <= r[n] + 0) print }')
+    if flagged myself "$owner"; then
+        owner=$1
+    else
+        owner=$(members "$owner" 'fail|fail[?]|noaddr')
+    fi
+    [ -n "$owner" ] || stop "slot $2 has no healthy owner"
+    look "$owner"
+    [ -n "$(slots_of "$2" in "$(owned "$me")")" ] || stop "${owner#*@} does not own slot $2 any more. Collect and check again"
+}
+
+is_primary() {
+    look "$1"
+    flagged master "$me"
+}
+
+# is_synced NODE PRIMARY
+is_synced() {
+    call "$1" INFO replication && [ "$(value master_link_status)" = up ] || return 1
+    look "$1"
+    [ "$(field 4 "$me")" = "${2%%@*}" ]
+}
+
+await_sync() {
+    await "${1#*@} has a copy of ${2#*@}" is_synced "$1" "$2"
+    await_known "$1"
+}

@@ -1,0 +1,253 @@
+package io.clusterwire.cli.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.cli.CliRun;
+import io.clusterwire.cli.console.ExitStatus;
+import io.clusterwire.testing.Programs;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The printed scripts against a mock of redis-cli, for states that servers do not stay in. Node {@code <a>} is at port 1, {@code <b>} at 2. */
+@EnabledOnOs({OS.LINUX, OS.MAC})
+class ScriptsTest {
+    private static final String HEALTHY = """
+        <a> 127.0.0.1:1@11 myself,master - 0 0 1 connected 0-9
+        <b> 127.0.0.2:2@12 master - 0 0 2 connected 10-19
+        <c> 127.0.0.3:3@13 master - 0 0 3 connected 20-16383
+        <d> 127.0.0.4:4@14 slave <b> 0 0 2 connected
+        """;
+    private static final String FAILED = HEALTHY.replace("@12 master", "@12 master,fail");
+    private static final String OPEN = HEALTHY.replace("0-9", "0-9 [0->-<b>]");
+    private static final String STRAY = "\n<e> 127.0.0.5:5@15 myself,master - 0 0 0 connected 12\n";
+    private static final String DOWN = "2*) echo refused >&2; exit 1;;";
+
+    @TempDir
+    private Path folder;
+
+    private static String ids(String text) {
+        return Pattern.compile("<([a-f])>")
+                .matcher(text)
+                .replaceAll(id -> id.group(1).repeat(40));
+    }
+
+    private static CliRun nodes(String dump, String arguments, String cli) {
+        String[] words = Stream.concat(Stream.of(("nodes " + arguments).split(" ")), Stream.of("--cli", cli))
+                .toArray(String[]::new);
+        return CliRun.with(ids(dump).getBytes(StandardCharsets.UTF_8), words);
+    }
+
+    private static String repair(String dump) {
+        return nodes(dump, "check --repair", "sh mock").out();
+    }
+
+    private static String plan(String dump) {
+        return nodes(dump, "plan --from aa --to bb --slots 2 --format commands", "sh mock")
+                .out();
+    }
+
+    /** Runs a script against nodes with this view and five keys; {@code replies} are cases for the port and the command. */
+    private CliRun run(String script, String view, String replies, String... arguments) throws Exception {
+        Files.writeString(folder.resolve("view"), ids(view.replace("myself,", "")));
+        Files.writeString(folder.resolve("calls"), "");
+        Files.writeString(folder.resolve("script"), script);
+        Files.writeString(folder.resolve("mock"), ids("""
+            shift 3
+            printf '%%s\\n' "$*" >> calls
+            case "$*" in
+            %s
+            5*NODES) echo '%s';;
+            *NODES) sed "/@1$1 /!s/ \\[.*//; s/@1$1 /&myself,/" view;;
+            *keyspace) printf '# Keyspace\\r\\ndb0:keys=5,expires=0\\r\\n';;
+            *replication) echo slave_repl_offset:7;;
+            *SETSLOT*) echo OK;;
+            *EVAL*) echo 0;;
+            *) echo ERR unknown subcommand;;
+            esac
+            """.formatted(replies, STRAY.strip())));
+        return execute(
+                Stream.concat(Stream.of("sh", "script"), Stream.of(arguments)).toList());
+    }
+
+    private CliRun execute(List<String> command) throws Exception {
+        Process process = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new CliRun(process.waitFor(), said, "");
+    }
+
+    private List<String> changes() throws IOException {
+        return Files.readAllLines(folder.resolve("calls")).stream()
+                .filter(call -> call.matches(". CLUSTER (?!NODES|INFO|GETSLOT|MIGRAT).*"))
+                .toList();
+    }
+
+    static Stream<Arguments> changedClusters() {
+        String alone = FAILED.replace("slave <b>", "slave <a>");
+        String replicaDown = HEALTHY.replace("slave", "slave,fail");
+        String spare = HEALTHY.replace("slave <b> 0 0 2", "master - 0 0 4");
+        return Stream.of(
+                Arguments.of("has the id ffff", FAILED, FAILED.replace("<d>", "<f>"), DOWN),
+                Arguments.of("bbbb replies", FAILED, FAILED, ""),
+                Arguments.of("still reaches", FAILED, HEALTHY, DOWN),
+                Arguments.of("runs, but replies: LOADING", FAILED, FAILED, "2*) echo LOADING;;"),
+                Arguments.of("has no keys", FAILED, FAILED, DOWN + "4*keyspace) echo '# Keyspace';;"),
+                Arguments.of("only 1 of 3 voters", FAILED, FAILED, DOWN + "3*) exit 1;;"),
+                Arguments.of("set REDISCLI_AUTH", FAILED, FAILED, "*) echo NOAUTH;;"),
+                Arguments.of("a third node", OPEN, OPEN.replace("16383", "16383 [0-<-<a>]"), ""),
+                Arguments.of("to another node", OPEN, OPEN.replace("->-<b>", "->-<c>"), ""),
+                Arguments.of("the only keys", HEALTHY + STRAY, HEALTHY, "2*keyspace) echo '# Keyspace';;"),
+                Arguments.of(
+                        "with epoch 9",
+                        HEALTHY + STRAY,
+                        HEALTHY,
+                        "5*NODES) echo '<e> :5@15 myself,master - 0 0 9 connected 12';;"),
+                Arguments.of(
+                        "another cluster",
+                        HEALTHY + STRAY,
+                        HEALTHY,
+                        "5*NODES) echo '<f> :6@16 master - 0 0 1 connected" + STRAY + "';;"),
+                Arguments.of("has 5 keys. Collect", alone + STRAY, FAILED, DOWN),
+                Arguments.of(
+                        "another owner now",
+                        alone + STRAY,
+                        alone.replace(" 10-19", "").replace("0-9", "0-19"),
+                        DOWN),
+                Arguments.of("the last copy", replicaDown, replicaDown, DOWN + "4*) exit 1;;"),
+                Arguments.of("another shard now", spare, HEALTHY, ""),
+                Arguments.of(
+                        "another primary have keys", HEALTHY.replace("0-9", "1-9"), HEALTHY.replace("0-9", "1-9"), ""));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("changedClusters")
+    void shouldChangeNothingIfAConditionDoesNotHold(String reason, String dump, String now, String replies)
+            throws Exception {
+        CliRun run = run(repair(dump), now, replies, "--allow", "data-loss", "--gone");
+
+        assertThat(run.out()).contains("stopped at ", reason);
+        assertThat(run.status()).isEqualTo(1);
+        assertThat(changes()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--gone, 0, Nothing was changed", "--allow=outage, 1, needs --allow data-loss", "--allow, 64, usage"})
+    void shouldTakeNoRiskThatIsNotAllowed(String argument, int status, String text) throws Exception {
+        CliRun run = run(repair(FAILED), FAILED, DOWN, argument);
+
+        assertThat(run.out()).contains(text);
+        assertThat(run.status()).isEqualTo(status);
+        assertThat(changes()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        *EVAL*) echo BUSYKEY Target key name already exists;; | slot 0: BUSYKEY
+        *EVAL*) echo 3;;                                      | slot 0: 3 keys do not move
+        *EVAL*) ;;                                            | slot 0:
+        1*SETSLOT*NODE*) echo ERR I still hold keys;;         | slot 0: 127.0.0.1:1 refused
+        """)
+    void shouldNotGiveTheTargetASlotWhoseKeysDidNotMove(String reply, String reason) throws Exception {
+        for (boolean planned : new boolean[] {true, false}) {
+            CliRun run =
+                    planned ? run(plan(HEALTHY), HEALTHY, reply) : run(repair(OPEN), OPEN, reply, "--allow=outage");
+
+            assertThat(run.out()).contains("stopped at " + reason);
+            assertThat(run.status()).isEqualTo(1);
+            assertThat(changes()).noneMatch(call -> call.startsWith("2 CLUSTER SETSLOT 0 NODE"));
+        }
+    }
+
+    @Test
+    void shouldKeepTextOfTheInputText() throws Exception {
+        String odd = "$(touch${IFS}gone)';touch'gone;\\033%s";
+        String view = HEALTHY.replace("127.0.0.2", odd);
+        String open = OPEN.replace("127.0.0.2", odd);
+
+        assertThat(run(plan(view), view, "*EVAL*) ;;").out()).contains(odd);
+        assertThat(run(repair(open), open, "").out()).contains(odd);
+        assertThat(run(nodes("", "collect 127.0.0.1:1", "sh mock").out(), view, "")
+                        .out())
+                .contains(odd + ":2> ");
+        assertThat(folder.resolve("gone")).doesNotExist();
+    }
+
+    @Test
+    void shouldPassShellcheck() throws Exception {
+        List<String> command =
+                new ArrayList<>(List.of(Programs.require("shellcheck").toString()));
+        String crowded = HEALTHY.replace("127.0.0.2", "127.0.0.1");
+        String unknown =
+                HEALTHY.replace("myself,", "").replace("@13 ", "@13 myself,").replaceAll("<d>.*\n", "");
+        for (String script : List.of(
+                nodes("", "collect localhost", "valkey-cli -a secret").out(),
+                plan(HEALTHY),
+                repair(HEALTHY),
+                repair(OPEN),
+                repair(crowded),
+                repair(FAILED + STRAY),
+                repair(FAILED.replace("slave <b>", "slave <a>") + STRAY),
+                repair(HEALTHY + "\n" + unknown),
+                repair(HEALTHY.replace("0-9", "1-9 [1-<-<b>]").replace("slave <b> 0 0 2", "master - 0 0 4")))) {
+            assertThat(script).startsWith("#!/bin/sh\n").doesNotContain("echo ");
+            command.add(Files.writeString(folder.resolve(command.size() + ".sh"), script)
+                    .toString());
+        }
+
+        assertThat(execute(command)).isEqualTo(new CliRun(0, "", ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        valkey-cli --tls --cacert "my ca.pem"    | valkey-cli --tls --cacert 'my ca.pem'
+        redis-cli --user ops -a 'my hunter2'     | redis-cli --user ops -a "$REDISCLI_AUTH"
+        REDISCLI_AUTH=hunter2 redis-cli          | env REDISCLI_AUTH="$REDISCLI_AUTH" redis-cli
+        kubectl exec -it -n db pod -- redis-cli  | kubectl exec -i -n db pod -- redis-cli
+        ~/bin/cli $(id);                         | ~/bin/cli '$(id);'
+        redis-cli -u redis://ops:hunter2@host    |
+        sh -c 'redis-cli -a hunter2 "$@"' sh     |
+        redis-cli --pass=hunter2                 |
+        redis-cli -a 'hunter2                    |
+        ssh host redis-cli                       |
+        """)
+    void shouldUseTheCommandEverywhereAndPrintNoPassword(String given, String printed) {
+        for (String command :
+                List.of("check", "check --repair", "collect", "plan --force --to aa --slots 1 --format commands")) {
+            CliRun run = nodes(FAILED, command, given);
+
+            assertThat(run.out() + run.err()).doesNotContain("hunter2");
+            if (printed == null) {
+                assertThat(run.status()).isEqualTo(ExitStatus.USAGE);
+            } else {
+                assertThat(run.out()).contains(" " + printed + " ");
+            }
+        }
+    }
+
+    @Test
+    void shouldWarnOfAPlanThatPutsAMajorityIntoOneZone() {
+        String dump = HEALTHY.replace("slave <b> 0 0 2", "master - 0 0 4");
+        String zones = " --zone 127.0.0.1=x --zone 127.0.0.2=y --zone 127.0.0.3=z --zone 127.0.0.4=x";
+
+        assertThat(nodes(dump, "plan --to bb --slots 1" + zones, "cli").err()).isEmpty();
+        assertThat(nodes(dump, "plan --to dd --slots 1" + zones, "cli").err())
+                .contains("quorum-in-one-zone: The loss of zone x", "no-replica");
+        assertThat(nodes(dump, "check --zone 127.0.0.9=x", "cli").err()).contains("no node has the host");
+    }
+}

@@ -1,0 +1,106 @@
+package io.clusterwire.nodes.check;
+
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.TopologyFormat;
+import io.clusterwire.slot.NodeId;
+import io.clusterwire.slot.SlotSet;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** Runs all checks on the views of one cluster, and gives the findings their repairs. */
+final class GroupCheck {
+    private final ViewGroup group;
+    private final boolean epochsMatter;
+    private final Map<NodeId, ClusterNode> ownLines = new HashMap<>();
+    private final Map<ViewFacts, Findings> found = new LinkedHashMap<>();
+    private final Findings between = new Findings();
+    private final SlotSet disowned;
+    private final Repairs repairs;
+
+    GroupCheck(ViewGroup group, boolean epochsMatter, Map<String, String> zones) {
+        this.group = group;
+        this.epochsMatter = epochsMatter && group.current.stream().noneMatch(UniquenessCheck::hasVersionsForEpochs);
+        group.current.forEach(facts -> facts.view.myself().ifPresent(node -> ownLines.put(node.id(), node)));
+        Set<ViewFacts> strays = new HashSet<>();
+        for (Strays.Stray stray : group.strays) {
+            strays.add(stray.facts());
+            stray.report(between);
+        }
+        group.views.forEach(facts -> found.put(facts, strays.contains(facts) ? new Findings() : checkOne(facts)));
+        disowned = compare(group.current);
+        ReplicationCheck replication = new ReplicationCheck(group.current);
+        group.current.forEach(facts -> replication.run(facts, findings(facts)));
+        PlacementCheck placement = PlacementCheck.of(group.current, zones, replication);
+        if (placement != null) {
+            placement.run(findings(placement.facts));
+        }
+        TroubleCheck troubles = new TroubleCheck(all(group.views), group.views);
+        found.forEach((facts, findings) -> troubles.addUnexplained(facts, strays.contains(facts), findings));
+        repairs = new Repairs(
+                group, replication, placement == null ? List.of() : PlacementRepair.of(placement, all(group.current)));
+    }
+
+    private Findings findings(ViewFacts facts) {
+        return Objects.requireNonNull(found.get(facts));
+    }
+
+    private List<Finding> all(List<ViewFacts> views) {
+        List<Finding> all = new ArrayList<>(between.sorted());
+        views.forEach(facts -> all.addAll(findings(facts).sorted()));
+        return all;
+    }
+
+    /** The report; if {@code named}, findings have the name of their view. */
+    CheckReport report(boolean named) {
+        StateSummary summary = new StateSummary(disowned);
+        group.current.forEach(facts -> summary.add(facts, findings(facts).sorted()));
+        List<Finding> viewChecks = between.sorted().stream().map(repairs::addTo).toList();
+        List<Finding> checks = new ArrayList<>();
+        found.forEach((facts, findings) -> {
+            for (Finding finding : repairs.addTo(facts, findings.sorted())) {
+                checks.add(named ? finding.in(facts.name) : finding);
+            }
+        });
+        checks.sort(Findings.MOST_SEVERE_FIRST);
+        return new CheckReport(summary.state(viewChecks), summary.slotsNotServed(), group.size(), checks, viewChecks);
+    }
+
+    /** The repairs that {@link #report} has chosen. */
+    List<Diagnosis.Action> actions() {
+        return repairs.actions();
+    }
+
+    private Findings checkOne(ViewFacts facts) {
+        Findings findings = new Findings();
+        TroubleCheck.addReported(facts, findings);
+        new UniquenessCheck(facts, findings).checkAddresses();
+        if (facts.format() == TopologyFormat.CLUSTER_PLAN) {
+            return findings; // Nothing in it exists yet.
+        }
+        new MemberCheck(facts, findings).run();
+        new HealthCheck(facts, findings).run();
+        new SlotCheck(facts, ownLines, findings).run();
+        if (epochsMatter) {
+            new UniquenessCheck(facts, findings).checkEpochs();
+        }
+        return findings;
+    }
+
+    /** Returns the slots that no view serves because each owner ascribes them to another. */
+    private SlotSet compare(List<ViewFacts> views) {
+        if (views.size() < 2) {
+            return SlotSet.EMPTY;
+        }
+        new AgreementCheck(views, epochsMatter, between).run();
+        OwnerAgreementCheck owners = new OwnerAgreementCheck(views, epochsMatter, between);
+        owners.run();
+        new OpenSlotAgreementCheck(views, between).run();
+        return owners.disownedSlots();
+    }
+}

@@ -1,0 +1,174 @@
+package io.clusterwire.nodes.check;
+
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.NodeRole;
+import io.clusterwire.nodes.check.Finding.RepairStep;
+import io.clusterwire.nodes.check.Finding.RepairStep.Risk;
+import io.clusterwire.slot.NodeId;
+import io.clusterwire.slot.SlotSet;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Brings nodes that lost their nodes.conf back: first their shard gets an owner, then they join, then their former ids are forgotten. */
+final class StrayRepair {
+    private final ViewFacts cluster;
+    private final FailoverRepair failover;
+    private final MemberRepair members;
+    /** The former ids of the stray nodes, and whether each is certain. */
+    private final Map<NodeId, Boolean> formers = new HashMap<>();
+    /** For owners that are down, the nodes that get their slots. */
+    private final Map<NodeId, NodeCli> successors = new HashMap<>();
+    /** The number of stray nodes that each shard has got. */
+    private final Map<NodeId, Integer> joined = new HashMap<>();
+
+    private StrayRepair(List<Strays.Stray> strays, Set<NodeId> alive, ReplicationCheck replication) {
+        cluster = strays.get(0).cluster();
+        failover = new FailoverRepair(cluster, alive, replication);
+        for (Strays.Stray stray : strays) {
+            ClusterNode former = stray.former();
+            if (former != null) {
+                formers.put(former.id(), stray.certain());
+            }
+        }
+        members = new MemberRepair(cluster, formers.keySet());
+    }
+
+    /** The repairs of the stray nodes of one cluster, by their new ids. */
+    static Map<NodeId, List<Repair>> of(List<Strays.Stray> strays, Set<NodeId> alive, ReplicationCheck replication) {
+        Map<NodeId, List<Repair>> repairs = new HashMap<>();
+        if (!strays.isEmpty() && Repairs.allowsRepair(strays.get(0).cluster())) {
+            StrayRepair repair = new StrayRepair(strays, alive, replication);
+            strays.stream() // Of several nodes of one shard, the one with the most keys becomes its primary.
+                    .sorted(Comparator.comparingInt(
+                                    (Strays.Stray stray) -> -stray.node().slotCount())
+                            .thenComparing(
+                                    stray -> -stray.facts().observation.keys().orElse(0))
+                            .thenComparing(stray -> stray.shard() == null)
+                            .thenComparing(stray -> stray.node().id()))
+                    .forEach(stray -> repairs.put(stray.node().id(), repair.bringBack(stray, alive)));
+        }
+        return repairs;
+    }
+
+    private List<Repair> bringBack(Strays.Stray stray, Set<NodeId> alive) {
+        NodeCli node = NodeCli.of(stray.facts(), stray.node());
+        NodeCli member = members.any();
+        boolean hasKeys = stray.facts().hasOwners();
+        ClusterNode shard = stray.shard() != null || hasKeys ? stray.shard() : leastProtected();
+        if (node == null || member == null) {
+            return List.of();
+        }
+        if (shard == null) { // Its former id was forgotten with its slots.
+            boolean owner = hasKeys
+                    && cluster.unownedSlots().containsAll(node.node.slots())
+                    && failover.ofUnlistedPrimaries().isEmpty();
+            return owner ? MemberRepair.meet(node, member) : List.of();
+        }
+        List<Repair> repairs = new ArrayList<>();
+        NodeCli primary = successors.get(shard.id());
+        if (primary == null && !formers.containsKey(shard.id())) {
+            primary = NodeCli.of(cluster, shard);
+        }
+        if (primary == null) {
+            if (alive.contains(shard.id())) {
+                return List.of();
+            }
+            primary = failover.successor(shard.id(), hasKeys);
+            if (primary != null) {
+                repairs.addAll(
+                        failover.ofLostPrimary(shard.id(), formers.getOrDefault(shard.id(), false) ? node : null));
+            } else if (shard.slots().containsAll(node.node.slots())) {
+                primary = node;
+                repairs.add(restore(node, member, shard));
+            } else {
+                return List.of();
+            }
+            successors.put(shard.id(), primary);
+        }
+        if (!primary.id().equals(node.id())) {
+            joined.merge(shard.id(), 1, Integer::sum);
+            repairs.add(rejoin(node, member, primary, shard.firstSlot(0)));
+        }
+        ClusterNode former = stray.former();
+        if (former != null) {
+            boolean unsure = !stray.certain() || repairs.get(0).action().onlyIfGone();
+            repairs.add(members.remove(former.id(), "Its former id; only when that owns no slots any more.")
+                    .onlyIfGone(unsure));
+        }
+        return repairs;
+    }
+
+    private @Nullable ClusterNode leastProtected() {
+        return cluster.voters().stream()
+                .filter(ViewFacts::isHealthy)
+                .min(Comparator.comparingLong(node -> joined.getOrDefault(node.id(), 0)
+                        + cluster.replicasOf(node.id()).stream()
+                                .filter(ViewFacts::isHealthy)
+                                .count()))
+                .orElse(null);
+    }
+
+    private Repair rejoin(NodeCli node, NodeCli member, NodeCli primary, int slot) {
+        List<RepairStep> steps = new ArrayList<>(List.of(MemberRepair.askForId(node)));
+        for (ClusterNode other : node.node.slotRangeCount() == 0 ? List.<ClusterNode>of() : cluster.view.nodes()) {
+            NodeCli rival =
+                    other.role() == NodeRole.PRIMARY && other.configEpoch() == 0 && ViewFacts.hasLines(cluster.format())
+                            ? NodeCli.of(cluster, other)
+                            : null;
+            if (rival != null) {
+                steps.add(rival.step(
+                        Risk.OUTAGE,
+                        "With the same epoch as this primary, the stray node could take a greater one and win slots.",
+                        "CLUSTER BUMPEPOCH"));
+            }
+        }
+        steps.add(node.step(
+                Risk.DATA_LOSS,
+                "Only when " + primary.address()
+                        + " is a primary and has the keys: those of the stray node are deleted.",
+                "CLUSTER MEET " + primary.meetWords()));
+        steps.add(node.step(
+                Risk.OUTAGE,
+                "When it lists the other nodes, after a few seconds.",
+                "CLUSTER REPLICATE " + primary.idWord()));
+        String summary = "Bring " + node.address() + " back as a replica in the shard of " + primary.address()
+                + "; its own keys are deleted.";
+        return Repair.of(Repair.Kind.REJOIN, node.id(), Risk.DATA_LOSS, summary, List.of(node, member, slot), steps);
+    }
+
+    private Repair restore(NodeCli node, NodeCli member, ClusterNode owner) {
+        String note = "Only if no other node has the keys of this shard: keys that the stray node lacks are lost.";
+        List<RepairStep> steps = new ArrayList<>(List.of(MemberRepair.askForId(node)));
+        SlotSet missing = owner.slots().minus(node.node.slots());
+        if (!missing.isEmpty()) {
+            steps.add(node.step(Risk.DATA_LOSS, note, "CLUSTER ADDSLOTS " + NodeCli.shellWords(missing)));
+        }
+        if (node.node.configEpoch() == 0) {
+            long epoch = cluster.view.nodes().stream()
+                            .map(ClusterNode::configEpoch)
+                            .max(Long::compareUnsigned)
+                            .orElse(0L)
+                    + 1;
+            steps.add(node.step(Risk.DATA_LOSS, note, "CLUSTER SET-CONFIG-EPOCH " + Long.toUnsignedString(epoch)));
+        }
+        steps.add(node.step(Risk.DATA_LOSS, note, "CLUSTER MEET " + member.meetWords()));
+        boolean lastCopy = formers.getOrDefault(owner.id(), false)
+                && cluster.replicasOf(owner.id()).stream()
+                        .allMatch(replica -> ViewFacts.isHealthy(replica) || formers.containsKey(replica.id()));
+        String summary = "Bring " + node.address() + " back as the owner of " + Findings.slots(owner.slots())
+                + ", with the keys that it has.";
+        return Repair.of(
+                        Repair.Kind.RESTORE,
+                        owner.id(),
+                        Risk.DATA_LOSS,
+                        summary,
+                        List.of(node, member, owner.id(), owner.slots()),
+                        steps)
+                .onlyIfGone(!lastCopy);
+    }
+}

@@ -1,0 +1,98 @@
+package io.clusterwire.nodes.check;
+
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.dump.Dump;
+import io.clusterwire.slot.NodeId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The views of one cluster. Nothing follows from differences between clusters, and MEET would merge them. */
+final class ViewGroup {
+    /** All views, in their order. */
+    final List<ViewFacts> views = new ArrayList<>();
+    /** The views that show the present state of the cluster: neither older ones nor those of stray nodes. */
+    final List<ViewFacts> current = new ArrayList<>();
+    /** The nodes that lost their nodes.conf. */
+    final List<Strays.Stray> strays = new ArrayList<>();
+
+    private ViewGroup() {}
+
+    /** Groups views by their members; at least one group. Views without slot owners, such as that of a new node, belong to the first. */
+    static List<ViewGroup> of(List<ViewFacts> views) {
+        Set<ViewFacts> latest = latest(views);
+        Map<ViewFacts, ViewFacts> links = link(views);
+        Map<ViewFacts, Strays.Stray> strays = Strays.find(latest);
+        Map<ViewFacts, ViewFacts> homes = new HashMap<>();
+        strays.forEach((facts, stray) -> homes.put(root(links, facts), root(links, stray.cluster())));
+        links.putAll(homes);
+        Map<ViewFacts, ViewGroup> groups = new LinkedHashMap<>();
+        views.stream()
+                .filter(ViewGroup::showsCluster)
+                .forEach(facts -> groups.computeIfAbsent(root(links, facts), key -> new ViewGroup()));
+        List<ViewGroup> all = groups.isEmpty() ? List.of(new ViewGroup()) : List.copyOf(groups.values());
+        for (ViewFacts facts : views) {
+            ViewGroup group = groups.getOrDefault(root(links, facts), all.get(0));
+            group.views.add(facts);
+            if (strays.containsKey(facts)) {
+                group.strays.add(strays.get(facts));
+            } else if (latest.contains(facts)) {
+                group.current.add(facts);
+            }
+        }
+        return all;
+    }
+
+    private static boolean showsCluster(ViewFacts facts) {
+        return facts.hasOwners() && ViewFacts.showsVoters(facts.format());
+    }
+
+    /** Links views that share a member into trees. */
+    private static Map<ViewFacts, ViewFacts> link(List<ViewFacts> views) {
+        Map<ViewFacts, ViewFacts> links = new HashMap<>();
+        Map<NodeId, ViewFacts> first = new HashMap<>();
+        for (ViewFacts facts : views) {
+            for (ClusterNode node : showsCluster(facts) ? facts.view.nodes() : List.<ClusterNode>of()) {
+                links.put(root(links, facts), root(links, first.computeIfAbsent(node.id(), id -> facts)));
+            }
+        }
+        return links;
+    }
+
+    private static ViewFacts root(Map<ViewFacts, ViewFacts> links, ViewFacts facts) {
+        ViewFacts at = facts;
+        for (ViewFacts up = links.getOrDefault(at, at); !up.equals(at); up = links.getOrDefault(at, at)) {
+            links.put(at, links.getOrDefault(up, up));
+            at = up;
+        }
+        return at;
+    }
+
+    /** Of several views of one node the last, unless the cluster was changed after it. */
+    private static Set<ViewFacts> latest(List<ViewFacts> views) {
+        Map<Object, ViewFacts> last = new HashMap<>();
+        for (ViewFacts facts : views) {
+            if (!facts.observation.isOutdated() || views.size() == 1) {
+                last.put(facts.view.myself().<Object>map(ClusterNode::id).orElse(facts), facts);
+            }
+        }
+        Set<ViewFacts> latest = new LinkedHashSet<>(views);
+        latest.retainAll(new HashSet<>(last.values()));
+        return latest;
+    }
+
+    /** The number of views; INFO replication or DBSIZE beside a listing is none. */
+    int size() {
+        long replies = views.stream()
+                .filter(facts -> facts.dump.content() instanceof Dump.Empty
+                        && (!facts.observation.replication().isEmpty()
+                                || facts.observation.keys().isPresent()))
+                .count();
+        return replies == views.size() ? views.size() : views.size() - (int) replies;
+    }
+}

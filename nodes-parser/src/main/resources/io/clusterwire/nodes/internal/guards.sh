@@ -1,0 +1,172 @@
+# A NODE is ID@HOST:PORT. SLOTS are ranges with commas, such as 0-99,200.
+reply_limit=${REPLY_SECONDS:-15}
+wait_limit=${WAIT_SECONDS:-600}
+place=start
+allowed=yes
+
+stop() {
+    if [ "$allowed" = yes ]; then
+        say "stopped at $place: $*" >&2
+    else
+        say "  not possible now: $*"
+    fi
+    exit 1
+}
+
+for seconds in "$reply_limit" "$wait_limit"; do
+    case $seconds in
+        0* | *[!0-9]*) stop "REPLY_SECONDS or WAIT_SECONDS is $seconds (expected: a whole number above 0)" ;;
+    esac
+done
+
+# ask NODE WORD...: as call, but stops without a reply.
+ask() {
+    call "$@" || stop "$called: $reply"
+}
+
+# permit TEXT: ends a step that may only ask.
+permit() {
+    [ "$allowed" = yes ] && return
+    say "  its conditions hold; next it would $*"
+    exit 3
+}
+
+# offer NODE WORD...: sends a command that changes something.
+offer() {
+    [ "$allowed" = yes ] || permit "send to ${1#*@}: $(shift; printf %.100s "$*")"
+    ask "$@"
+}
+
+# send NODE WORD...: as offer, but stops unless the node accepts it.
+send() {
+    offer "$@"
+    case $reply in
+        OK* | BUMPED* | STILL*) ;;
+        *) stop "$called refused $2 $3: $reply" ;;
+    esac
+}
+
+# within SECONDS COMMAND...: repeats a command until it succeeds; fails when the time is over.
+within() {
+    deadline=$(($(date +%s) + $1))
+    shift
+    until "$@"; do
+        [ "$(date +%s)" -lt "$deadline" ] || return 1
+        sleep 0.2 2>/dev/null || sleep 1
+    done
+}
+
+# await TEXT COMMAND...: waits until a command succeeds.
+await() {
+    awaited=$1
+    shift
+    "$@" && return
+    permit "wait until $awaited"
+    say "  waiting until $awaited"
+    within "$wait_limit" "$@" || stop "waited $wait_limit s until $awaited. Run the script again to wait longer"
+}
+
+# look NODE: checks the id of a node. Sets $view to its CLUSTER NODES and $me to its own line.
+look() {
+    ask "$1" CLUSTER NODES
+    view=$reply
+    me=$(say "$view" | awk '$3 ~ /myself/')
+    [ -n "$me" ] || stop "$called: $reply"
+    [ "${me%% *}" = "${1%%@*}" ] || stop "$called has the id ${me%% *} (expected: ${1%%@*}). Collect and check again"
+}
+
+# line_of NODE: its line in $view.
+line_of() {
+    say "$view" | awk -v id="${1%%@*}" '$1 "" == id'
+}
+
+# field N LINES: 3 is the flags, 4 the primary, 7 the epoch.
+field() {
+    say "$2" | awk -v n="$1" '{ print $n }'
+}
+
+# flagged FLAGS LINES: whether a line has one of the flags, which are separated by |.
+flagged() {
+    say "$2" | awk -v flags=",($1)," '("," $3 ",") ~ flags { found = 1 } END { exit !found }'
+}
+
+# owned LINES, marked LINES: the slots that the nodes own, and those that they migrate or import.
+owned() {
+    say "$1" | awk '{ for (i = 9; i <= NF; i++) if ($i ~ /^[0-9]/) printf "%s%s", n++ ? "," : "", $i }'
+}
+
+marked() {
+    say "$1" | awk '{ for (i = 9; i <= NF; i++) if ($i ~ /^\[/) printf "%s%d", n++ ? "," : "", substr($i, 2) }'
+}
+
+# slots_of SLOTS in|outside SLOTS: intersection or difference.
+slots_of() {
+    printf '%s\n' "$1" "$3" | awk -F, -v how="$2" '
+        { for (i = 1; i <= NF; i++) if ((n = split($i, r, "-"))) for (s = r[1] + 0; s <= r[n] + 0; s++) if (NR == 1) a[s]; else b[s] }
+        END {
+            for (s = 0; s <= 16384; s++) {
+                now = (s in a) && (s in b) == (how == "in")
+                if (now && !before) printf "%s%d", ranges++ ? "," : "", (first = s)
+                if (!now && before && first < s - 1) printf "-%d", s - 1
+                before = now
+            }
+        }'
+}
+
+each_slot() {
+    say "$1" | tr , '\n' | awk -F- 'NF { for (s = $1 + 0; s <= $NF + 0; s++) print s }'
+}
+
+# keyspace NODE: sets $keys to the number of its keys in all databases.
+keyspace() {
+    ask "$1" INFO keyspace
+    case $reply in
+        '# Keyspace'*) ;;
+        *) stop "$called: $reply" ;;
+    esac
+    keys=$(say "$reply" | awk -F '[=,]' '/^db/ { n += $2 } END { printf "%.0f", n }')
+}
+
+# databases: after keyspace, those that have keys.
+databases() {
+    say "$reply" | sed -n 's/^db\([0-9]*\):.*/\1/p'
+}
+
+# survey NODE ID [FLAGS]: looks at a node and asks the members that it lists, except those with the flags. Sets $live to those that
+# reply with their id, $own to their own lines, and $seen to the lines that they have for ID.
+survey() {
+    look "$1"
+    live='' own='' seen=''
+    for member in "$1" $(members "$view" "myself|handshake${3:+|$3}"); do
+        call "$member" CLUSTER NODES || continue
+        member_line=$(say "$reply" | awk '$3 ~ /myself/')
+        [ -n "$member_line" ] || stop "$called runs, but replies: $reply"
+        [ "${member_line%% *}" = "${member%%@*}" ] || continue
+        live="$live $member"
+        own="$own$member_line
+"
+        seen="$seen$(say "$reply" | awk -v id="${2%%@*}" '$1 "" == id { print; found = 1 } END { if (!found) print "unknown" }')
+"
+    done
+}
+
+# is_known NODE SLOTS: whether all healthy members list the node with its role and with these slots.
+is_known() {
+    survey "$1" "$1" 'fail|fail[?]'
+    [ "$(field 4 "$seen$me" | sort -u)" = "$(field 4 "$me")" ] || return 1
+    [ -z "$2" ] || say "$seen$me" | sort -u -k 9 | while read -r listed; do
+        [ -z "$(slots_of "$2" outside "$(owned "$listed")")" ] || exit 1
+    done
+}
+
+await_known() {
+    await "all nodes know the new state of ${1#*@}" is_known "$1" "${2-}"
+}
+
+# no_third_party SLOTS NODE NODE: stops if another primary owns one of the slots or has marked it.
+no_third_party() {
+    survey "$2" - 'fail|fail[?]|slave'
+    third=$(say "$own$view" | awk -v a="${2%%@*}" -v b="${3%%@*}" '$1 "" != a && $1 "" != b && $3 ~ /master/')
+    third=$(slots_of "$1" in "$(owned "$third"),$(marked "$third")")
+    [ -z "$third" ] || stop "a third node owns or moves slots $third. Collect and check again"
+}
