@@ -2,28 +2,17 @@ package io.clusterwire.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.nodes.plan.SlotPlan;
 import io.clusterwire.slot.HashTag;
-import io.clusterwire.slot.NodeId;
-import io.clusterwire.slot.SlotSet;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the script of a plan against servers that hold keys of any bytes. */
-@EnabledIf(
-        value = "io.clusterwire.examples.RepairIT#hasRedisCli",
-        disabledReason = "the script needs redis-cli on the path")
 class PlanScriptIT {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
 
     /** Starts of keys: Java serialization, NUL, line ends, quotes, blanks, invalid UTF-8, words of a shell. */
     private static final List<String> STARTS = List.of(
@@ -40,58 +29,23 @@ class PlanScriptIT {
     @TempDir
     private Path folder;
 
-    @Test
-    void everyKeyArrivesWhateverItsBytes() throws Exception {
-        try (EmbeddedCluster cluster = EmbeddedCluster.start(2, 1, Map.of())) {
-            ServerNode source = cluster.node(0);
-            ServerNode target = cluster.node(1);
-            List<byte[]> keys = keys(0, 2);
-            for (byte[] key : keys) {
-                source.ask(Command.of("SET".getBytes(StandardCharsets.US_ASCII), key, new byte[] {0})::writeTo);
-            }
-            SlotPlan plan = SlotPlan.reshard(source.view(), target.id(), 3, List.of(source.id()));
-            assertThat(plan.moves().get(0).slots()).isEqualTo(SlotSet.ofRange(0, 2));
+    @ParameterizedTest(name = "key by key, with TLS and a password: {0}")
+    @ValueSource(booleans = {false, true})
+    void everyKeyArrivesAlthoughTheScriptIsKilledAfterEachChange(boolean keyByKey) throws Exception {
+        try (Operator operator =
+                new Operator(folder, 3, keyByKey ? 0 : 1, keyByKey, "cluster-replica-no-failover", "yes")) {
+            operator.write(Stream.of(0, 5461)
+                    .flatMap(slot -> STARTS.stream().map(start -> start + "{" + HashTag.forSlot(slot) + "}")));
+            operator.write(IntStream.range(0, 250).mapToObj(i -> "{" + HashTag.forSlot(0) + "}" + i));
+            operator.assertWhole("no-replica");
+            String script = operator.nodes(
+                    "plan --slots 2 --format commands --to " + operator.node(2).id());
 
-            run(plan.script(source.view()));
+            operator.runInterrupted((keyByKey ? "KEY_BY_KEY=1\n" : "") + script);
 
-            for (byte[] key : keys) {
-                assertThat(exists(target, key)).as("%s", (Object) key).isTrue();
-            }
-            assertThat(owner(source, 1)).isEqualTo(target.id()).isEqualTo(owner(target, 1));
-            Await.until(
-                    "replicas without and with the keys",
-                    LIMIT,
-                    () -> cluster.node(2).info("db0").isEmpty()
-                            && cluster.node(3).info("db0").startsWith("keys=" + keys.size() + ","));
+            operator.assertWhole("no-replica");
+            assertThat(operator.node(2).view().myself().orElseThrow().slots().toString(","))
+                    .isEqualTo("0,5461,10922-16383");
         }
-    }
-
-    private static List<byte[]> keys(int first, int last) {
-        List<byte[]> keys = new ArrayList<>();
-        for (int slot = first; slot <= last; slot++) {
-            for (String start : STARTS) {
-                keys.add((start + "{" + HashTag.forSlot(slot) + "}").getBytes(StandardCharsets.ISO_8859_1));
-            }
-        }
-        return keys;
-    }
-
-    private static NodeId owner(ServerNode asked, int slot) throws IOException {
-        return asked.view().owner(slot).orElseThrow().id();
-    }
-
-    private static boolean exists(ServerNode node, byte[] key) throws IOException {
-        return node.ask(Command.of("EXISTS".getBytes(StandardCharsets.US_ASCII), key)::writeTo)
-                        .longValue()
-                == 1;
-    }
-
-    private void run(String script) throws Exception {
-        Path file = Files.writeString(folder.resolve("plan.sh"), script);
-        Process shell = new ProcessBuilder("sh", file.toString())
-                .redirectErrorStream(true)
-                .start();
-        String said = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(shell.waitFor()).as(said).isZero();
     }
 }

@@ -1,0 +1,195 @@
+package io.clusterwire.nodes.check;
+
+import static io.clusterwire.nodes.check.RepairsTest.id;
+import static io.clusterwire.nodes.check.RepairsTest.line;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.nodes.dump.DumpReader;
+import io.clusterwire.nodes.dump.Observation;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Incidents that only several replies show, and the sequence of their repairs. Node 1 has the id b… and is at 10.0.0.1:7001. */
+class DiagnosisTest {
+    private static final String OTHERS = line(1, "myself,master", 0, "0-5460")
+            + line(3, "master", 0, "10923-16383")
+            + line(4, "slave", 1, "")
+            + line(6, "slave", 3, "");
+    private static final String SLOTS = "5461-10922";
+    private static final String HEALTHY = OTHERS + line(2, "master", 0, SLOTS) + line(5, "slave", 2, "");
+
+    private static String lost(int node, String role, int primary, String slots) {
+        return line(node, role + ",noaddr", primary, slots).replaceFirst(" \\S+", " :0@0");
+    }
+
+    private static String alone(int node, String slots) {
+        return line(node, "myself,master", 0, slots).replace(node + " connected", "0 connected");
+    }
+
+    private static String at(int node, String view) {
+        return "10.0.0." + node + ":700" + node + "> CLUSTER NODES\n"
+                + view.replace("myself,", "").replace("@1700" + node + " ", "@1700" + node + " myself,");
+    }
+
+    private static Diagnosis diagnose(String... texts) throws IOException {
+        Map<String, Observation> all = new LinkedHashMap<>();
+        for (String text : texts) {
+            byte[] bytes = text.replace(" \n", "\n").getBytes(StandardCharsets.UTF_8);
+            DumpReader.observe(new ByteArrayInputStream(bytes), null)
+                    .forEach(each -> all.put("view" + all.size(), each));
+        }
+        return ClusterCheck.standard().diagnose(all);
+    }
+
+    /** The actions, with nodes by number and ids by letter. */
+    private static List<String> actions(Diagnosis diagnosis) {
+        return diagnosis.actions().stream()
+                .map(action -> (action.onlyIfGone() ? "if gone: " : "") + action.name() + " "
+                        + String.join(" ", action.arguments()))
+                .map(text -> text.replaceAll("\\w+@[0-9.]+:700", "").replaceAll("([a-z])\\1{39}", "$1"))
+                .toList();
+    }
+
+    @Test
+    void shouldPromoteTheReplicaOfAStrayPrimaryFirst() throws IOException {
+        Diagnosis found = diagnose(alone(7, "5500"), OTHERS + lost(2, "master", 0, SLOTS) + line(5, "slave", 2, ""));
+
+        assertThat(found.report().slotsNotServed()).hasValue(5462);
+        assertThat(actions(found)).containsExactly("promote c FORCE 7 5", "rejoin 7 1 5461", "forget 1 c");
+    }
+
+    @Test
+    void shouldGiveAStrayPrimaryWithoutReplicaOnlyItsOwnSlots() throws IOException {
+        for (String former : List.of(lost(2, "master", 0, SLOTS), line(2, "master,fail", 0, SLOTS))) {
+            assertThat(actions(diagnose(OTHERS + former, alone(7, "5500"))))
+                    .containsExactly("restore 7 1 c " + SLOTS, "forget 1 c");
+            assertThat(actions(diagnose(OTHERS + former, alone(7, "5500 16000"))))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void shouldNotReplaceANodeThatMayReturnWithTheKeys() throws IOException {
+        List<String> guarded = List.of("if gone: restore 7 1 c " + SLOTS, "if gone: forget 1 c");
+
+        assertThat(actions(diagnose(OTHERS + line(2, "master,fail", 0, SLOTS), alone(7, ""))))
+                .isEqualTo(guarded);
+        assertThat(actions(diagnose(OTHERS + lost(2, "master", 0, SLOTS) + line(5, "slave,fail", 2, ""), alone(7, ""))))
+                .isEqualTo(guarded);
+    }
+
+    @Test
+    void shouldNotCountTheViewOfAStrayReplica() throws IOException {
+        for (String slots : List.of("", "5500")) {
+            Diagnosis found = diagnose(
+                    OTHERS + line(2, "master", 0, SLOTS) + lost(5, "slave", 2, ""),
+                    alone(7, slots) + "cluster_state:fail\n");
+
+            assertThat(found.report().state()).isEqualTo(CheckReport.State.DEGRADED);
+            assertThat(found.report().findings())
+                    .extracting(Finding::code)
+                    .containsExactly(Finding.STRAY_NODE, Finding.NO_ADDRESS, Finding.NO_REPLICA);
+            assertThat(actions(found)).containsExactly("rejoin 7 1 5461", "forget 1 f");
+        }
+    }
+
+    @Test
+    void shouldMakeTheStrayNodeWithTheKeysThePrimaryOfALostShard() throws IOException {
+        String cluster = OTHERS + lost(2, "master", 0, SLOTS) + lost(5, "slave", 2, "");
+
+        assertThat(actions(diagnose(cluster, alone(7, ""), alone(8, "5500"))))
+                .containsExactly("restore 8 1 c " + SLOTS, "rejoin 7 1 5461", "forget 1 f", "forget 1 c");
+    }
+
+    @Test
+    void shouldNeverMakeASecondClusterOrMergeTwo() throws IOException {
+        assertThat(actions(diagnose(alone(7, "5500")))).isEmpty();
+        assertThat(actions(diagnose(alone(7, "5500"), alone(8, "17")))).isEmpty();
+        assertThat(actions(diagnose(HEALTHY, alone(7, "5500")))).containsExactly("rejoin 7 1 5461");
+        assertThat(actions(diagnose(HEALTHY + lost(8, "master", 0, ""), alone(7, "0-16383"))))
+                .containsExactly("if gone: forget 1 i");
+    }
+
+    @Test
+    void shouldTakeOverIfVotersWithoutAddressLeaveNoMajority() throws IOException {
+        assertThat(actions(diagnose(line(1, "myself,master", 0, "0-99")
+                        + lost(2, "master", 0, "100-16383")
+                        + line(5, "slave", 2, ""))))
+                .containsExactly("promote c TAKEOVER - 5");
+    }
+
+    @Test
+    void shouldSeeNoMoveInAMarkThatOnlyAReplicaHas() throws IOException {
+        String marked = HEALTHY.replace(line(4, "slave", 1, ""), line(4, "slave", 1, "[5->-" + id(2) + "]"));
+
+        Diagnosis found = diagnose(HEALTHY, at(2, HEALTHY), at(4, marked));
+
+        assertThat(found.report().findings())
+                .singleElement()
+                .asString()
+                .contains("at replica 10.0.0.4:7004", "not at its primary");
+        assertThat(found.actions()).isEmpty();
+    }
+
+    @Test
+    void shouldReportAReplicaWithoutDataAndPreferAnother() throws IOException {
+        String empty =
+                "10.0.0.5:7005> INFO replication\nrole:slave\nmaster_link_status:down\n10.0.0.5:7005> DBSIZE\n(integer) 0\n";
+        String failed = OTHERS + line(2, "master,fail", 0, SLOTS) + line(5, "slave", 2, "") + line(7, "slave", 2, "");
+
+        assertThat(diagnose(at(5, HEALTHY) + empty).report().findings())
+                .singleElement()
+                .asString()
+                .startsWith("warning replica-not-synced: Replica 10.0.0.5:7005 (ffffffff) has no keys");
+        assertThat(actions(diagnose(at(5, failed) + empty))).containsExactly("promote c FORCE - 7 5");
+    }
+
+    /** Every way to put three primaries and their replicas on three hosts, two on each. */
+    @Test
+    void shouldSpreadEveryPlacementOfSixNodesInAFewSteps() throws IOException {
+        int repaired = 0;
+        for (int code = 0; code < 729; code++) {
+            String hosts = Integer.toString(729 + code, 3).substring(1);
+            if (!Arrays.equals(
+                    hosts.chars().sorted().toArray(), "001122".chars().toArray())) {
+                continue;
+            }
+            int[] shardOf = {0, 1, 2, 0, 1, 2};
+            int[] primaries = {0, 1, 2};
+            List<String> actions = actions(diagnose(placed(hosts, shardOf, primaries)));
+            for (String action : actions) {
+                String[] words = action.split(" ", -1);
+                int node = Integer.parseInt(words[1]) - 1;
+                if (words[0].equals("replicate")) {
+                    shardOf[node] = Integer.parseInt(words[2]);
+                } else {
+                    primaries[shardOf[node]] = node;
+                }
+            }
+            assertThat(actions).as(hosts).hasSizeLessThanOrEqualTo(4);
+            assertThat(diagnose(placed(hosts, shardOf, primaries)).report().findings())
+                    .as("%s %s", hosts, actions)
+                    .isEmpty();
+            repaired += actions.isEmpty() ? 0 : 1;
+        }
+        assertThat(repaired).as("all 90 but the 12 that are spread").isEqualTo(78);
+    }
+
+    private static String placed(String hosts, int[] shardOf, int[] primaries) {
+        StringBuilder view = new StringBuilder();
+        for (int i = 0; i < shardOf.length; i++) {
+            int primary = primaries[shardOf[i]];
+            String line = primary == i
+                    ? line(i + 1, "master", 0, List.of("0", "1", "2-16383").get(shardOf[i]))
+                    : line(i + 1, "slave", primary + 1, "");
+            view.append(line.replaceFirst("10.0.0..", "10.0.1." + hosts.charAt(i)));
+        }
+        return view.toString().replace("@17001 ", "@17001 myself,");
+    }
+}
