@@ -129,7 +129,7 @@ keyspace() {
 
 # databases: after keyspace, those that have keys.
 databases() {
-    say "$reply" | sed -n 's/^db\([0-9]*\):.*/\1/p'
+    [ "$keys" = 0 ] || say "$reply" | sed -n 's/^db\([0-9]*\):.*/\1/p'
 }
 
 # survey NODE ID [FLAGS]: looks at a node and asks the members that it lists, except those with the flags. Sets $live to those that
