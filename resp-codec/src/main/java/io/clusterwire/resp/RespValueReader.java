@@ -157,6 +157,9 @@ public final class RespValueReader extends TokenReader {
                     return complete;
                 }
                 pushes.accept(complete);
+                // The callback may have made the buffer grow into other memory.
+                array = Words.array(in);
+                offset = Words.offset(in, array);
             }
         }
         consume(in, at);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -218,5 +219,17 @@ class RespValueReaderTest {
                 .isInstanceOfSatisfying(
                         RespException.class, e -> assertThat(e.offset()).isEqualTo(15));
         assertThat(replies).hasToString("[+\"OK\"]");
+    }
+
+    @Test
+    void shouldFollowABufferThatGrowsDuringAPush() {
+        ByteBuf in = Unpooled.buffer(64);
+        new RespWriter().wrap(in).protocol(3).push(1).bulkString("news").bulkString("0123456789");
+        RespValueReader growing = new RespValueReader(push -> {
+            byte[] freed = in.array();
+            in.capacity(4096);
+            Arrays.fill(freed, (byte) 0); // as the next user of pooled memory would
+        });
+        assertThat(growing.next(in)).isEqualTo(RespText.bulk("0123456789"));
     }
 }
