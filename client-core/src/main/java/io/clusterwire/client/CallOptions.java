@@ -39,7 +39,8 @@ public final class CallOptions {
     /**
      * {@return these options with a time for the command}
      *
-     * @param newTimeout at least a millisecond
+     * @param newTimeout at least a millisecond. It is added to the time of a blocking command, also to 0, which then
+     *     no longer means for ever
      */
     public CallOptions withTimeout(Duration newTimeout) {
         return with(changed -> changed.timeout = ClientOptions.atLeastMillisecond(newTimeout));

@@ -7,13 +7,15 @@ import io.clusterwire.slot.SlotHash;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client of a Redis or Valkey cluster without sockets: it decides where to connect, what to write and what a reply means; the host does the I/O.
  * The core connects and authenticates, learns the topology, sends each command to the node that serves its keys, follows redirections and
- * failovers, and keeps the order of the commands of each slot. Each command ends exactly once, with a reply or with a {@link ClientException}.
+ * failovers, and keeps the order of commands that conflict, or fails the overtaken one. Each command ends exactly once, with a reply or with a {@link ClientException}.
  *
  * <p>The host reports each input ({@link #submit}, {@link #connected}, {@link #received}, {@link #closed}, {@link #advance}). After each of
  * these calls it executes the events that {@link #next} returns, up to {@link Event#NONE}:
@@ -180,7 +182,97 @@ public final class ClientCore<C> {
      * @param now the time in milliseconds
      */
     public void closed(int connection, long now) {
-        engine.closed(connection, now);
+        closed(connection, null, now);
+    }
+
+    /**
+     * Reports a closed connection with its cause. Commands that fail or time out because of it name the cause.
+     *
+     * @param connection its number, from {@link #link()}
+     * @param cause what the socket reported; null if unknown
+     * @param now the time in milliseconds
+     */
+    public void closed(int connection, @Nullable Throwable cause, long now) {
+        engine.closed(connection, cause, false, now);
+    }
+
+    /**
+     * Reports that a connection could not be opened for a reason that another attempt will not change, such as an
+     * invalid certificate. The commands that wait for it fail with {@link ClientException.Reason#REFUSED_CONNECTION}.
+     *
+     * @param connection its number, from {@link #link()}
+     * @param cause the reason
+     * @param now the time in milliseconds
+     */
+    public void refused(int connection, Throwable cause, long now) {
+        engine.closed(connection, Objects.requireNonNull(cause, "cause"), true, now);
+    }
+
+    /**
+     * Reports that a socket which was full has taken more bytes. Optional: while a large command is being sent, its
+     * node then does not count as silent.
+     *
+     * @param connection its number, from {@link #link()}
+     * @param now the time in milliseconds
+     */
+    public void sent(int connection, long now) {
+        engine.sent(connection, now);
+    }
+
+    /**
+     * Changes the credentials; does nothing if they are the same. Open connections send AUTH, and are replaced if that
+     * is refused. A new connection uses the credentials that are current at {@link #connected}.
+     *
+     * @param user the user; {@code default} if there is only a password
+     * @param password the password or token
+     * @param now the time in milliseconds
+     */
+    public void authenticate(String user, String password, long now) {
+        engine.authenticate(Objects.requireNonNull(user, "user"), Objects.requireNonNull(password, "password"), now);
+    }
+
+    /**
+     * Ends a command with a failure that {@linkplain ClientException#isCancelled() says so}. If it has not been written,
+     * it never will be. A blocking command or a command of a session that was written loses its connection.
+     *
+     * @param call the same object that was submitted; all its unfinished commands end
+     * @param now the time in milliseconds
+     * @return false if it has no unfinished command
+     */
+    public boolean cancel(C call, long now) {
+        return engine.cancel(Objects.requireNonNull(call, "call"), now);
+    }
+
+    /**
+     * Waits for {@link #isReady()}, at most for {@link ClientOptions#timeout()}.
+     *
+     * @param call gets the reply {@code OK}, or a failure that names what prevents the start
+     * @param now the time in milliseconds
+     */
+    public void awaitReady(C call, long now) {
+        engine.awaitReady(Objects.requireNonNull(call, "call"), now);
+    }
+
+    /** {@return whether a node has accepted a connection and reported the topology, and the client accepts commands} */
+    public boolean isReady() {
+        return engine.isReady();
+    }
+
+    /**
+     * Closes the client when its unfinished commands have ended. New ones fail with
+     * {@link ClientException.Reason#CLOSED}. Keep reporting inputs until {@link #isClosed()}.
+     *
+     * @param timeout after this time the rest ends as by {@link #close()}; at once if it is less than a millisecond
+     * @param now the time in milliseconds
+     */
+    public void drain(Duration timeout, long now) {
+        boolean waits = timeout.compareTo(Duration.ofMillis(1)) >= 0;
+        engine.drain(waits ? ClientOptions.atLeastMillisecond(timeout).toMillis() : 0, now);
+    }
+
+    /** {@return whether the client is closed} Its last events are those up to the next {@link Event#NONE}. */
+    public boolean isClosed() {
+        return engine.isClosed();
     }
 
     /**
@@ -200,6 +292,21 @@ public final class ClientCore<C> {
     /** {@return the addresses of all nodes that serve slots, for {@link CallOptions#withNode}; before the topology is known, the seeds} */
     public List<InetSocketAddress> nodes() {
         return engine.nodes();
+    }
+
+    /** {@return the nodes that own slots in the last topology; empty before the first one} */
+    public List<InetSocketAddress> primaries() {
+        return engine.nodes(true);
+    }
+
+    /** {@return the replicas in the last topology; empty before the first one} */
+    public List<InetSocketAddress> replicas() {
+        return engine.nodes(false);
+    }
+
+    /** {@return a snapshot of the counters} */
+    public ClientCounters counters() {
+        return engine.counters();
     }
 
     /** {@return the time at which to call {@link #advance}, in milliseconds; {@link Long#MAX_VALUE} for never. Every other call can change it} */
@@ -242,6 +349,7 @@ public final class ClientCore<C> {
     /**
      * {@return the buffer that contains the reply or push, which begins at its reader index and has {@link #replyLength()} bytes} It is the buffer that
      * was received, without a copy, unless the reply arrived in pieces. Valid until the next call of {@link #next()}, which moves the reader index after the reply.
+     * The host may move the reader index too, but must not change or discard bytes.
      */
     public ByteBuf reply() {
         return engine.reply();
@@ -255,6 +363,11 @@ public final class ClientCore<C> {
     /** {@return a copy of the reply or push} */
     public RespValue replyValue() {
         return engine.replyValue();
+    }
+
+    /** {@return the node that sent the reply or push; null if the core has made it, for example of several replies} */
+    public @Nullable InetSocketAddress replyNode() {
+        return engine.replyNode();
     }
 
     /** {@return why the command of {@link Event#FAILURE} has no reply} */

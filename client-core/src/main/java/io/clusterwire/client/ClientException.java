@@ -1,6 +1,7 @@
 package io.clusterwire.client;
 
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A command ended without a reply. {@link #mayBeExecuted()} says whether it is safe to submit it again. Error replies of servers are replies: they
@@ -13,13 +14,13 @@ public final class ClientException extends RuntimeException {
     public enum Reason {
         /** The time of the command is over. */
         TIMEOUT,
-        /** The connection was lost after the command had been written, and the {@link ResendRule} does not allow to send it again. */
+        /** The connection was lost after the command had been written, and the {@link ResendRule} does not allow to send it again; or see {@link ClientException#isOvertaken()}. */
         CONNECTION_LOST,
         /** The keys are in different slots, and the command cannot be split. */
         CROSS_SLOT,
-        /** The command cannot be used here; the message says what to do instead. */
+        /** The command cannot be used here, or its reply exceeds a limit; the message says what to do instead. */
         UNSUPPORTED,
-        /** Too many unfinished commands. */
+        /** Too many unfinished commands, or too many connections. */
         OVERLOAD,
         /** Servers redirected the command to each other. */
         TOO_MANY_REDIRECTIONS,
@@ -27,7 +28,7 @@ public final class ClientException extends RuntimeException {
         REFUSED_CONNECTION,
         /** The watched keys changed, or moved to another node: run the transaction again, from WATCH on. */
         TRANSACTION_ABORTED,
-        /** The client was closed. */
+        /** The client was closed, or the command was {@linkplain ClientException#isCancelled() cancelled}. */
         CLOSED
     }
 
@@ -37,6 +38,9 @@ public final class ClientException extends RuntimeException {
     /** Whether a server may have executed the command. */
     private final boolean mayBeExecuted;
 
+    /** Whether the reason has its narrower meaning: cancelled for CLOSED, overtaken for CONNECTION_LOST. */
+    private final boolean narrowed;
+
     /**
      * Creates an exception.
      *
@@ -45,7 +49,25 @@ public final class ClientException extends RuntimeException {
      * @param message what happened
      */
     public ClientException(Reason reason, boolean mayBeExecuted, String message) {
-        super(message + (mayBeExecuted ? " (the command may have been executed)" : ""), null, false, false);
+        this(reason, mayBeExecuted, message, null);
+    }
+
+    /**
+     * Creates an exception with a cause.
+     *
+     * @param reason why the command ended
+     * @param mayBeExecuted whether a server may have executed it
+     * @param message what happened
+     * @param cause the exception that led to it; null for none
+     */
+    public ClientException(Reason reason, boolean mayBeExecuted, String message, @Nullable Throwable cause) {
+        this(reason, mayBeExecuted, message, cause, false);
+    }
+
+    private ClientException(
+            Reason reason, boolean mayBeExecuted, String message, @Nullable Throwable cause, boolean narrowed) {
+        super(message + (mayBeExecuted ? " (the command may have been executed)" : ""), cause, false, false);
+        this.narrowed = narrowed;
         this.reason = Objects.requireNonNull(reason, "reason");
         this.mayBeExecuted = mayBeExecuted;
     }
@@ -58,5 +80,38 @@ public final class ClientException extends RuntimeException {
     /** {@return whether a server may have executed the command, or may still do so; if false, it was not executed and never will be} */
     public boolean mayBeExecuted() {
         return mayBeExecuted;
+    }
+
+    /**
+     * {@return the failure of a command that was cancelled}
+     *
+     * @param mayBeExecuted whether a server may have executed it
+     */
+    public static ClientException cancelled(boolean mayBeExecuted) {
+        return new ClientException(Reason.CLOSED, mayBeExecuted, "the command was cancelled", null, true);
+    }
+
+    /**
+     * {@return the failure of a command whose order could not be kept}
+     *
+     * @param mayBeExecuted whether a server may have executed it
+     * @param message what happened
+     * @param cause the exception that delayed it; null for none
+     */
+    public static ClientException overtaken(boolean mayBeExecuted, String message, @Nullable Throwable cause) {
+        return new ClientException(Reason.CONNECTION_LOST, mayBeExecuted, message, cause, true);
+    }
+
+    /** {@return whether {@link ClientCore#cancel} ended the command} The reason is {@link Reason#CLOSED} then. */
+    public boolean isCancelled() {
+        return narrowed && reason == Reason.CLOSED;
+    }
+
+    /**
+     * {@return whether the command was given up because it would have taken effect after a later one} The reason is
+     * {@link Reason#CONNECTION_LOST} then. Submitting it again may overwrite what the later command wrote.
+     */
+    public boolean isOvertaken() {
+        return narrowed && reason == Reason.CONNECTION_LOST;
     }
 }

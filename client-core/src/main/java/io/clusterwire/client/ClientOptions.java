@@ -1,6 +1,7 @@
 package io.clusterwire.client;
 
 import io.clusterwire.resp.RespLimits;
+import io.clusterwire.resp.command.CommandTable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +40,8 @@ public final class ClientOptions {
     private int callsPerNode = 10_000;
     private long bytes = 256L << 20;
     private RespLimits limits = RespLimits.DEFAULT;
+    private CommandTable commands = CommandTable.builtIn();
+    private int maxLinks = 10_000;
 
     private ClientOptions() {}
 
@@ -59,6 +62,8 @@ public final class ClientOptions {
         callsPerNode = other.callsPerNode;
         bytes = other.bytes;
         limits = other.limits;
+        commands = other.commands;
+        maxLinks = other.maxLinks;
     }
 
     private ClientOptions with(Consumer<ClientOptions> change) {
@@ -92,7 +97,7 @@ public final class ClientOptions {
         return database;
     }
 
-    /** {@return commands that are sent at the start of each connection, such as CLIENT TRACKING ON; their errors are ignored} */
+    /** {@return commands that are sent at the start of each connection, such as CLIENT TRACKING ON; if a server refuses one, commands fail with its error} */
     public List<List<String>> setup() {
         return setup;
     }
@@ -199,9 +204,9 @@ public final class ClientOptions {
      * @param words the command and its arguments
      */
     public ClientOptions withSetup(String... words) {
-        List<List<String>> commands = new ArrayList<>(setup);
-        commands.add(List.of(words));
-        return with(changed -> changed.setup = List.copyOf(commands));
+        List<List<String>> all = new ArrayList<>(setup);
+        all.add(List.of(words));
+        return with(changed -> changed.setup = List.copyOf(all));
     }
 
     /**
@@ -280,6 +285,35 @@ public final class ClientOptions {
      */
     public ClientOptions withLimits(RespLimits newLimits) {
         return with(changed -> changed.limits = Objects.requireNonNull(newLimits, "newLimits"));
+    }
+
+    /** {@return the commands that the client knows from the start} It asks a server for others, with COMMAND INFO. */
+    public CommandTable commands() {
+        return commands;
+    }
+
+    /**
+     * {@return these options with other known commands, such as those of modules}
+     *
+     * @param newCommands the built-in table, or an extension of it
+     */
+    public ClientOptions withCommands(CommandTable newCommands) {
+        return with(changed -> changed.commands = Objects.requireNonNull(newCommands, "newCommands"));
+    }
+
+    /** {@return how many connections may be open at a time, to all nodes together} */
+    public int maxLinks() {
+        return maxLinks;
+    }
+
+    /**
+     * {@return these options with another limit for connections} Blocking commands and sessions leave a tenth of them
+     * to other commands. A command that needs one more connection fails at once, unless an idle one can be closed.
+     *
+     * @param newMaxLinks 1 or more
+     */
+    public ClientOptions withMaxLinks(int newMaxLinks) {
+        return with(changed -> changed.maxLinks = (int) atLeast(1, newMaxLinks, "maxLinks"));
     }
 
     /** Returns a valid timeout. Longer ones than {@link #LONGEST_TIMEOUT} make no difference. */

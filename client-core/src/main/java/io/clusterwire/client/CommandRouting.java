@@ -95,12 +95,33 @@ public final class CommandRouting {
      */
     public Target route(RespRequestReader request, ByteBuf in) {
         command.read(request, in);
+        return target();
+    }
+
+    /**
+     * Decides which nodes a command is for. Allocates a copy of the arguments.
+     *
+     * @param arguments the name of the command and its arguments
+     * @return the nodes
+     * @throws IllegalArgumentException if there is no name
+     */
+    public Target route(byte[]... arguments) {
+        command.read(arguments);
+        return target();
+    }
+
+    private Target target() {
         slot = NO_SLOT;
         int keys = command.keyCount();
         if (keys > 0) {
             return byKeys(keys);
         }
         CommandInfo info = command.info();
+        if (command.argumentCount() == 2 && command.isWord(0, "pfmerge")) {
+            // Valid, although the key specification of servers demands a source.
+            slot = ByteBufSlotHash.slot(command.buffer(), command.index(1), command.length(1));
+            return Target.SLOT;
+        }
         // Any node refuses a command with bad arguments.
         return info == null || keys == CommandCursor.UNKNOWN_KEYS
                 ? Target.UNKNOWN

@@ -62,7 +62,23 @@ public enum ErrorDecision {
     /** The first words of an error, and the decision. The first match counts. */
     private record Rule(String words, ErrorDecision decision) {}
 
-    /** Errors that a node returns before it executes anything, also for scripts. */
+    /** The whole texts with which servers refuse to start a script. Other texts with these codes are a script's own. */
+    private static final String[] SCRIPT_REFUSALS = {
+        "TRYAGAIN Multiple keys request during rehashing of slot",
+        "TRYAGAIN Slot is being trimmed",
+        "CLUSTERDOWN The cluster is down",
+        "CLUSTERDOWN The cluster is down and only accepts read commands",
+        "CLUSTERDOWN Hash slot not served",
+        "LOADING Redis is loading the dataset in memory",
+        "LOADING Valkey is loading the dataset in memory",
+        "NOSCRIPT No matching script",
+        "NOSCRIPT No matching script. Please use EVAL",
+        "NOAUTH Authentication required",
+        "ERR max number of clients reached",
+        "ERR max number of clients + cluster connections reached",
+    };
+
+    /** Errors that a node returns before it executes anything. */
     private static final Rule[] BEFORE_EXECUTION = {
         new Rule(ErrorReply.MOVED, FOLLOW),
         new Rule(ErrorReply.ASK, FOLLOW_ASKING),
@@ -118,18 +134,25 @@ public enum ErrorDecision {
      * @param index index of the first byte of the text, after the {@code -} of the wire
      * @param length length of the text in bytes
      * @param script whether the command runs a script or a function (EVAL, FCALL and the like). Those choose error
-     *     codes freely, and may have changed data before the error
+     *     codes freely, and may have changed data before the error: only well-formed redirections and the exact
+     *     sentences of servers count as refusals
      * @return the decision
      * @throws IndexOutOfBoundsException if the range is not within the buffer
      */
     public static ErrorDecision of(ByteBuf in, int index, int length, boolean script) {
+        if (script) {
+            ErrorDecision decision = find(BEFORE_EXECUTION, in, index, length);
+            boolean redirects = decision == FOLLOW || decision == FOLLOW_ASKING;
+            boolean refused = redirects ? endsWithPort(in, index, length) : isScriptRefusal(in, index, length);
+            return refused ? decision : REPORT_MAYBE_EXECUTED;
+        }
         if (ErrorReply.hasCode(in, index, length, ABORTED_BY)) {
             int cause = Math.min(length, ABORTED_BY.length() + 1);
-            ErrorDecision decision = of(in, index + cause, length - cause, script);
+            ErrorDecision decision = of(in, index + cause, length - cause, false);
             return decision == REPORT_MAYBE_EXECUTED ? REPORT : decision;
         }
         ErrorDecision decision = find(BEFORE_EXECUTION, in, index, length);
-        return decision == REPORT_MAYBE_EXECUTED && !script ? find(OTHERS, in, index, length) : decision;
+        return decision == REPORT_MAYBE_EXECUTED ? find(OTHERS, in, index, length) : decision;
     }
 
     /**
@@ -142,6 +165,25 @@ public enum ErrorDecision {
     public static ErrorDecision of(String text, boolean script) {
         ByteBuf bytes = Unpooled.copiedBuffer(text, UTF_8);
         return of(bytes, 0, bytes.readableBytes(), script);
+    }
+
+    private static boolean endsWithPort(ByteBuf in, int index, int length) {
+        int last = index + length - 1;
+        int at = last;
+        while (at > index && Character.isDigit(in.getByte(at))) {
+            at--;
+        }
+        return at < last && in.getByte(at) == ':';
+    }
+
+    private static boolean isScriptRefusal(ByteBuf in, int index, int length) {
+        int withoutStop = length > 0 && in.getByte(index + length - 1) == '.' ? length - 1 : length;
+        for (String text : SCRIPT_REFUSALS) {
+            if (text.length() == withoutStop && ErrorReply.hasCode(in, index, withoutStop, text)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static ErrorDecision find(Rule[] rules, ByteBuf in, int index, int length) {

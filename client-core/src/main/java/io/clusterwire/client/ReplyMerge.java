@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>{@code special} and unknown ones</td><td>a map of the nodes and their replies</td></tr>
  * </table>
  *
+ * <p>RANDOMKEY returns one of the keys, and KEYS each key once.
+ *
  * <p>If a part fails, the merged reply is its error, with the parts that succeeded at the end of the text. Not
  * thread-safe.
  */
@@ -68,7 +70,10 @@ public final class ReplyMerge {
         if (parts.isEmpty()) {
             throw new IllegalArgumentException("nodes: 0 (expected: 1 or more)");
         }
-        policy = command.responsePolicy();
+        policy = switch (command.name()) {
+            case "randomkey", "keys" -> command.name();
+            default -> command.responsePolicy();
+        };
         this.parts = List.copyOf(parts);
         this.split = split;
         replies = new RespValue[parts.size()];
@@ -108,8 +113,23 @@ public final class ReplyMerge {
             case "agg_min", "agg_logical_and" -> orError(all, aggregate(all, Math::min));
             case "agg_max", "agg_logical_or" -> orError(all, aggregate(all, Math::max));
             case "" -> orError(all, split == null ? join(all) : joinByKey(all, split));
+            case "randomkey" -> orError(all, oneKey(all));
+            case "keys" -> orError(all, distinct(join(all)));
             default -> byNode(all);
         };
+    }
+
+    /** The keys are random, so their hash is a random choice among the nodes that have keys. */
+    private static RespValue oneKey(RespValue[] all) {
+        List<RespValue> keys = Arrays.stream(all).filter(key -> !key.isNull()).toList();
+        return keys.isEmpty() ? all[0] : keys.get(Math.floorMod(keys.toString().hashCode(), keys.size()));
+    }
+
+    /** Two nodes can report a key that moves between them. */
+    private static @Nullable RespValue distinct(@Nullable RespValue keys) {
+        return keys instanceof RespAggregate all
+                ? RespAggregate.array(all.children().stream().distinct().toArray(RespValue[]::new))
+                : null;
     }
 
     /** The first success, or else the error that says most: NOTBUSY only means that a node has nothing to do. */

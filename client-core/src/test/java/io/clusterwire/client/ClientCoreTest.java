@@ -63,8 +63,8 @@ class ClientCoreTest {
         Duration forever = ChronoUnit.FOREVER.getDuration();
         Scenario scenario = new Scenario(ClientOptions.DEFAULT.withTimeout(forever)).run();
         scenario.call("GET a1", CallOptions.DEFAULT.withTimeout(forever));
-        scenario.call("BLPOP a2 1e30", CallOptions.DEFAULT);
-        scenario.expect(List.of("A: GET a1", "A: BLPOP a2 1e30"));
+        scenario.call("BLPOP d2 1e30", CallOptions.DEFAULT);
+        scenario.expect(List.of("A: GET a1", "A: BLPOP d2 1e30"));
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,7 +28,7 @@ final class Scenario {
     final ClientCore<String> core;
     final ScriptedNodes nodes = new ScriptedNodes(this::receive);
     private final List<String> decisions = new ArrayList<>();
-    private long now;
+    long now;
 
     /** Nodes that refuse connections. */
     final Set<String> refusing = new HashSet<>();
@@ -35,6 +36,8 @@ final class Scenario {
     boolean blocksOutput;
     /** Whether opened connections are recorded, and not only refused ones. */
     boolean showsOpening;
+    /** Whether failures are recorded with their messages. */
+    boolean showsMessages;
 
     Scenario(ClientOptions options) {
         core = new ClientCore<>(options, List.of(InetSocketAddress.createUnresolved("A", 1)), 1, now);
@@ -47,7 +50,7 @@ final class Scenario {
         for (String part : command.split("; ", -1)) {
             writer.command(KEY.matcher(part).replaceAll("{$1}$2").split(" ", -1));
         }
-        core.submit(command, bytes, options, now);
+        core.submit(command.intern(), bytes, options, now);
         return run();
     }
 
@@ -102,14 +105,23 @@ final class Scenario {
                     }
                 }
                 case REPLY -> decisions.add(core.call() + " = " + text(core.replyValue()));
-                case FAILURE ->
-                    decisions.add(core.call() + " failed: " + core.failure().reason()
-                            + (core.failure().mayBeExecuted() ? "?" : ""));
+                case FAILURE -> decisions.add(core.call() + " failed: " + text(core.failure()));
                 case PUSH -> decisions.add("push " + text(core.replyValue()));
                 case NONE -> throw new IllegalStateException();
             }
         }
         return nodes.answer() ? run() : this;
+    }
+
+    private String text(ClientException failure) {
+        String reason = failure.isOvertaken()
+                ? "overtaken"
+                : failure.isCancelled() ? "cancelled" : failure.reason().name();
+        return reason
+                + (failure.mayBeExecuted() ? "?" : "")
+                + (showsMessages
+                        ? " " + failure.getMessage().replace(" (the command may have been executed)", "")
+                        : "");
     }
 
     private static String text(RespValue value) {
@@ -128,7 +140,7 @@ final class Scenario {
             decisions.add("open " + node);
         }
         if (refusing.contains(node)) {
-            core.closed(link, now);
+            core.closed(link, new IOException("refused"), now);
         } else {
             nodes.open(link, node);
             core.connected(link, now);

@@ -2,6 +2,7 @@ package io.clusterwire.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterwire.resp.RespLimits;
 import io.clusterwire.slot.SlotHash;
 import java.io.IOException;
 import java.io.InputStream;
@@ -90,7 +91,8 @@ class ScenariosTest {
             if (!input.endsWith("refuses")
                     && !input.endsWith("old")
                     && !input.endsWith("greetings")
-                    && !input.contains(" sees ")) {
+                    && !input.contains(" sees ")
+                    && !input.startsWith("answer ")) {
                 scenario.run();
             }
         }
@@ -106,6 +108,8 @@ class ScenariosTest {
                 case "name" -> options.withName(value);
                 case "password" -> options.withPassword("default", value);
                 case "connections" -> options.withConnections(Integer.parseInt(value));
+                case "links" -> options.withMaxLinks(Integer.parseInt(value));
+                case "bulk" -> options.withLimits(RespLimits.DEFAULT.withBulk(Integer.parseInt(value)));
                 case "unordered" -> options.withOrder(false);
                 case "calls-per-node" -> options.withLoad(10, Integer.parseInt(value), 10_000);
                 default -> throw new IllegalArgumentException(name);
@@ -118,7 +122,13 @@ class ScenariosTest {
                 case "call" -> call(rest, CallOptions.DEFAULT);
                 case "wait" -> scenario.after(Long.parseLong(rest));
                 case "close" -> scenario.core.close();
+                case "cancel" -> scenario.core.cancel(rest.intern(), scenario.now);
+                case "drain" -> scenario.core.drain(Duration.ofMillis(Long.parseLong(rest)), scenario.now);
+                case "password" -> scenario.core.authenticate("default", rest, scenario.now);
+                case "ready" -> scenario.core.awaitReady("ready", scenario.now);
+                case "answer" -> scenario.nodes.answerWith(rest.split(" with ", 2)[0], rest.split(" with ", 2)[1]);
                 case "show" -> {
+                    scenario.showsMessages |= rest.equals("messages");
                     scenario.showsOpening |= rest.equals("connections");
                     scenario.nodes.showsGreetings |= rest.equals("greetings");
                     scenario.nodes.showsQueries |= rest.equals("queries");

@@ -41,6 +41,9 @@ final class ScriptedNodes {
     /** What single nodes reply to CLUSTER SLOTS. */
     private final Map<String, String> views = new HashMap<>();
 
+    /** Replies to commands, at all nodes or after {@code A: } at one. An empty one is left to the test. */
+    private final Map<String, String> answers = new HashMap<>();
+
     private int lastId;
     /** Whether the nodes are older than HELLO. */
     boolean areOld;
@@ -62,6 +65,12 @@ final class ScriptedNodes {
     /** Lets a node reply to CLUSTER SLOTS with these bytes; an empty text for what the other nodes reply. */
     void see(String node, String slots) {
         views.put(node, slots.isEmpty() ? slots() : encode(slots));
+    }
+
+    /** Sets the reply to a command from now on; after {@code later} the test gives it, after {@code usual} the node. */
+    void answerWith(String command, String reply) {
+        answers.compute(
+                command, (key, old) -> reply.equals("usual") ? null : reply.equals("later") ? "" : encode(reply));
     }
 
     void open(int link, String node) {
@@ -152,6 +161,11 @@ final class ScriptedNodes {
             }
             String command = String.join(" ", words).replaceAll("\\{([a-d])}", "$1");
             String answer = answerTo(connection.node, command);
+            if (command.equals("CLIENT INFO")) {
+                answer = answers.getOrDefault(command, "+addr=me:" + link + "\r\n");
+            } else if (command.equals("PING") && out.isReadable() && commands.isEmpty()) {
+                answer = answers.getOrDefault(command, "+PONG\r\n"); // It precedes a blocking command.
+            }
             connection.owed.add(answer);
             boolean isQuery = command.equals("CLUSTER SLOTS");
             if (answer.isEmpty() || (isQuery ? showsQueries : showsGreetings)) {
@@ -162,13 +176,18 @@ final class ScriptedNodes {
     }
 
     private String answerTo(String node, String command) {
+        String given = answers.getOrDefault(node + ": " + command, answers.get(command));
+        if (given != null) {
+            return given;
+        }
         if (command.startsWith("HELLO")) {
-            return areOld ? "-ERR unknown command `HELLO`\r\n" : "%1\r\n+id\r\n:" + ++lastId + "\r\n";
+            return areOld ? "-ERR unknown command `HELLO`\r\n" : "%2\r\n+proto\r\n:3\r\n+id\r\n:" + ++lastId + "\r\n";
         }
         return switch (command) {
             case "CLIENT ID" -> ":" + ++lastId + "\r\n";
             case "READONLY", "SELECT 2", "CLIENT TRACKING ON" -> "+OK\r\n";
             case "CLUSTER SLOTS" -> views.getOrDefault(node, slots());
+            case "INFO server", "CLUSTER NODES" -> "-NOPERM\r\n";
             default -> "";
         };
     }

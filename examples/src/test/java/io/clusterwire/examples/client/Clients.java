@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The clients that are compared. */
@@ -21,36 +22,7 @@ public enum Clients {
         @Override
         Laws.Client connect(InetSocketAddress seed) {
             NettyClient client = new NettyClient(ClientOptions.DEFAULT, List.of(seed));
-            return new Laws.Client() {
-                @Override
-                public CompletableFuture<?> set(String key, String value) {
-                    return client.call("SET", key, value).thenApply(this::checked);
-                }
-
-                @Override
-                public CompletableFuture<?> increment(String key) {
-                    return client.call("INCR", key).thenApply(this::checked);
-                }
-
-                @Override
-                public CompletableFuture<@Nullable String> get(String key) {
-                    return client.call("GET", key)
-                            .thenApply(this::checked)
-                            .thenApply(reply -> reply.isNull() ? null : reply.text());
-                }
-
-                private RespValue checked(RespValue reply) {
-                    if (reply.isError()) {
-                        throw new CompletionException(reply.text(), null);
-                    }
-                    return reply;
-                }
-
-                @Override
-                public void close() {
-                    client.close();
-                }
-            };
+            return of(client::call, client::close);
         }
     },
     LETTUCE {
@@ -128,4 +100,38 @@ public enum Clients {
     };
 
     abstract Laws.Client connect(InetSocketAddress seed);
+
+    /** Adapts a client that takes commands as words. */
+    public static Laws.Client of(Function<String[], CompletableFuture<RespValue>> call, Runnable close) {
+        return new Laws.Client() {
+            @Override
+            public CompletableFuture<?> set(String key, String value) {
+                return call.apply(new String[] {"SET", key, value}).thenApply(this::checked);
+            }
+
+            @Override
+            public CompletableFuture<?> increment(String key) {
+                return call.apply(new String[] {"INCR", key}).thenApply(this::checked);
+            }
+
+            @Override
+            public CompletableFuture<@Nullable String> get(String key) {
+                return call.apply(new String[] {"GET", key})
+                        .thenApply(this::checked)
+                        .thenApply(reply -> reply.isNull() ? null : reply.text());
+            }
+
+            private RespValue checked(RespValue reply) {
+                if (reply.isError()) {
+                    throw new CompletionException(reply.text(), null);
+                }
+                return reply;
+            }
+
+            @Override
+            public void close() {
+                close.run();
+            }
+        };
+    }
 }

@@ -68,9 +68,7 @@ public enum Disturbance {
         @Override
         void run(EmbeddedCluster cluster) throws IOException {
             replace(cluster, 4, "");
-            LockSupport.parkNanos(BETWEEN_FAILOVERS.toNanos());
             replace(cluster, 1, "");
-            LockSupport.parkNanos(BETWEEN_FAILOVERS.toNanos());
         }
     },
     /** All client connections are closed, a few times each second. */
@@ -133,8 +131,6 @@ public enum Disturbance {
     static final SlotSet MOVED = SlotSet.ofRange(0, 5);
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    /** Much longer than a round trip: a node that gets its slots back while commands are on their way to it refuses some and executes later ones. */
-    private static final Duration BETWEEN_FAILOVERS = Duration.ofMillis(200);
 
     private static final Duration BETWEEN_KILLS = Duration.ofMillis(200);
     private static final Duration GIVEN_UP = Duration.ofSeconds(6);

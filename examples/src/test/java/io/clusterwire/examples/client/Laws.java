@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>The numbers 1 to 4 are written to a key, without waiting for replies. The key must not end with an older number
- *       than the last one that was confirmed. Such a write can be repeated, so none should fail.
+ *       than the last one that was confirmed. It must not end with one that was reported as not executed. Such a write
+ *       can be repeated, so it may fail only if a later one has overtaken it.
  *   <li>A counter is incremented once. It must be 1 if that was confirmed, 0 if it was not executed, and never 2. If the client
  *       said that it was not executed, it must be 0.
  * </ul>
@@ -48,6 +50,7 @@ public final class Laws {
     public record Result(
             int commands,
             int errors,
+            int overtaken,
             int failedSets,
             int stale,
             int twice,
@@ -56,13 +59,19 @@ public final class Laws {
             @Nullable Throwable firstError) {
         /** Asserts what has to be true after a disturbance. */
         public void assertLawful(Disturbance disturbance) {
-            assertThat(commands).isPositive();
+
             assertThat(failedSets)
                     .as("writes that failed although they can be repeated: %s", firstError)
                     .isZero();
+            assertSafe(disturbance);
+        }
+
+        /** Asserts the same for a client that may not kill connections, and so does not repeat writes. */
+        public void assertSafe(Disturbance disturbance) {
+            assertThat(commands).isGreaterThan(errors);
             assertThat(twice).as("increments executed twice").isZero();
             assertThat(denied)
-                    .as("increments executed although the client denied it")
+                    .as("writes executed although the client denied it")
                     .isZero();
             if (disturbance.keepsWrites()) {
                 assertThat(stale).as("keys with an old value").isZero();
@@ -71,7 +80,7 @@ public final class Laws {
                         .isZero();
             }
             if (disturbance.isPlanned()) {
-                assertThat(errors).as("%s", firstError).isZero();
+                assertThat(errors).as("%s", firstError).isEqualTo(overtaken);
             }
         }
     }
@@ -80,12 +89,18 @@ public final class Laws {
     private static final int IN_FLIGHT = 256;
 
     /** One key with its counter. */
-    private record Round(String key, AtomicInteger confirmed, AtomicBoolean incremented, AtomicBoolean denied) {}
+    private record Round(
+            String key,
+            AtomicInteger confirmed,
+            AtomicBoolean incremented,
+            AtomicBoolean denied,
+            AtomicInteger deniedNumbers) {}
 
     private final Client client;
     private final String name;
     private final List<Round> rounds = new ArrayList<>();
     private final AtomicInteger errors = new AtomicInteger();
+    private final AtomicInteger overtaken = new AtomicInteger();
     private final AtomicInteger failedSets = new AtomicInteger();
     private final AtomicInteger inFlight = new AtomicInteger();
     private volatile @Nullable Throwable firstError;
@@ -98,6 +113,17 @@ public final class Laws {
     /** Repeats a disturbance for some seconds while a client writes, and checks what the servers hold then. */
     public static Result run(EmbeddedCluster cluster, Disturbance disturbance, Clients kind, int seconds)
             throws Exception {
+        return run(cluster, disturbance, kind.name(), kind::connect, seconds);
+    }
+
+    /** The same with any client, which is connected once to write and once to read. */
+    public static Result run(
+            EmbeddedCluster cluster,
+            Disturbance disturbance,
+            String kind,
+            Function<InetSocketAddress, Client> connect,
+            int seconds)
+            throws Exception {
         for (ServerNode node : cluster.nodes()) {
             if (node.info("role").equals("master")) {
                 node.text("FLUSHALL");
@@ -106,7 +132,7 @@ public final class Laws {
         ServerNode seed = cluster.node(1);
         InetSocketAddress address = new InetSocketAddress(seed.host(), seed.port());
         AtomicBoolean over = new AtomicBoolean();
-        try (Client client = kind.connect(address)) {
+        try (Client client = connect.apply(address)) {
             Laws laws = new Laws(client, disturbance + "-" + kind);
             Thread writer = new Thread(() -> laws.write(() -> !over.get()));
             writer.start();
@@ -120,7 +146,7 @@ public final class Laws {
                 writer.join();
             }
             cluster.awaitAgreement();
-            try (Client reader = Clients.CLUSTERWIRE.connect(address)) {
+            try (Client reader = connect.apply(address)) {
                 return laws.check(reader);
             }
         }
@@ -133,16 +159,31 @@ public final class Laws {
             // Every second key is in a slot that moves.
             int number = rounds.size();
             String tag = number % 2 == 0 ? "{" + HashTag.forSlot(number / 2 % Disturbance.MOVED.size()) + "}" : "";
-            Round round = new Round(tag + name + number, new AtomicInteger(), new AtomicBoolean(), new AtomicBoolean());
+            Round round = new Round(
+                    tag + name + number,
+                    new AtomicInteger(),
+                    new AtomicBoolean(),
+                    new AtomicBoolean(),
+                    new AtomicInteger());
             rounds.add(round);
             for (int i = 1; i <= NUMBERS; i++) {
                 int value = i;
                 count(
                         client.set(round.key, String.valueOf(value)),
                         () -> round.confirmed.accumulateAndGet(value, Math::max),
-                        denied -> failedSets.incrementAndGet());
+                        failure -> {
+                            // Nothing can overtake the last number.
+                            (value < NUMBERS && failure instanceof ClientException e && e.isOvertaken()
+                                            ? overtaken
+                                            : failedSets)
+                                    .incrementAndGet();
+                            round.deniedNumbers.addAndGet(isDenied(failure) ? 1 << value : 0);
+                        });
             }
-            count(client.increment(round.key + ":counter"), () -> round.incremented.set(true), round.denied::set);
+            count(
+                    client.increment(round.key + ":counter"),
+                    () -> round.incremented.set(true),
+                    failure -> round.denied.set(isDenied(failure)));
         }
         awaitReplies(1);
     }
@@ -153,16 +194,23 @@ public final class Laws {
         }
     }
 
-    /** @param fail takes whether the client has said that the command was not executed */
-    private void count(CompletableFuture<?> reply, Runnable confirm, Consumer<Boolean> fail) {
+    /** Whether the client has said that the command was not executed. */
+    private static boolean isDenied(Throwable failure) {
+        return failure instanceof ClientException reported && !reported.mayBeExecuted();
+    }
+
+    private void count(CompletableFuture<?> reply, Runnable confirm, Consumer<Throwable> fail) {
         inFlight.incrementAndGet();
         reply.whenComplete((value, failure) -> {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
             if (failure == null) {
                 confirm.run();
             } else {
-                firstError = errors.incrementAndGet() == 1 ? cause : firstError;
-                fail.accept(cause instanceof ClientException reported && !reported.mayBeExecuted());
+                errors.incrementAndGet();
+                if (firstError == null || (firstError instanceof ClientException first && first.isOvertaken())) {
+                    firstError = cause;
+                }
+                fail.accept(cause == null ? failure : cause);
             }
             inFlight.decrementAndGet();
         });
@@ -184,13 +232,15 @@ public final class Laws {
             for (int i = 0; i < some.size(); i++) {
                 int counted = number(counters.get(i));
                 stale += number(values.get(i)) < some.get(i).confirmed.get() ? 1 : 0;
+                denied += some.get(i).deniedNumbers.get() >> number(values.get(i)) & 1;
                 twice += counted > 1 ? 1 : 0;
                 lost += some.get(i).incremented.get() && counted == 0 ? 1 : 0;
                 denied += some.get(i).denied.get() && counted > 0 ? 1 : 0;
             }
         }
         int commands = rounds.size() * (NUMBERS + 1);
-        return new Result(commands, errors.get(), failedSets.get(), stale, twice, lost, denied, firstError);
+        return new Result(
+                commands, errors.get(), overtaken.get(), failedSets.get(), stale, twice, lost, denied, firstError);
     }
 
     private static int number(CompletableFuture<@Nullable String> reply) {

@@ -57,7 +57,7 @@ public final class BlockingTime {
         if (isInSeconds(command)) {
             return 1;
         }
-        for (int i = 1; i < command.argumentCount() - 1; i++) {
+        for (int i = command.isWord(0, "xreadgroup") ? 4 : 1; i < command.argumentCount() - 1; i++) {
             if (command.isWord(i, "block")) {
                 return i + 1;
             }

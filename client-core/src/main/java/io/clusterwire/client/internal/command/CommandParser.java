@@ -1,5 +1,7 @@
 package io.clusterwire.client.internal.command;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.clusterwire.client.CommandRouting;
 import io.clusterwire.client.CommandRouting.Target;
 import io.clusterwire.client.CommandRouting.Use;
@@ -11,11 +13,31 @@ import io.clusterwire.resp.command.CommandCursor;
 import io.clusterwire.resp.command.CommandTable;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 
-/** Reads commands as the host submits them. */
+/** Reads commands as the host submits them. It describes the last one, so each user has a parser of its own. */
 public final class CommandParser {
     private final RespRequestReader reader = new RespRequestReader();
-    private final CommandRouting routing = new CommandRouting(CommandTable.builtIn());
+    private final Supplier<CommandTable> known;
+    private CommandTable table;
+    private CommandRouting routing;
+
+    /** Creates a parser of the built-in commands. */
+    public CommandParser() {
+        this(CommandTable::builtIn);
+    }
+
+    /** @param known returns the commands that are known at present */
+    public CommandParser(Supplier<CommandTable> known) {
+        this.known = known;
+        table = known.get();
+        routing = new CommandRouting(table);
+    }
 
     /**
      * Reads the next command, which {@link #routing()} describes until the next call.
@@ -34,7 +56,13 @@ public final class CommandParser {
             throw new IllegalArgumentException("command: incomplete after " + in.readableBytes()
                     + " bytes (expected: one whole command, or all commands from MULTI to EXEC)");
         }
-        return routing.route(reader, in);
+        Target target = routing.route(reader, in);
+        if (target == Target.UNKNOWN && table != known.get()) {
+            table = known.get();
+            routing = new CommandRouting(table);
+            return routing.route(reader, in);
+        }
+        return target;
     }
 
     public CommandRouting routing() {
@@ -45,16 +73,38 @@ public final class CommandParser {
         return routing.command();
     }
 
-    /** {@return whether a command has an argument} */
-    public boolean hasArgument(ByteBuf command, byte[] argument) {
-        next(command);
-        for (int i = 1; i < command().argumentCount(); i++) {
-            if (command().length(i) == argument.length
-                    && command.slice(command().index(i), argument.length).equals(Unpooled.wrappedBuffer(argument))) {
-                return true;
-            }
+    /** {@return an argument, one character for each byte} */
+    public static String text(CommandCursor command, int argument) {
+        return command.buffer().toString(command.index(argument), command.length(argument), ISO_8859_1);
+    }
+
+    /** {@return a command of words and of arguments that have one character for each byte} */
+    public static ByteBuf encode(Collection<String> arguments, String... words) {
+        ByteBuf bytes = Unpooled.buffer();
+        RespWriter writer = new RespWriter().wrap(bytes).command(words.length + arguments.size());
+        for (String word : words) {
+            writer.argument(word);
         }
-        return false;
+        arguments.forEach(argument -> writer.argument(argument.getBytes(ISO_8859_1)));
+        return bytes;
+    }
+
+    /** {@return a command of words} */
+    public static ByteBuf encode(String... words) {
+        return encode(List.of(), words);
+    }
+
+    /** {@return the data that a command or transaction uses} */
+    public Footprint footprint(ByteBuf commands) {
+        Set<String> keys = new LinkedHashSet<>();
+        boolean isOpen = false;
+        while (commands.isReadable()) {
+            next(commands);
+            Footprint one = Footprint.of(command());
+            keys.addAll(one.keys());
+            isOpen |= one.isOpen();
+        }
+        return new Footprint(keys, isOpen);
     }
 
     /** {@return the command that was read last, with other words from an argument on} */
@@ -81,14 +131,40 @@ public final class CommandParser {
         return BlockingTime.with(routing.command(), millis);
     }
 
-    /** {@return the first rule that allows to send a command or transaction again: that of its most dangerous command} */
+    /**
+     * {@return the first rule that allows to send a command or transaction again} A transaction has that of its most
+     * dangerous command, unless one command uses a key that another one writes: the second run would start from other
+     * data. A key that starts with a plain SET is the same in each run.
+     */
     public ResendRule resendRule(ByteBuf commands) {
         ResendRule strictest = ResendRule.SAME_REPLY;
+        Set<String> used = new HashSet<>();
+        Set<String> written = new HashSet<>();
+        Set<String> replaced = new HashSet<>();
+        boolean isOpen = false;
+        int count = 0;
         while (commands.isReadable()) {
             next(commands);
-            ResendRule rule = routing.use() == Use.TRANSACTION ? strictest : routing.resendRule();
+            if (routing.use() == Use.TRANSACTION) {
+                continue;
+            }
+            count++;
+            ResendRule rule = routing.resendRule();
             strictest = rule.compareTo(strictest) > 0 ? rule : strictest;
+            Footprint footprint = Footprint.of(command());
+            isOpen |= footprint.isOpen();
+            for (String key : footprint.keys()) {
+                if (!routing.isReplicaAllowed()) {
+                    written.add(key);
+                }
+                boolean isFirst = used.add(key);
+                if (isFirst && command().isWord(0, "set") && command().argumentCount() == 3) {
+                    replaced.add(key);
+                } else if (!isFirst && written.contains(key) && !replaced.contains(key)) {
+                    return ResendRule.ALWAYS;
+                }
+            }
         }
-        return strictest;
+        return isOpen && count > 1 && !written.isEmpty() ? ResendRule.ALWAYS : strictest;
     }
 }

@@ -35,7 +35,13 @@ public final class Refusals {
     }
 
     /** {@return why a transaction is not sent; null if it may be} */
-    public static @Nullable ClientException of(Transaction transaction, int slot) {
+    public static @Nullable ClientException of(Transaction transaction, int slot, boolean isPlaceGiven) {
+        if (transaction.needsAllNodes() && !isPlaceGiven) {
+            return new ClientException(
+                    Reason.UNSUPPORTED,
+                    false,
+                    "transaction: a command in it is for all nodes; name one with CallOptions");
+        }
         if (transaction.isUnsupported()) {
             return new ClientException(
                     Reason.UNSUPPORTED, false, "transaction: a command in it would change how the server replies");

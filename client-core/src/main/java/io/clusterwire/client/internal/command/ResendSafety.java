@@ -13,6 +13,9 @@ public final class ResendSafety {
         if (info == null) {
             return ResendRule.ALWAYS;
         }
+        if (info.name().equals("xread") && hasWord(command, 1, "block") && hasWord(command, 1, "$")) {
+            return ResendRule.SAME_DATA; // The second attempt misses the entries that were added in between.
+        }
         if (info.isReadOnly()) {
             return ResendRule.SAME_REPLY;
         }
@@ -45,25 +48,51 @@ public final class ResendSafety {
             case "xgroup|create" -> ResendRule.SAME_DATA;
             case "set" -> hasCondition(command, 3) ? ResendRule.SAME_DATA : ResendRule.SAME_REPLY;
             case "msetex" -> hasCondition(command, afterPairs(command)) ? ResendRule.SAME_DATA : ResendRule.SAME_REPLY;
-            // The fourth argument is a condition.
-            case "expire", "pexpire", "expireat", "pexpireat" ->
-                command.argumentCount() == 3 ? ResendRule.SAME_REPLY : ResendRule.ALWAYS;
+            case "expire" -> expiry(command, 1);
+            case "pexpire" -> expiry(command, 4);
+            // Without a clock, any point in time may be in the past.
+            case "expireat", "pexpireat" -> expiry(command, Integer.MAX_VALUE);
             case "restore" -> hasWord(command, 4, "replace") ? ResendRule.SAME_REPLY : ResendRule.ALWAYS;
             case "zadd", "geoadd" -> addToSortedSet(command);
             case "xadd" -> addToStream(command);
             case "sunionstore", "sinterstore", "sdiffstore", "zunionstore", "zinterstore", "zdiffstore" ->
-                store(command, 0);
-            case "zrangestore", "geosearchstore", "bitop" -> store(command, 0);
+                store(command);
+            case "zrangestore", "geosearchstore", "bitop" -> store(command);
             // Without STORE, they only read.
-            case "sort", "georadius", "georadiusbymember" -> store(command, command.keyCount() - 1);
+            case "sort", "georadius", "georadiusbymember" -> storeByOption(command);
             default -> ResendRule.ALWAYS;
         };
     }
 
+    /**
+     * A key that the first execution deletes, at once or within a second, gives another reply to the second one.
+     *
+     * @param digits the length of the shortest time that is a second or more
+     */
+    private static ResendRule expiry(CommandCursor command, int digits) {
+        if (command.argumentCount() != 3) {
+            return ResendRule.ALWAYS; // The fourth argument is a condition.
+        }
+        boolean keepsKey = command.length(2) >= digits && command.buffer().getByte(command.index(2)) > '0';
+        return keepsKey ? ResendRule.SAME_REPLY : ResendRule.SAME_DATA;
+    }
+
+    /** STORE may be given several times, and the patterns of SORT may read the destination. */
+    private static ResendRule storeByOption(CommandCursor command) {
+        boolean hasPattern = hasWord(command, 2, "by") || hasWord(command, 2, "get");
+        for (int i = 2; i + 1 < command.argumentCount(); i++) {
+            if ((command.isWord(i, "store") || command.isWord(i, "storedist"))
+                    && (hasPattern || isSame(command, 1, i + 1))) {
+                return ResendRule.ALWAYS;
+            }
+        }
+        return ResendRule.SAME_REPLY;
+    }
+
     /** A result that replaces its own source is another one the second time. */
-    private static ResendRule store(CommandCursor command, int destination) {
-        for (int i = 0; i < command.keyCount(); i++) {
-            if (i != destination && isSame(command, command.keyArgument(i), command.keyArgument(destination))) {
+    private static ResendRule store(CommandCursor command) {
+        for (int i = 1; i < command.keyCount(); i++) {
+            if (isSame(command, command.keyArgument(i), command.keyArgument(0))) {
                 return ResendRule.ALWAYS;
             }
         }

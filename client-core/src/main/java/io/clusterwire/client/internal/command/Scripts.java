@@ -16,16 +16,14 @@ import org.jspecify.annotations.Nullable;
 public final class Scripts {
     private static final int MOST = 1_000;
 
-    private final CommandParser parser;
+    private final CommandParser parser = new CommandParser();
     private final Map<String, byte[]> byDigest = new LinkedHashMap<>();
 
-    public Scripts(CommandParser parser) {
-        this.parser = parser;
-    }
-
-    /** Remembers the script of the command that the parser has read, if that is SCRIPT LOAD. */
-    public void remember() {
-        CommandCursor command = parser.command();
+    /** Remembers the script of SCRIPT LOAD, and forgets all at SCRIPT FLUSH. Ignores other commands. */
+    public void remember(CommandCursor command) {
+        if (command.argumentCount() > 1 && command.isWord(0, "script") && command.isWord(1, "flush")) {
+            byDigest.clear();
+        }
         if (command.argumentCount() != 3 || !command.isWord(0, "script") || !command.isWord(1, "load")) {
             return;
         }

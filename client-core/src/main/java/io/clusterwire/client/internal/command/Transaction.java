@@ -4,6 +4,8 @@ import io.clusterwire.client.CommandRouting;
 import io.clusterwire.client.CommandRouting.Target;
 import io.clusterwire.client.CommandRouting.Use;
 import io.netty.buffer.ByteBuf;
+import java.util.LinkedHashSet;
+import java.util.Set;
 
 /** The commands between MULTI and EXEC, which the core sends together. */
 public final class Transaction {
@@ -14,6 +16,10 @@ public final class Transaction {
     private boolean crossSlot;
     /** It contains a command that cannot be used in a transaction, because it changes how the server replies. */
     private boolean unsupported;
+    /** It contains a command for all keys, which one node cannot answer. */
+    private boolean needsAllNodes;
+
+    private final Set<String> unknown = new LinkedHashSet<>();
 
     /**
      * Reads the commands after MULTI, up to EXEC.
@@ -21,8 +27,13 @@ public final class Transaction {
      * @throws IllegalArgumentException if there is no EXEC
      */
     public Transaction(CommandParser parser, ByteBuf in) {
-        CommandRouting routing = parser.routing();
-        for (Target target = parser.next(in); !routing.command().isWord(0, "exec"); target = parser.next(in)) {
+
+        for (Target target = parser.next(in); !parser.command().isWord(0, "exec"); target = parser.next(in)) {
+            CommandRouting routing = parser.routing();
+            if (routing.command().info() == null) {
+                unknown.add(CommandParser.text(routing.command(), 0));
+            }
+            needsAllNodes |= Scope.ofKeyless(routing.command()).isAllData();
             commands++;
             keys += Math.max(0, routing.command().keyCount());
             unsupported |= routing.use() != Use.SHARED && routing.use() != Use.BLOCKING;
@@ -56,5 +67,14 @@ public final class Transaction {
 
     boolean isUnsupported() {
         return unsupported;
+    }
+
+    boolean needsAllNodes() {
+        return needsAllNodes;
+    }
+
+    /** {@return the names of the commands that are not known} */
+    public Set<String> unknown() {
+        return unknown;
     }
 }

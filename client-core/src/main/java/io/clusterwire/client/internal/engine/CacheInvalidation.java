@@ -1,40 +1,103 @@
 package io.clusterwire.client.internal.engine;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.clusterwire.client.ClientOptions;
+import io.clusterwire.client.internal.command.CommandParser;
 import io.clusterwire.resp.Push;
 import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespScalar;
 import io.clusterwire.resp.RespText;
+import io.clusterwire.resp.RespType;
 import io.clusterwire.resp.RespValue;
+import java.util.Collection;
+import java.util.Set;
 
 /**
  * Lets a host that caches values drop them all when servers no longer report which ones have changed: after a lost connection, and when a slot has another
  * primary. The host gets the push that servers send after FLUSHALL.
  */
-final class CacheInvalidation implements Dispatcher.Observer {
+final class CacheInvalidation {
     private static final RespValue ALL_KEYS = RespAggregate.push(RespText.bulk(Push.INVALIDATE), RespScalar.NULL);
 
+    private final boolean isActive;
+    private final Cluster cluster;
     private final Calls calls;
+    private final CommandParser parser;
+    private long invalidations;
 
-    CacheInvalidation(Calls calls) {
+    CacheInvalidation(ClientOptions options, Cluster cluster, Calls calls, CommandParser parser) {
+        isActive = isNeeded(options);
+        this.cluster = cluster;
         this.calls = calls;
+        this.parser = parser;
     }
 
-    /** {@return whether the connections start with CLIENT TRACKING} */
+    /** {@return whether the connections start with CLIENT TRACKING ON} */
     static boolean isNeeded(ClientOptions options) {
         return options.setup().stream()
-                .anyMatch(command -> command.size() > 1 && command.get(1).equalsIgnoreCase("tracking"));
+                .anyMatch(command -> String.join(" ", command).matches("(?is)client tracking on.*"));
     }
 
-    @Override
-    public void lost(Link link) {
+    boolean isActive() {
+        return isActive;
+    }
+
+    /** The connection is lost, or has been silent for long. */
+    void lost(Link link) {
         if (link.isReady()) {
+            invalidateAll();
+        }
+    }
+
+    void invalidateAll() {
+        if (isActive) {
+            invalidations++;
             calls.push(ALL_KEYS);
         }
     }
 
-    @Override
-    public void ownerChanged() {
-        calls.push(ALL_KEYS);
+    /** The host gets a push that may be an invalidation. */
+    void pushed() {
+        invalidations++;
+    }
+
+    /** {@return a number that changes with each invalidation} */
+    long invalidations() {
+        return invalidations;
+    }
+
+    /** Invalidates a reply at once if no invalidation would follow a change of its keys. */
+    void answered(Call call, Link link, ReplyFrame reply) {
+        if (!isActive || call.slot == Call.NO_SLOT || call.internal || call.blocking || call.confirmations != null) {
+            return;
+        }
+        if (call.earlierReplies > 0) {
+            // Redis up to 7.0 sends pushes inside the reply to EXEC.
+            for (RespValue push : reply.innerPushes()) {
+                invalidations++;
+                calls.push(push);
+            }
+        }
+        Shard owner = cluster.owner(call.slot);
+        boolean serves = owner != null
+                && (owner.primary() == link.node || owner.replicas().contains(link.node));
+        if (!serves || link.use != Link.Use.ORDINARY) {
+            invalidate(keys(call));
+        }
+    }
+
+    Set<String> keys(Call call) {
+        return parser.footprint(call.command()).keys();
+    }
+
+    void invalidate(Collection<String> keys) {
+        if (!keys.isEmpty()) {
+            invalidations++;
+            RespValue[] names = keys.stream()
+                    .map(key -> RespText.of(RespType.BULK_STRING, key.getBytes(ISO_8859_1)))
+                    .toArray(RespValue[]::new);
+            calls.push(RespAggregate.push(RespText.bulk(Push.INVALIDATE), RespAggregate.array(names)));
+        }
     }
 }

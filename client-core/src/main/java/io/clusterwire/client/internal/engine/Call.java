@@ -1,13 +1,48 @@
 package io.clusterwire.client.internal.engine;
 
+import io.clusterwire.client.ReadRule;
 import io.clusterwire.client.ResendRule;
+import io.clusterwire.client.internal.command.Scope;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One command on its way: its bytes, where it belongs, who gets the reply, and what has happened so far. Reused for later commands. */
-final class Call extends Timer {
+final class Call extends Pending {
+    /** Where a call is. */
+    enum State {
+        /** In no queue: unused, new, or between two of the other states. */
+        LOOSE,
+        /** In the queue of its slot. */
+        QUEUED,
+        /** Its timer sends it again. */
+        DELAYED,
+        /** The next topology sends it again. */
+        HOMELESS,
+        /** In {@link Link#unwritten}. */
+        UNWRITTEN,
+        /** In {@link Link#unanswered}. */
+        WRITTEN,
+        /** Its connection is lost, and the server may still execute it: see {@link Fence}. */
+        FENCING
+    }
+
+    /** What has gone wrong with a call. Most calls have none. */
+    static final class History {
+        /** Redirections in a row. */
+        int redirections;
+        /** Other temporary errors in a row. */
+        int refusals;
+        /** A reply was lost. The command may have been executed, whatever happens to the next attempt. */
+        boolean lost;
+        /** The last attempt is one whose reply was lost. */
+        boolean awaitsResend;
+
+        @Nullable
+        Trouble last;
+    }
+
     /** The slot of a command without keys. */
     static final int NO_SLOT = -1;
 
@@ -29,7 +64,7 @@ final class Call extends Timer {
 
     /**
      * Later commands of the slot wait until this one has been answered, because a node may still refuse it and then execute them: it has several keys, or
-     * follows an ASK reply.
+     * was refused before.
      */
     boolean barrier;
     /** EVAL, FCALL and the like, which choose their error codes themselves. */
@@ -42,22 +77,22 @@ final class Call extends Timer {
     Link.Use use = Link.Use.ORDINARY;
     /** Replies that come before the final one: to the commands from MULTI to the one before EXEC. */
     int earlierReplies;
-    /** Pushes that stand for the reply, one for each channel that is subscribed to or unsubscribed from. */
-    int confirmations;
-    /** Those that have not come yet. */
-    int unconfirmed;
-    /** The kind of these pushes. */
+    /** The pushes that stand for the reply; null unless the command starts or ends subscriptions. */
     @Nullable
-    String confirmation;
+    Confirmations confirmations;
+    /** The command may block its connection. */
+    boolean blocking;
+    /** The core sends the command for itself. No limit counts it. */
+    boolean internal;
+    /** Set by {@link Calls}, which counts the calls of each scope. */
+    Scope scope = Scope.NONE;
 
     /** The session that the command belongs to; null for none. */
     @Nullable
     Session session;
 
     // Who gets the reply.
-    /** The object of the host; null if the host expects no reply, or none any more. */
-    @Nullable
-    Object owner;
+
     /** Gets the reply instead of the host. */
     @Nullable
     ReplyHandler handler;
@@ -65,8 +100,7 @@ final class Call extends Timer {
     int part;
     /** When the call fails if it is not finished. */
     long deadline;
-    /** The timer ends a delay after which the command is sent again. Otherwise it is due at the deadline, or earlier: see {@link Calls#begin}. */
-    boolean delayed;
+
     /** When a blocking command gives up; {@link Timers#NEVER} for other commands, and for those that block for ever. */
     long blockedUntil = Timers.NEVER;
     /** What may be sent again after a lost connection. */
@@ -87,24 +121,14 @@ final class Call extends Timer {
     /** Replies that the link still owes before the final one. */
     int skip;
 
-    /** It is on its way to a node, or in one. */
-    boolean written;
-    /** A connection was lost after it had been written. It may have been executed, whatever happens to the next attempt. */
-    boolean lost;
-    /** The first error among the replies before EXEC; null for none. */
-    @Nullable
-    ByteBuf cause;
-    /** Redirections in a row. */
-    int redirections;
-    /** Other temporary errors in a row. */
-    int refusals;
+    State state = State.LOOSE;
+
+    private @Nullable History history;
     /** The node whose limit includes this call. */
     @Nullable
     Node countedAt;
 
     // The neighbours in the queue of a slot.
-    @Nullable
-    SlotQueue queue;
 
     @Nullable
     Call previous;
@@ -135,6 +159,35 @@ final class Call extends Timer {
         return owner == null && handler == null;
     }
 
+    History history() {
+        if (history == null) {
+            history = new History();
+        }
+        return history;
+    }
+
+    boolean wasLost() {
+        return history != null && history.lost;
+    }
+
+    /** {@return whether a node is likely to refuse the command again} */
+    boolean isDoubtful() {
+        return history != null && (history.refusals > 0 || history.redirections > 1);
+    }
+
+    boolean mayBeExecuted() {
+        return state == State.WRITTEN || wasLost();
+    }
+
+    /** {@return what stands for the connection of the next attempt; null for the ordinary one to the primary} */
+    @Nullable
+    Object lane() {
+        if (use != Link.Use.ORDINARY) {
+            return blocking ? this : session != null ? session : use;
+        }
+        return asked != null ? asked : node != null ? node : mayUseReplica ? ReadRule.REPLICA_PREFERRED : null;
+    }
+
     /** Forgets all but the array. */
     void clear() {
         if (bytes.length > KEPT_LENGTH) {
@@ -147,23 +200,20 @@ final class Call extends Timer {
         ordered = false;
         use = Link.Use.ORDINARY;
         earlierReplies = 0;
-        confirmations = 0;
-        confirmation = null;
+        confirmations = null;
+        blocking = false;
+        internal = false;
         session = null;
-        owner = null;
         handler = null;
         node = null;
         once = false;
         asked = null;
         link = null;
-        written = false;
-        lost = false;
-        cause = null;
+        state = State.LOOSE;
+        history = null;
         blockedUntil = Timers.NEVER;
         deadline = Timers.NEVER;
-        delayed = false;
-        redirections = 0;
-        refusals = 0;
+
         countedAt = null;
     }
 

@@ -4,25 +4,47 @@ import io.clusterwire.client.ClientException;
 import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.ClientOptions;
 import io.clusterwire.client.ResendRule;
+import io.clusterwire.client.internal.command.Scope;
 import io.clusterwire.resp.RespValue;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The unfinished calls: how many there may be, how long they last, and how they end without a reply. */
+/** The unfinished commands: how many there may be, who waits for them, and how they end without a node's reply. */
 final class Calls {
-    /** The end of a command that the host does not know yet: either a reply or a failure. Without an owner, a push. */
+    /**
+     * The end of a command that the host does not know yet: either a reply or a failure. Without an owner, a push.
+     *
+     * @param length about how many bytes the reply has
+     */
     record End(
             @Nullable Object owner,
             @Nullable RespValue reply,
+            int length,
             @Nullable ClientException failure) {}
+
+    private static final Scope[] SCOPES = Scope.values();
 
     private final ClientOptions options;
     private final Timers timers;
     private final Consumer<Call> due;
+    private final List<Call> all = new ArrayList<>();
     private final ArrayDeque<Call> spare = new ArrayDeque<>();
+    private final Set<Job> jobs = new LinkedHashSet<>();
     private final ArrayDeque<End> ends = new ArrayDeque<>();
+    private final int[] inScope = new int[SCOPES.length];
+    /** Exists from a cancellation until nothing is unfinished, so that other hosts do not pay for it. */
+    private @Nullable IdentityHashMap<Object, Set<Pending>> byOwner;
+
+    private int wide;
     private long sequence;
     private int count;
     private long bytes;
@@ -34,95 +56,221 @@ final class Calls {
         this.due = due;
     }
 
-    /** {@return an empty call} */
-    Call create() {
-        Call call = spare.isEmpty() ? new Call(due) : spare.pop();
-        call.sequence = ++sequence;
-        count++;
-        return call;
-    }
-
-    /** {@return a call of the core itself, which no limit stops} It has no keys, and lasts until it is answered. */
-    Call create(ByteBuf command, @Nullable ReplyHandler handler) {
-        Call call = create();
-        call.copy(command, command.readerIndex(), command.readableBytes());
-        call.slot = Call.NO_SLOT;
-        call.handler = handler;
-        call.resendRule = ResendRule.ALWAYS;
-        call.deadline = Timers.NEVER;
-        bytes += call.length;
-        return call;
-    }
-
-    /** Starts the time of a call of the host. Returns a message if there are too many, null if it may be sent. */
+    /** {@return why there is no room for more calls and bytes, and for one more command at a node; null if there is} */
     @Nullable
-    String begin(Call call, @Nullable Node node, long timeout) {
-        bytes += call.length;
-        if (node != null) {
-            node.calls++;
-            call.countedAt = node;
+    Trouble overload(int moreCalls, long moreBytes, @Nullable Node node) {
+        if (moreCalls > options.calls() - count) {
+            return new Trouble(Reason.OVERLOAD, "more than " + options.calls() + " unfinished commands");
         }
-        call.deadline = timers.in(timeout);
-        // The timer of an earlier command may still run. When it is due, it is set to the deadline: most commands need
-        // no timer of their own.
-        if (!call.isScheduled() || call.dueAt > call.deadline) {
-            timers.schedule(call, call.deadline);
+        if (moreBytes > options.bytes() - bytes) {
+            return new Trouble(Reason.OVERLOAD, "unfinished commands have more than " + options.bytes() + " bytes");
         }
-        if (count > options.calls()) {
-            return "more than " + options.calls() + " unfinished commands";
-        }
-        if (bytes > options.bytes()) {
-            return "unfinished commands have more than " + options.bytes() + " bytes";
-        }
-        return node != null && node.calls > options.callsPerNode()
-                ? "more than " + options.callsPerNode() + " unfinished commands for " + node
+        return node != null && node.calls >= options.callsPerNode()
+                ? new Trouble(
+                                Reason.OVERLOAD,
+                                "more than " + options.callsPerNode() + " unfinished commands for " + node)
+                        .after(node.trouble)
                 : null;
     }
 
-    /** Gives a call another command. */
+    /** Counts commands and bytes toward the limits; negative numbers give them back. */
+    void reserve(int moreCalls, long moreBytes) {
+        count += moreCalls;
+        bytes += moreBytes;
+    }
+
+    /** {@return a call for the host, which counts toward the limits, and toward that of a node if one is given} */
+    Call create(ByteBuf command, int index, int length, @Nullable Node countedAt, long deadline) {
+        Call call = take(command, index, length, deadline);
+        reserve(1, length);
+        if (countedAt != null) {
+            countedAt.calls++;
+            call.countedAt = countedAt;
+        }
+        return call;
+    }
+
+    /** {@return a call of the core itself, which no limit stops} It has no keys and changes no data. */
+    Call internal(ByteBuf command, @Nullable ReplyHandler handler, long deadline) {
+        Call call = take(command, command.readerIndex(), command.readableBytes(), deadline);
+        call.internal = true;
+        call.read = true;
+        call.slot = Call.NO_SLOT;
+        call.handler = handler;
+        call.resendRule = ResendRule.ALWAYS;
+        return call;
+    }
+
+    private Call take(ByteBuf command, int index, int length, long deadline) {
+        Call call = spare.poll();
+        if (call == null) {
+            call = new Call(due);
+            all.add(call);
+        }
+        call.sequence = ++sequence;
+        call.copy(command, index, length);
+        call.deadline = deadline;
+        // The timer of an earlier command may still run. When it is due, it is set to the deadline: most commands need
+        // no timer of their own.
+        if (!call.isScheduled() || call.dueAt > deadline) {
+            timers.schedule(call, deadline);
+        }
+        return call;
+    }
+
+    /** Gives a call of the host another command. */
     void replace(Call call, ByteBuf command) {
-        bytes -= call.length;
+        bytes += command.readableBytes() - call.length;
         call.copy(command, 0, command.readableBytes());
-        bytes += call.length;
+    }
+
+    void enterScope(Call call, Scope scope) {
+        call.scope = scope;
+        count(scope, 1);
+    }
+
+    void leaveScope(Call call) {
+        count(call.scope, -1);
+        call.scope = Scope.NONE;
+    }
+
+    @SuppressWarnings("EnumOrdinal") // A map would box the counts.
+    private int count(Scope scope, int change) {
+        wide += scope.isWide() ? change : 0;
+        inScope[scope.ordinal()] += change;
+        return inScope[scope.ordinal()];
+    }
+
+    /** {@return whether a command has to wait for calls that are unfinished} */
+    boolean excludes(Scope scope) {
+        if (wide > 0 || scope.isWide()) {
+            for (Scope other : SCOPES) {
+                if (scope.excludes(other) && count(other, 0) > 0) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** {@return the calls with a property, oldest first} Unused ones have no owner, no handler and no scope. */
+    List<Call> select(Predicate<Call> property) {
+        return all.stream()
+                .filter(property)
+                .sorted(Comparator.comparingLong(call -> call.sequence))
+                .toList();
+    }
+
+    /** {@return all that the host waits for} */
+    List<Pending> pending() {
+        List<Pending> pending = new ArrayList<>(select(call -> call.owner != null));
+        pending.addAll(jobs);
+        return pending;
+    }
+
+    /** {@return what an object of the host waits for} */
+    List<Pending> pending(Object owner) {
+        IdentityHashMap<Object, Set<Pending>> index = byOwner;
+        if (index == null) {
+            index = new IdentityHashMap<>();
+            byOwner = index;
+            pending().forEach(this::index);
+        }
+        return List.copyOf(index.getOrDefault(owner, Set.of()));
+    }
+
+    private void index(Pending pending) {
+        if (byOwner != null) {
+            byOwner.computeIfAbsent(pending.owner, key -> new LinkedHashSet<>()).add(pending);
+        }
+    }
+
+    void own(Pending pending, Object owner) {
+        pending.owner = owner;
+        index(pending);
+        if (pending instanceof Job job) {
+            jobs.add(job);
+        }
+    }
+
+    /** Takes the owner away, and returns it; null if there is none any more. */
+    @Nullable
+    Object disown(Pending pending) {
+        Object owner = pending.owner;
+        pending.owner = null;
+        IdentityHashMap<Object, Set<Pending>> index = byOwner;
+        if (index != null && owner != null) {
+            index.computeIfPresent(owner, (key, rest) -> rest.remove(pending) && rest.isEmpty() ? null : rest);
+            byOwner = index.isEmpty() ? null : index;
+        }
+        if (pending instanceof Job job) {
+            jobs.remove(job);
+            timers.cancel(job);
+        }
+        return owner;
     }
 
     /** Ends a call without a reply. It stays in its queue, if it is in one. */
-    void fail(Call call, Reason reason, String message) {
-        ClientException failure = new ClientException(reason, call.written || call.lost, message);
-        Object owner = call.owner;
+    void fail(Call call, Trouble trouble) {
+        Object owner = disown(call);
         ReplyHandler handler = call.handler;
-        call.owner = null;
         call.handler = null;
         timers.cancel(call);
         if (handler != null) {
-            handler.failed(call, failure);
+            handler.failed(call, trouble);
         } else if (owner != null) {
-            end(owner, failure);
+            end(owner, trouble.toFailure(call.mayBeExecuted()));
         }
+    }
+
+    /** Ends a job without a reply, unless it has ended. */
+    void fail(Job job, Trouble trouble) {
+        Object owner = disown(job);
+        if (owner != null) {
+            end(owner, trouble.toFailure(job.mayBeExecuted()));
+        }
+    }
+
+    /** Ends a job with a reply of about a length in bytes, unless it has ended. */
+    void answer(Job job, RespValue reply, int length) {
+        Object owner = disown(job);
+        if (owner != null) {
+            ends.add(new End(owner, reply, length, null));
+        }
+    }
+
+    /** Ends a command that has not become a call, and its session. */
+    void refuse(Object owner, Trouble trouble, @Nullable Session session) {
+        if (session != null) {
+            session.abort(trouble);
+        }
+        end(owner, trouble.toFailure(false));
     }
 
     /** Ends a command of the host without a reply. */
     void end(Object owner, ClientException failure) {
-        ends.add(new End(owner, null, failure));
+        ends.add(new End(owner, null, 0, failure));
+    }
+
+    /** Ends a command of the host with a short reply that no node has sent. */
+    void end(Object owner, RespValue reply) {
+        ends.add(new End(owner, reply, 0, null));
     }
 
     /** Gives the host a push that no node has sent, once if it is the same as the last one. */
     void push(RespValue push) {
         End last = ends.peekLast();
         if (last == null || last.reply != push) {
-            ends.add(new End(null, push, null));
+            ends.add(new End(null, push, 0, null));
         }
-    }
-
-    /** Ends a command of the host with a reply that no single node has sent. */
-    void end(Object owner, RespValue reply) {
-        ends.add(new End(owner, reply, null));
     }
 
     /** Takes back a call that is in no queue any more. */
     void release(Call call) {
-        count--;
-        bytes -= call.length;
+        if (!call.internal) {
+            reserve(-1, -call.length);
+        }
+        leaveScope(call);
         Node node = call.countedAt;
         if (node != null) {
             node.calls--;
@@ -135,5 +283,9 @@ final class Calls {
     @Nullable
     End nextEnd() {
         return ends.poll();
+    }
+
+    boolean hasEnd() {
+        return !ends.isEmpty();
     }
 }

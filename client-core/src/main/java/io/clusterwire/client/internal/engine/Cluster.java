@@ -6,6 +6,7 @@ import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotTable;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,8 +17,27 @@ import org.jspecify.annotations.Nullable;
 
 /** The nodes of the cluster, and which of them serve which slots, as far as they are known. */
 final class Cluster {
+    /** Addresses with the same IP are equal, but a name may lead to another node at the next look-up. */
+    private record Key(InetSocketAddress address, String host) {
+        Key(InetSocketAddress address) {
+            this(address, address.getHostString());
+        }
+    }
+
+    /** Nodes that only redirections have named. Further redirections wait for a topology. */
+    private static final int MOST_UNLISTED = 256;
+
+    private static final int MOST_NODES = 20_000;
+
+    /** Why the last query for the topology failed; null if it did not. */
+    @Nullable
+    Trouble trouble;
+
+    /** Counts the signs that the set of primaries has changed. */
+    long doubts;
+
     private final int connections;
-    private final Map<InetSocketAddress, Node> nodes = new LinkedHashMap<>();
+    private final Map<Key, Node> nodes = new LinkedHashMap<>();
     private final List<Node> seeds;
     private final SlotTable<Shard> owners = new SlotTable<>();
     /** The primaries, each with one of its slots. */
@@ -28,7 +48,7 @@ final class Cluster {
 
     Cluster(List<InetSocketAddress> seeds, int connections) {
         this.connections = connections;
-        this.seeds = seeds.stream().distinct().map(this::node).toList();
+        this.seeds = seeds.stream().map(this::node).distinct().toList();
         members = this.seeds;
         primaries = members;
     }
@@ -47,6 +67,13 @@ final class Cluster {
     @Nullable
     Shard owner(int slot) {
         return owners.get(slot);
+    }
+
+    /** {@return the named node if there is one, or else the primary of a slot; null if there is neither} */
+    @Nullable
+    Node nodeOf(int slot, @Nullable Node named) {
+        Shard owner = named != null || slot == Call.NO_SLOT ? null : owners.get(slot);
+        return owner == null ? named : owner.primary();
     }
 
     /** {@return the nodes that the client was configured with} */
@@ -69,9 +96,19 @@ final class Cluster {
         return slots.getOrDefault(primary, Call.NO_SLOT);
     }
 
-    /** {@return the first slot of the next primary, in the order of their first slots; -1 if there is none} */
-    int nextPrimary(int slot) {
-        return slots.values().stream().filter(first -> first > slot).findFirst().orElse(-1);
+    /** {@return one primary of each shard} After a failover, the old one may still be listed for some slots. */
+    List<Node> shards() {
+        return primaries.stream()
+                .filter(primary -> replicasOf(primary).stream()
+                        .noneMatch(replica ->
+                                replica.primary && replicasOf(replica).isEmpty()))
+                .toList();
+    }
+
+    private List<Node> replicasOf(Node primary) {
+        int slot = slotOf(primary);
+        Shard shard = slot == Call.NO_SLOT ? null : owners.get(slot);
+        return shard != null && shard.primary() == primary ? shard.replicas() : List.of();
     }
 
     /** {@return the node at an address that the host has given} */
@@ -84,14 +121,19 @@ final class Cluster {
     }
 
     private Node at(InetSocketAddress address) {
-        return nodes.computeIfAbsent(address, key -> new Node(key, connections));
+        return nodes.computeIfAbsent(new Key(address), key -> new Node(address, connections));
+    }
+
+    /** {@return the node that a redirection names; null if its address cannot be used, or there are too many} */
+    @Nullable
+    Node target(Endpoint endpoint, Node reportedBy) {
+        return node(endpoint, reportedBy, members.size() + seeds.size() + MOST_UNLISTED);
     }
 
     /** {@return the node at an address that another node has reported; null if the address cannot be used} */
-    @Nullable
-    Node node(Endpoint endpoint, Node reportedBy) {
-        return endpoint.resolve(reportedBy.address.getHostString(), false)
-                .map(this::at)
+    private @Nullable Node node(Endpoint endpoint, Node reportedBy, int most) {
+        return endpoint.resolve(reportedBy.host, false)
+                .map(address -> nodes.size() < most ? at(address) : nodes.get(new Key(address)))
                 .orElse(null);
     }
 
@@ -100,10 +142,10 @@ final class Cluster {
         Shard owner = owners.get(slot);
         boolean isNew = owner == null || owner.primary() != primary;
         if (isNew) {
+            doubts++;
             primary.replaced = false;
-            int known = slotOf(primary);
-            Shard shard = known == Call.NO_SLOT ? null : owners.get(known);
-            owners.reassign(slot, shard != null && shard.primary() == primary ? shard : new Shard(primary, List.of()));
+            primary.primary = true;
+            owners.reassign(slot, new Shard(primary, replicasOf(primary)));
         }
         return isNew;
     }
@@ -112,12 +154,12 @@ final class Cluster {
     Shard shard(List<SlotEntry.Node> reported, Node reportedBy) {
         List<Node> replicas = new ArrayList<>();
         for (SlotEntry.Node replica : reported.subList(1, reported.size())) {
-            Node node = node(replica.endpoint(), reportedBy);
+            Node node = node(replica.endpoint(), reportedBy, MOST_NODES);
             if (node != null) {
                 replicas.add(node);
             }
         }
-        Node primary = node(reported.get(0).endpoint(), reportedBy);
+        Node primary = node(reported.get(0).endpoint(), reportedBy, MOST_NODES);
         // The address of a primary may be hidden. Whoever reported it redirects to it.
         return new Shard(primary == null ? reportedBy : primary, List.copyOf(replicas));
     }
@@ -130,7 +172,7 @@ final class Cluster {
      * @return the nodes that were primaries before, and are not any more
      */
     List<Node> update(SlotTable.Snapshot<Shard> before, IntConsumer moved) {
-        List<Node> replaced = new ArrayList<>(primaries);
+
         Set<Node> listed = new LinkedHashSet<>();
         slots.clear();
         Shard last = null;
@@ -142,23 +184,32 @@ final class Cluster {
             }
             last = owner;
             Shard old = before.get(slot);
-            if (old != null && owner != null && old.primary() != owner.primary()) {
+            if (old != null && (owner == null || old.primary() != owner.primary())) {
                 moved.accept(slot);
             }
         }
         primaries = List.copyOf(slots.keySet());
-        primaries.forEach(primary -> primary.replaced = false);
+
         listed.addAll(primaries);
         members = List.copyOf(listed);
-        replaced.removeAll(primaries);
+        List<Node> replaced = nodes.values().stream()
+                .filter(node -> node.primary && !slots.containsKey(node))
+                .toList();
+        for (Node node : replaced) {
+            node.primary = false;
+            node.replaced = true;
+        }
+        for (Node node : primaries) {
+            node.primary = true;
+            node.replaced = false;
+        }
         return replaced;
     }
 
-    /** Forgets the nodes that do not serve slots any more, and returns them. */
-    List<Node> removeDeparted() {
-        List<Node> departed = new ArrayList<>(nodes.values());
-        departed.removeAll(members);
-        nodes.values().removeIf(node -> !members.contains(node) && !seeds.contains(node));
-        return departed;
+    /** Forgets the nodes that serve no slots and have no connection. */
+    void removeDeparted() {
+        Set<Node> kept = new HashSet<>(members);
+        kept.addAll(seeds);
+        nodes.values().removeIf(node -> node.openLinks == 0 && !kept.contains(node));
     }
 }

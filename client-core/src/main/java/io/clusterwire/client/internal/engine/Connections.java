@@ -1,61 +1,58 @@
 package io.clusterwire.client.internal.engine;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
+import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.ClientOptions;
+import io.clusterwire.client.internal.command.CommandParser;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import java.util.List;
+import java.util.Objects;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Opens, greets and watches the connections to the nodes. */
+/** Opens, greets, authenticates and closes the connections to the nodes. */
 final class Connections {
-    /** Takes care of the calls of lost connections. */
+    /** Takes care of what happens to connections. */
     interface Listener {
-        /**
-         * The connection is gone. Its calls are still in its queues.
-         *
-         * @param refusal the error of a server that refuses the options of the client; null for any other cause
-         */
-        void lost(Link link, @Nullable String refusal);
+        /** The connection is gone. Its calls are still in its queues. */
+        void lost(Link link, Trouble trouble);
+
+        /** The timer of the connection is due. */
+        void check(Link link);
     }
 
-    private static final ByteBuf PING =
-            Unpooled.copiedBuffer("*1\r\n$4\r\nPING\r\n", US_ASCII).asReadOnly();
-    private static final ByteBuf UNWATCH =
-            Unpooled.copiedBuffer("*1\r\n$7\r\nUNWATCH\r\n", US_ASCII).asReadOnly();
-
-    /** Silence after which a node is asked for a sign of life. After the same time again, the connection is closed. */
-    static final long SILENCE = 5_000;
-
-    /** The same for a node that another one has replaced as primary. A living one redirects its callers at once. */
-    private static final long REPLACED_SILENCE = 1_000;
-
-    /** A spare connection is closed after this time. */
-    static final long SPARE_TIME = 30_000;
+    /** The longest delay after a refusal, so that each new command soon gets a current answer. */
+    static final long REFUSED_DELAY = 200;
 
     private static final long FIRST_DELAY = 50;
     private static final long LONGEST_DELAY = 5_000;
 
-    private final ClientOptions options;
     private final Timers timers;
     private final RandomGenerator random;
     private final Links links;
     private final Calls calls;
+    private final Counters counters;
     private final Listener listener;
+    /** With the current credentials. */
+    private ClientOptions options;
 
     Connections(
-            ClientOptions options, Timers timers, RandomGenerator random, Links links, Calls calls, Listener listener) {
+            ClientOptions options,
+            Timers timers,
+            RandomGenerator random,
+            Links links,
+            Calls calls,
+            Counters counters,
+            Listener listener) {
         this.options = options;
         this.timers = timers;
         this.random = random;
         this.links = links;
         this.calls = calls;
+        this.counters = counters;
         this.listener = listener;
     }
 
-    /** {@return a connection for a call; null if none may be opened before {@link Node#retryAt}} */
+    /** {@return a connection for a call; null before {@link Node#retryAt}, while it drains, or above the limit} */
     @Nullable
     Link link(Node node, Call call) {
         return switch (call.use) {
@@ -76,9 +73,12 @@ final class Connections {
     }
 
     private @Nullable Link exclusive(Node node) {
-        // A new connection ends the abandoned ones before it is used.
-        Link link = node.abandoned.isEmpty() ? node.spare.poll() : null;
-        return link == null ? open(node, Link.Use.EXCLUSIVE, 0) : link;
+        Link link = node.spare.poll();
+        if (link == null) {
+            return open(node, Link.Use.EXCLUSIVE, 0);
+        }
+        link.spare = false;
+        return link;
     }
 
     private @Nullable Link ofSession(Node node, Session session) {
@@ -100,73 +100,141 @@ final class Connections {
         return node.subscriptions;
     }
 
+    /** {@return whether the limit forbids another connection} */
+    boolean isFull(Link.Use use) {
+        return links.size() >= options.maxLinks() - (use == Link.Use.EXCLUSIVE ? options.maxLinks() / 10 : 0);
+    }
+
     private @Nullable Link open(Node node, Link.Use use, int place) {
         if (node.retryAt > timers.now()) {
             return null;
         }
-        Greeting greeting = new Greeting(options, node.abandoned);
-        Link link = new Link(links.nextId(), node, use, place, greeting, options.limits(), this::check);
-        link.silentSince = timers.now();
+        if (isFull(use)) {
+            links.all().stream()
+                    .filter(link -> link.isIdle() && (link.spare || link.use == Link.Use.ORDINARY))
+                    .findFirst()
+                    .ifPresent(this::drain);
+            if (isFull(use)) {
+                return null;
+            }
+        }
+        Link link = new Link(links.nextId(), node, use, place, new Greeting(), options.limits(), listener::check);
+        link.heard(timers.now());
         links.open(link);
-        timers.schedule(link, timers.now() + SILENCE);
+        node.openLinks++;
+        counters.openedLinks++;
+        watch(link);
         return link;
     }
 
     /** The host has opened the connection. */
     void connected(Link link) {
-        link.connected = true;
+        if (link.state == Link.State.CONNECTING) {
+            link.state = Link.State.GREETING;
+            link.heard(timers.now());
+            link.greeting.start(options);
+        }
         links.offer(link);
     }
 
     /** Takes a reply to the greeting. */
-    void greeted(Link link, Greeting greeting, ReplyFrame reply) {
-        switch (greeting.reply(reply.value())) {
-            case UNFINISHED -> links.offer(link);
-            case BUSY -> close(link, null);
-            case REFUSED -> close(link, greeting.refusal());
-            case READY -> {
-                link.greeting = null;
-                link.connectionId = greeting.connectionId();
-                link.node.zone = greeting.zone();
-                greeting.abandoned().forEach(link.node.abandoned::remove);
-                links.offer(link);
+    void greeted(Link link, ReplyFrame reply) {
+        connected(link);
+        Greeting greeting = link.greeting;
+        Greeting.Result result = greeting.reply(reply.value());
+        if (result == Greeting.Result.READY) {
+            link.state = Link.State.READY;
+            link.node.zone = greeting.zone();
+            link.node.slowGreetings = 0;
+            if (!greeting.uses(options)) {
+                sendCredentials(link);
             }
+        } else if (result != Greeting.Result.UNFINISHED) {
+            boolean isFinal = result == Greeting.Result.REFUSED && greeting.uses(options);
+            String text = link.node + " refuses the connection: " + greeting.refusal();
+            close(
+                    link,
+                    Link.End.REFUSED,
+                    isFinal ? new Trouble(Reason.REFUSED_CONNECTION, text) : Trouble.temporary(text));
         }
+        links.offer(link);
+    }
+
+    boolean hasPassword() {
+        return options.password() != null;
+    }
+
+    /** Changes the credentials of all connections. */
+    void authenticate(String user, String password) {
+        if (!user.equals(options.user()) || !password.equals(options.password())) {
+            options = options.withPassword(user, password);
+            links.all().stream().filter(Link::isReady).forEach(this::sendCredentials);
+        }
+    }
+
+    private void sendCredentials(Link link) {
+        // With the user, also the default one, unless the server may be too old for that.
+        String password = Objects.requireNonNull(options.password());
+        String[] words = link.greeting.isResp3()
+                ? new String[] {"AUTH", options.user(), password}
+                : Greeting.auth(options.user(), password);
+        // A subscriber in RESP2 is refused too. The greeting of the next connection succeeds, or reports the error.
+        sendOrReplace(link, words);
     }
 
     /** Closes a connection from our side. */
-    void close(Link link, @Nullable String refusal) {
-        links.close(link);
-        lost(link, refusal);
+    void close(Link link, Link.End end, Trouble trouble) {
+        if (!link.closed) {
+            links.close(link);
+            lost(link, end, trouble);
+        }
     }
 
     /** The host reports that the connection was closed, or could not be opened. */
-    void closed(Link link) {
+    void closed(Link link, @Nullable Throwable cause, boolean isRefused) {
         links.remove(link);
-        lost(link, null);
+        boolean wasOpen = link.state != Link.State.CONNECTING;
+        String text = wasOpen
+                ? "connection to " + link.node + " lost" + (link.isReady() ? "" : " during its setup")
+                : "cannot connect to " + link.node;
+        Trouble trouble = new Trouble(isRefused ? Reason.REFUSED_CONNECTION : Reason.CONNECTION_LOST, text);
+        lost(
+                link,
+                isRefused ? Link.End.REFUSED : wasOpen ? Link.End.LOST : Link.End.UNREACHABLE,
+                trouble.because(cause));
     }
 
-    private void lost(Link link, @Nullable String refusal) {
-        timers.cancel(link);
-        Node node = link.node;
-        if (!link.unanswered.isEmpty() && link.connectionId >= 0 && link.use != Link.Use.SUBSCRIPTIONS) {
-            node.abandoned.add(link.connectionId);
+    /** Closes all connections, without regard to their calls. */
+    void closeAll() {
+        for (Link link : links.all()) {
+            links.close(link);
+            counters.closed(Link.End.SHUTDOWN);
         }
+    }
+
+    private void lost(Link link, Link.End end, Trouble trouble) {
+        timers.cancel(link);
+        counters.closed(end);
+        Node node = link.node;
+        node.openLinks--;
+        node.losses += link.isReady() && link.use == Link.Use.ORDINARY ? 1 : 0;
         switch (link.use) {
             case ORDINARY -> node.links[link.place] = null;
             case EXCLUSIVE -> {
                 node.spare.remove(link);
                 if (link.session != null) {
-                    link.session.lostLink();
+                    link.session.lostLink(trouble);
                 }
             }
             case SUBSCRIPTIONS -> node.subscriptions = null;
         }
-        if (!link.isReady() || !link.isIdle()) {
+        if (end != Link.End.ABANDONED && end != Link.End.UNUSED && (!link.isReady() || !link.isIdle())) {
+            node.trouble = trouble;
             node.failures++;
-            node.retryAt = timers.now() + (link.isReady() && node.failures == 1 ? 0 : delay(node.failures));
+            long delay = link.isReady() && node.failures == 1 ? 0 : delay(node.failures);
+            node.retryAt = timers.now() + (trouble.isRefusal() ? Math.min(delay, REFUSED_DELAY) : delay);
         }
-        listener.lost(link, refusal);
+        listener.lost(link, trouble);
     }
 
     private long delay(int failures) {
@@ -174,13 +242,12 @@ final class Connections {
         return 1 + random.nextLong(limit);
     }
 
-    /** Keeps a connection that was used for one call, for the next one. */
+    /** Keeps an exclusive connection for the next call, if nothing uses it any more. */
     void release(Link link) {
-        if (!link.closed) {
-            link.session = null;
-            link.silentSince = timers.now();
+        if (!link.closed && !link.spare && !link.draining && link.session == null && link.isIdle()) {
+            link.spare = true;
             link.node.spare.push(link);
-            timers.schedule(link, timers.now() + SPARE_TIME);
+            watch(link);
         }
     }
 
@@ -188,89 +255,76 @@ final class Connections {
     void releaseIfOver(Session session) {
         Link link = session.link;
         if (session.isOver() && link != null) {
-            session.link = null;
-            send(link, UNWATCH);
+            session.leaveLink();
+            sendOrReplace(link, "UNWATCH");
         }
     }
 
-    /** Sends a command whose reply makes no difference. */
-    private void send(Link link, ByteBuf command) {
-        Call call = calls.create(command, null);
+    /** Sends a command without which the connection cannot be used further. */
+    private void sendOrReplace(Link link, String... words) {
+        send(
+                link,
+                new ReplyHandler() {
+                    @Override
+                    public void reply(Call call, ReplyFrame reply) {
+                        if (reply.isError()) {
+                            drain(link);
+                        }
+                    }
+
+                    @Override
+                    public void failed(Call call, Trouble trouble) {
+                        drain(link);
+                    }
+                },
+                words);
+    }
+
+    /** Sends a command on this connection or not at all. */
+    void send(Link link, @Nullable ReplyHandler handler, String... words) {
+        Call call = calls.internal(CommandParser.encode(words), handler, Timers.NEVER);
         call.use = link.use;
+        call.once = true;
+        add(link, call);
+    }
+
+    void add(Link link, Call call) {
         call.link = link;
+        call.state = Call.State.UNWRITTEN;
         link.unwritten.add(call);
         links.offer(link);
     }
 
-    /** Writes what waits for the connection. */
-    void write(Link link, ByteBuf out) {
-        link.offered = false;
-        link.writeTo(out, timers.now());
-        if (!link.isScheduled()) {
-            timers.schedule(link, timers.now() + SILENCE);
+    /** Writes what waits for the connection of the last event. */
+    void write(ByteBuf out) {
+        Link link = links.write();
+        if (!link.closed) {
+            link.writeTo(out, timers.now(), counters);
+            watch(link);
+        }
+    }
+
+    private void watch(Link link) {
+        long at = timers.now() + Liveness.SUSPICION;
+        if (!link.isScheduled() || link.dueAt > at) {
+            timers.schedule(link, at);
         }
     }
 
     /** Closes a connection as soon as its calls are answered. Until then, it takes no new ones. */
     void drain(Link link) {
         link.draining = true;
+        link.node.spare.remove(link);
         closeIfDrained(link);
     }
 
     void closeIfDrained(Link link) {
-        if (link.draining && link.isIdle() && !link.closed) {
-            close(link, null);
+        if (link.draining && link.isIdle()) {
+            close(link, Link.End.UNUSED, Trouble.temporary("connection to " + link.node + " closed"));
         }
     }
 
-    /** Closes the connections to a node that is not part of the cluster any more, when their calls are answered. */
-    void leave(Node node) {
-        for (Link link : node.links) {
-            if (link != null) {
-                drain(link);
-            }
-        }
-        List.copyOf(node.spare).forEach(this::drain);
-        if (node.subscriptions != null) {
-            close(node.subscriptions, null);
-        }
-    }
-
-    /**
-     * Gives up a former primary that does not reply. Suspended servers execute the commands in their sockets when they continue, and what they confirm
-     * then is lost.
-     */
-    void replaced(Node node) {
-        node.replaced = true;
-        for (Link link : links.all()) {
-            if (link.node == node && link.use == Link.Use.ORDINARY) {
-                check(link);
-            } else if (link.node == node && link.use == Link.Use.EXCLUSIVE) {
-                timers.schedule(link, timers.now() + REPLACED_SILENCE);
-            }
-        }
-    }
-
-    private void check(Link link) {
-        if (link.isReady() && link.use == Link.Use.EXCLUSIVE) {
-            // A command that blocks ends by its own deadline, or with the role of its node.
-            if (link.isIdle() ? link.session == null : link.node.replaced) {
-                close(link, null);
-            }
-            return;
-        }
-        if (link.isReady() && link.unanswered.isEmpty() && link.use != Link.Use.SUBSCRIPTIONS) {
-            return;
-        }
-        long silence = timers.now() - link.silentSince;
-        long longest = link.node.replaced && link.use == Link.Use.ORDINARY ? REPLACED_SILENCE : 2 * SILENCE;
-        if (silence >= longest) {
-            close(link, null);
-            return;
-        }
-        if (silence >= SILENCE && link.isReady()) {
-            send(link, PING);
-        }
-        timers.schedule(link, link.silentSince + (silence < SILENCE ? Math.min(SILENCE, longest) : longest));
+    List<Link> all() {
+        return links.all();
     }
 }

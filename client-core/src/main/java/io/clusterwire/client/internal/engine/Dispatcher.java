@@ -4,37 +4,31 @@ import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.ClientOptions;
 import io.clusterwire.client.TopologyPolicy;
 import io.clusterwire.client.internal.command.CommandParser;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** Sends calls to the nodes that serve them, and sends them again when they were not executed. */
 final class Dispatcher implements Connections.Listener {
-    /** Is told of changes that concern more than single calls. */
-    interface Observer {
-        /** A connection is gone, and its calls have been taken care of. */
-        default void lost(Link link) {}
+    final Counters counters = new Counters();
+    final Calls calls;
+    final Connections connections;
+    final SlotOrder order;
+    final CacheInvalidation cache;
+    final Subscriptions subscriptions;
 
-        /** A slot has another primary. */
-        default void ownerChanged() {}
-
-        /** The topology was read again: slots may have new owners. */
-        default void topologyChanged() {}
-    }
-
+    private final ClientOptions options;
     private final Timers timers;
     private final Cluster cluster;
     private final NodeChoice choice;
-    private final Links links;
     private final CommandParser parser;
-    final Calls calls;
-    final Connections connections;
-    private final SlotOrder order;
     private final TopologyPolicy<Node, Shard> topology;
-    private final List<Observer> observers = new ArrayList<>();
+    private final Resends resends;
+    private final Liveness liveness;
+    private final SessionRouting sessions;
 
     /** Calls without a place in the order of a slot, for which there is no node at present. */
     private final Set<Call> homeless = new LinkedHashSet<>();
@@ -46,20 +40,25 @@ final class Dispatcher implements Connections.Listener {
             Cluster cluster,
             TopologyPolicy<Node, Shard> topology,
             Links links,
-            CommandParser parser) {
+            KnownCommands known) {
+        this.options = options;
         this.timers = timers;
         this.cluster = cluster;
-        choice = new NodeChoice(options, timers, random, cluster);
-        this.links = links;
-        this.parser = parser;
         this.topology = topology;
+        choice = new NodeChoice(options, timers, random, cluster);
+        parser = known.newParser();
         calls = new Calls(options, timers, this::due);
-        connections = new Connections(options, timers, random, links, calls, this);
-        order = new SlotOrder(timers, this::sendNext);
-    }
-
-    void addObserver(Observer observer) {
-        observers.add(observer);
+        connections = new Connections(options, timers, random, links, calls, counters, this);
+        order = new SlotOrder(
+                timers,
+                known.newParser(),
+                this::send,
+                call -> fail(call, Trouble.OVERTAKEN.after(call.history().last)));
+        cache = new CacheInvalidation(options, cluster, calls, known.newParser());
+        subscriptions = new Subscriptions(timers, cluster, topology, this);
+        resends = new Resends(timers, cluster, this, known.newParser(), options.isOrdered());
+        liveness = new Liveness(timers, cluster, topology, this);
+        sessions = new SessionRouting(cluster, this, known.newParser());
     }
 
     /** Sends a call, or lets it wait for its turn. */
@@ -69,13 +68,31 @@ final class Dispatcher implements Connections.Listener {
         }
     }
 
-    private void sendNext(int slot) {
-        for (Call call = order.poll(slot); call != null; call = order.poll(slot)) {
-            send(call);
-        }
+    /** Sends a call to a node. It fails if the node does not answer this attempt. */
+    void sendOnce(Call call, Node node) {
+        call.node = node;
+        call.once = true;
+        route(call);
     }
 
     private void send(Call call) {
+        if (call.session == null) {
+            route(call);
+        } else {
+            sessions.send(call, call.session);
+        }
+    }
+
+    /** Finds the node and the connection for a call whose turn it is. */
+    void route(Call call) {
+        Node named = call.node;
+        if (named != null && named.replaced && call.handler != null) {
+            call.node = call.handler.successor(call);
+            if (call.node == null) {
+                fail(call, Trouble.temporary(named + " is no primary any more"));
+                return;
+            }
+        }
         Node node = choice.choose(call);
         if (node == null) {
             topology.unserved(timers.now());
@@ -83,13 +100,16 @@ final class Dispatcher implements Connections.Listener {
             return;
         }
         Link link = connections.link(node, call);
-        if (link == null) {
+        if (link != null) {
+            connections.add(link, call);
+        } else if (node.retryAt <= timers.now() && connections.isFull(call.use)) {
+            fail(call, new Trouble(Reason.OVERLOAD, "no connection is left within the limit of " + options.maxLinks()));
+        } else {
+            if (node.trouble != null) {
+                call.history().last = node.trouble;
+            }
             sendAgain(call, Math.max(node.retryAt, timers.now() + 1));
-            return;
         }
-        call.link = link;
-        link.unwritten.add(call);
-        links.offer(link);
     }
 
     /** {@return whether there is a node for a call that can be expected to serve it now} */
@@ -99,181 +119,203 @@ final class Dispatcher implements Connections.Listener {
     }
 
     /**
-     * Lets a call wait that was not executed.
+     * Lets a call wait that was not executed, or that {@link Resends} repeats.
      *
      * @param at when it is sent again; {@link Timers#NEVER} if there is no node for it at present
      */
     void sendAgain(Call call, long at) {
+        sendAgain(call, at, null);
+    }
+
+    /** @param asked the node that an ASK reply named; null for the one that serves the call */
+    void sendAgain(Call call, long at, @Nullable Node asked) {
         Session session = call.session;
-        if (session != null && !session.canMove()) {
-            session.aborted = true;
-            fail(call, Reason.TRANSACTION_ABORTED, "the session depends on a node that no longer serves its slot");
-            return;
-        }
-        leaveLink(call);
-        if (call.blockedUntil != Timers.NEVER) {
-            calls.replace(call, parser.withTime(call.command(), Math.max(1, call.blockedUntil - timers.now())));
-        }
-        call.asked = null;
-        call.written = false;
+        Trouble last = call.history().last;
         if (call.isAbandoned()) {
             finish(call);
+        } else if (session != null && session.bound) {
+            fail(call, session.abort(last));
         } else if (call.once) {
-            fail(call, Reason.CONNECTION_LOST, "the node cannot be reached");
-        } else if (call.ordered) {
+            fail(call, last == null ? Trouble.temporary(call.node + " cannot be reached") : last);
+        } else {
+            if (session != null) {
+                session.leaveLink();
+                if (!call.ordered) {
+                    order.reenter(call);
+                }
+            }
+            leaveLink(call);
+            if (call.blockedUntil != Timers.NEVER) {
+                calls.replace(call, parser.withTime(call.command(), Math.max(1, call.blockedUntil - timers.now())));
+            }
+            call.asked = asked;
+            delay(call, at);
+        }
+    }
+
+    private void delay(Call call, long at) {
+        if (call.ordered) {
             order.refuse(call, at);
         } else if (at == Timers.NEVER) {
+            call.state = Call.State.HOMELESS;
             homeless.add(call);
         } else if (at <= timers.now()) {
             send(call);
         } else {
-            call.delayed = true;
+            call.state = Call.State.DELAYED;
             timers.schedule(call, Math.min(at, call.deadline));
         }
     }
 
-    /** Gives back the exclusive connection of a call that is sent again. */
     private void leaveLink(Call call) {
         Link link = call.link;
-        if (link != null && call.use == Link.Use.EXCLUSIVE) {
-            connections.release(link);
-            if (call.session != null) {
-                call.session.link = null;
-            }
-        }
         call.link = null;
-    }
-
-    /**
-     * Sends a call at once to the node that an ASK reply named. If its slot is held, the call waits with the other refused
-     * ones instead, and goes to the owner again: sent to two nodes, they would lose their order.
-     */
-    void ask(Call call, Node node) {
-        boolean isBound = call.session != null && !call.session.canMove();
-        if (isBound || call.isAbandoned() || (call.ordered && order.isHeld(call.slot))) {
-            call.redirections = 0;
-            sendAgain(call, timers.now());
-        } else {
-            leaveLink(call);
-            call.written = false;
-            call.asked = node;
-            if (call.ordered) {
-                order.ask(call);
-            }
-            send(call);
+        if (link != null && link.use == Link.Use.EXCLUSIVE) {
+            connections.release(link);
         }
     }
 
-    /** Takes back a call that has its reply, or was given up, and is in no queue. */
+    /** Later commands need not wait for this one any more. */
+    void leaveOrder(Call call) {
+        if (call.ordered) {
+            order.leave(call);
+        }
+        calls.leaveScope(call);
+    }
+
+    /** Takes back a call that has its reply, or was given up, and is in no queue of a connection. */
     void finish(Call call) {
         if (call.ordered) {
             order.leave(call);
         }
-        Link link = call.link;
         Session session = call.session;
         if (session != null) {
-            session.remove();
+            session.bound = true;
+            session.unfinished--;
             connections.releaseIfOver(session);
-        } else if (call.use == Link.Use.EXCLUSIVE && link != null) {
-            connections.release(link);
         }
+        leaveLink(call);
         calls.release(call);
     }
 
-    /** Ends a call that is in no queue without a reply. */
-    void fail(Call call, Reason reason, String message) {
-        calls.fail(call, reason, message);
+    /** Gives the caller a failure. The call stays where it is. */
+    void giveUp(Call call, Trouble trouble) {
+        if (call.session != null) {
+            call.session.abort(trouble);
+        }
+        calls.fail(call, trouble);
+    }
+
+    /** Ends a call that is in no queue of a connection without a reply. */
+    void fail(Call call, Trouble trouble) {
+        giveUp(call, trouble);
         finish(call);
     }
 
-    /** Ends all calls and closes all connections. */
-    void close() {
-        for (Link link : links.all()) {
-            links.close(link);
-            link.unanswered.forEach(this::end);
-            link.unwritten.forEach(this::end);
+    /** Ends a command without a reply, wherever it is. What has not been written never will be. */
+    void abort(Pending pending, Trouble trouble) {
+        if (!(pending instanceof Call call)) {
+            ((Job) pending).abort(trouble);
+            return;
         }
-        homeless.forEach(this::end);
-        for (Timer timer : timers.clear()) {
-            if (timer instanceof Call call) {
-                end(call);
+        giveUp(call, trouble);
+        switch (call.state) {
+            case LOOSE, QUEUED, DELAYED, HOMELESS -> {
+                homeless.remove(call);
+                finish(call);
             }
+            case UNWRITTEN -> {
+                Link link = Objects.requireNonNull(call.link);
+                link.unwritten.remove(call);
+                finish(call);
+                connections.closeIfDrained(link);
+            }
+            case WRITTEN -> {
+                // On a shared connection the reply may still come, and the call keeps its place to take it.
+                if (call.use == Link.Use.EXCLUSIVE) {
+                    connections.close(
+                            Objects.requireNonNull(call.link),
+                            Link.End.ABANDONED,
+                            Trouble.temporary("another command on the connection was given up"));
+                } else if (call.read && call.use == Link.Use.ORDINARY) {
+                    leaveOrder(call);
+                }
+            }
+            case FENCING -> {}
         }
-    }
-
-    private void end(Call call) {
-        calls.fail(call, Reason.CLOSED, "the client was closed");
     }
 
     /** A slot has another primary. New commands wait until those that the old one has are answered. */
     void ownerChanged(int slot) {
         order.hold(slot);
-        observers.forEach(Observer::ownerChanged);
+        cache.invalidateAll();
     }
 
     /** Slots may have new owners. */
     void topologyChanged() {
         List<Call> again = List.copyOf(homeless);
         homeless.clear();
-        again.forEach(this::send);
+        for (Call call : again) {
+            call.state = Call.State.LOOSE;
+            send(call);
+        }
         order.wakeAll();
-        observers.forEach(Observer::topologyChanged);
+        subscriptions.renewMisplaced();
     }
 
     @Override
-    public void lost(Link link, @Nullable String refusal) {
+    public void lost(Link link, Trouble trouble) {
         if (link.node.failures > 1) {
             topology.stale(link.node, timers.now());
-            if (!link.isIdle() && cluster.primaries().contains(link.node)) {
+            if (!link.isIdle() && link.node.primary) {
                 topology.unserved(timers.now());
             }
         }
-        for (Call call = link.unanswered.poll(); call != null; call = link.unanswered.poll()) {
-            call.lost = true;
-            if (call.isAbandoned()
-                    || call.use == Link.Use.SUBSCRIPTIONS
-                    || parser.resendRule(call.command()).compareTo(call.resendRule) <= 0) {
-                sendAgain(call, call.mayUseReplica ? timers.now() : link.node.retryAt);
-            } else {
-                fail(call, Reason.CONNECTION_LOST, "connection to " + link.node + " lost");
-            }
+        resends.lost(link, trouble);
+        subscriptions.lost(link);
+        cache.lost(link);
+    }
+
+    @Override
+    public void check(Link link) {
+        liveness.check(link);
+    }
+
+    /** {@return the node that a call waits for; null if there is none} */
+    @Nullable
+    Node nodeOf(Call call) {
+        return call.link != null ? call.link.node : choice.choose(call);
+    }
+
+    /** {@return the last thing that went wrong for a call} */
+    @Nullable
+    Trouble troubleOf(Call call) {
+        Node node = nodeOf(call);
+        if (node == null) {
+            return Trouble.temporary("no owner of slot " + call.slot + " is known")
+                    .after(cluster.trouble);
         }
-        for (Call call = link.unwritten.poll(); call != null; call = link.unwritten.poll()) {
-            if (refusal == null) {
-                sendAgain(call, call.mayUseReplica ? timers.now() : link.node.retryAt);
-            } else {
-                fail(call, Reason.REFUSED_CONNECTION, link.node + " refuses the connection: " + refusal);
-            }
+        Trouble last = call.history().last;
+        if (last == null || (call.state == Call.State.FENCING && node.trouble != null)) {
+            last = node.trouble;
         }
-        observers.forEach(observer -> observer.lost(link));
+        Link link = call.link;
+        if (link != null && !link.closed) {
+            return Liveness.silence(link, timers.now()).after(last);
+        }
+        return last != null ? last : Trouble.temporary("an earlier command for its slot is unanswered at " + node);
     }
 
     /** The deadline of a call has come, or the end of a delay. */
     private void due(Call call) {
-        boolean delayed = call.delayed;
-        call.delayed = false;
-        if (timers.now() < call.deadline) {
-            timers.schedule(call, call.deadline);
-            if (delayed) {
-                send(call);
-            }
+        if (timers.now() >= call.deadline) {
+            abort(call, Trouble.TIMEOUT.after(troubleOf(call)));
             return;
         }
-        calls.fail(call, Reason.TIMEOUT, "no reply before the deadline");
-        if (call.queue != null) {
-            order.remove(call);
-            calls.release(call);
-        } else if (call.link == null) {
-            homeless.remove(call);
-            finish(call);
-        } else if (!call.written && call.use != Link.Use.EXCLUSIVE) {
-            // It must not be executed after this.
-            call.link.unwritten.remove(call);
-            finish(call);
-        } else if (call.use == Link.Use.EXCLUSIVE) {
-            // Nothing else uses the connection, and the server may block it for long.
-            connections.close(call.link, null);
+        timers.schedule(call, call.deadline);
+        if (call.state == Call.State.DELAYED) {
+            call.state = Call.State.LOOSE;
+            send(call);
         }
-        // Otherwise the reply may still come. The call keeps its place to take it.
     }
 }

@@ -6,6 +6,7 @@ import io.clusterwire.client.ReadRule;
 import io.clusterwire.resp.ErrorReply;
 import io.clusterwire.resp.HelloReply;
 import io.clusterwire.resp.HelloRequest;
+import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespType;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespWriter;
@@ -14,12 +15,13 @@ import io.netty.buffer.Unpooled;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
-import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The commands at the start of a connection: HELLO with credentials and name, or AUTH, CLIENT SETNAME and CLIENT ID where the server does not know
- * HELLO; then the database, READONLY, the commands of the host, and CLIENT KILL for an earlier connection whose commands must not be executed any more.
+ * HELLO; then the database, READONLY, the commands of the host, and CLIENT INFO for the address that a {@link Fence} needs.
  */
 final class Greeting {
     enum Result {
@@ -35,25 +37,32 @@ final class Greeting {
     private enum Purpose {
         HELLO,
         CONNECTION_ID,
+        ADDRESS,
+        NAME,
         /** An error ends the connection. */
         NECESSARY,
         IGNORED
     }
 
-    private final ClientOptions options;
-    private final Set<Long> abandoned;
+    private static final Pattern ADDRESS = Pattern.compile("(?:^| )addr=(\\S+)");
+
+    private ClientOptions options = ClientOptions.DEFAULT;
     private final ByteBuf output = Unpooled.buffer();
     private final RespWriter writer = new RespWriter().wrap(output);
     private final Queue<Purpose> unanswered = new ArrayDeque<>();
     private boolean setUp;
+    private boolean resp3;
+    /** The peer describes its connections as servers do. */
+    private boolean describes;
+
+    private @Nullable String address;
     private long connectionId = -1;
     private @Nullable String zone;
     private @Nullable String refusal;
 
-    /** @param abandoned numbers of earlier connections whose commands the server may still execute */
-    Greeting(ClientOptions options, Set<Long> abandoned) {
-        this.options = options;
-        this.abandoned = Set.copyOf(abandoned);
+    /** Starts with the credentials that are current when the connection is open. */
+    void start(ClientOptions current) {
+        options = current;
         if (options.protocol() == 3) {
             hello();
         } else {
@@ -66,9 +75,23 @@ final class Greeting {
         return connectionId;
     }
 
-    /** {@return numbers of the connections that the server does not have any more when the greeting is over} */
-    Set<Long> abandoned() {
-        return abandoned;
+    /** {@return the address of the client as the server sees it; null if it is unknown} */
+    @Nullable
+    String address() {
+        return address;
+    }
+
+    boolean isResp3() {
+        return resp3;
+    }
+
+    boolean uses(ClientOptions current) {
+        return options == current;
+    }
+
+    /** {@return the AUTH command} Servers before 6.0 take no user. */
+    static String[] auth(String user, String password) {
+        return user.equals("default") ? new String[] {"AUTH", password} : new String[] {"AUTH", user, password};
     }
 
     /** {@return the availability zone that the server reports; null if none} */
@@ -101,16 +124,25 @@ final class Greeting {
                 refusal = "unexpected reply " + reply;
                 return Result.REFUSED;
             }
-        } else if (isTemporary(error)) {
+        } else if (isTemporary(error) && purpose != Purpose.ADDRESS) {
+            refusal = error.toString();
             return Result.BUSY;
         } else if (purpose == Purpose.HELLO && !isRefused(error)) {
             // Unknown command, unknown protocol, or no permission for HELLO.
             login();
-        } else if (purpose == Purpose.HELLO || purpose == Purpose.NECESSARY) {
-            refusal = error.toString();
+        } else if (purpose == Purpose.HELLO
+                || purpose == Purpose.NECESSARY
+                || isRefused(error)
+                || (purpose == Purpose.NAME && error.message().startsWith("Client names"))) {
+            // The error for an unknown command repeats its arguments, which may be a password.
+            refusal = error.toString().split(", with args", 2)[0];
             return Result.REFUSED;
         }
         if (unanswered.isEmpty() && !setUp) {
+            if (!resp3 && CacheInvalidation.isNeeded(options)) {
+                refusal = "CLIENT TRACKING needs RESP3: a connection in RESP2 gets no invalidations";
+                return Result.REFUSED;
+            }
             setUp = true;
             setUp();
         }
@@ -133,10 +165,16 @@ final class Greeting {
     private boolean read(RespValue reply, Purpose purpose) {
         if (purpose == Purpose.CONNECTION_ID) {
             connectionId = reply.type() == RespType.INTEGER ? reply.longValue() : -1;
+            describes = connectionId >= 0;
+        } else if (purpose == Purpose.ADDRESS) {
+            Matcher found = ADDRESS.matcher(reply.bare() instanceof RespText text ? text.text() : "");
+            address = found.find() ? found.group(1) : null;
         } else if (purpose == Purpose.HELLO) {
             try {
                 HelloReply facts = HelloReply.of(reply);
                 connectionId = facts.number("id");
+                resp3 = true;
+                describes = connectionId >= 0 && facts.find("proto") != null;
                 zone = facts.text("availability_zone");
             } catch (IllegalArgumentException e) {
                 return false;
@@ -158,15 +196,12 @@ final class Greeting {
 
     private void login() {
         String password = options.password();
-        if (password != null && options.user().equals("default")) {
-            // Servers before 6.0 take no user.
-            command(Purpose.NECESSARY, "AUTH", password);
-        } else if (password != null) {
-            command(Purpose.NECESSARY, "AUTH", options.user(), password);
+        if (password != null) {
+            command(Purpose.NECESSARY, auth(options.user(), password));
         }
         String name = options.name();
         if (name != null) {
-            command(Purpose.IGNORED, "CLIENT", "SETNAME", name);
+            command(Purpose.NAME, "CLIENT", "SETNAME", name);
         }
         command(Purpose.CONNECTION_ID, "CLIENT", "ID");
     }
@@ -179,13 +214,13 @@ final class Greeting {
             command(Purpose.NECESSARY, "READONLY");
         }
         for (List<String> command : options.setup()) {
-            command(Purpose.IGNORED, command.toArray(new String[0]));
+            // These only describe the client, and older servers do not know them.
+            boolean isOptional = String.join(" ", command).matches("(?is)client (setinfo|capa) .*");
+            command(isOptional ? Purpose.IGNORED : Purpose.NECESSARY, command.toArray(new String[0]));
         }
-        // A server that was restarted counts from 1 again: then the number may belong to somebody else.
-        abandoned.stream()
-                .sorted()
-                .filter(number -> number < connectionId)
-                .forEach(number -> command(Purpose.IGNORED, "CLIENT", "KILL", "ID", String.valueOf(number)));
+        if (describes) {
+            command(Purpose.ADDRESS, "CLIENT", "INFO");
+        }
     }
 
     private void command(Purpose purpose, String... words) {

@@ -23,6 +23,27 @@ final class Link extends Timer {
         SUBSCRIPTIONS
     }
 
+    /** Why a connection has ended, as {@link io.clusterwire.client.ClientCounters#closedLinks} reports it. */
+    enum End {
+        LOST,
+        UNREACHABLE,
+        REFUSED,
+        SILENT,
+        REPLACED,
+        UNREADABLE,
+        ABANDONED,
+        UNUSED,
+        SHUTDOWN
+    }
+
+    /** From the request to the host until the connection is forgotten. */
+    enum State {
+        CONNECTING,
+        GREETING,
+        READY
+    }
+
+    private static final byte[] PING = "*1\r\n$4\r\nPING\r\n".getBytes(US_ASCII);
     private static final byte[] ASKING = "*1\r\n$6\r\nASKING\r\n".getBytes(US_ASCII);
 
     final int id;
@@ -37,27 +58,40 @@ final class Link extends Timer {
     /** The start of an incomplete reply. */
     ByteBuf rest = Unpooled.EMPTY_BUFFER;
 
+    /** Discards the rest of a reply that exceeds a limit; null at other times. */
+    @Nullable
+    RespReader discarding;
+
+    /** The first error among the replies that precede the final one of a call; null for none. */
+    @Nullable
+    ByteBuf earlierError;
+
+    /** MULTI was refused, so the commands after it are not queued. */
+    boolean multiRefused;
+
     final Queue<Call> unanswered = new ArrayDeque<>();
     final Queue<Call> unwritten = new ArrayDeque<>();
     private final Consumer<Link> check;
 
-    /** What is said first; null once the connection is ready for calls. */
-    @Nullable
-    Greeting greeting;
+    /** What is said first, and what the server has replied. */
+    final Greeting greeting;
 
     /** The session that the connection belongs to; null for none. */
     @Nullable
     Session session;
 
-    boolean connected;
+    State state = State.CONNECTING;
+    /** It is in {@link Node#spare}. */
+    boolean spare;
+
     boolean closed;
     /** The connection takes no more calls, and is closed when it is idle. */
     boolean draining;
-    /** The number that the server gave the connection; -1 if unknown. */
-    long connectionId = -1;
+    /** When the connection is closed if its long silence lasts; {@link Long#MIN_VALUE} without such a silence. */
+    long givenUpAt = Long.MIN_VALUE;
     /** When the last bytes arrived, or the oldest unanswered call was written if that was later. */
     long silentSince;
-    /** Whether the host has been asked for a buffer to write to. */
+    /** Whether it waits for an OUTPUT event. */
     boolean offered;
 
     /** @param check is called when the timer of the link is due */
@@ -73,7 +107,13 @@ final class Link extends Timer {
 
     /** {@return whether the greeting is over} */
     boolean isReady() {
-        return greeting == null;
+        return state == State.READY;
+    }
+
+    /** The connection has made progress. */
+    void heard(long now) {
+        silentSince = now;
+        givenUpAt = Long.MIN_VALUE;
     }
 
     boolean isIdle() {
@@ -81,15 +121,13 @@ final class Link extends Timer {
     }
 
     boolean hasOutput() {
-        Greeting first = greeting;
-        return first == null ? !unwritten.isEmpty() : connected && first.hasOutput();
+        return isReady() ? !unwritten.isEmpty() : greeting.hasOutput();
     }
 
     /** Writes the next part of the greeting, or all calls that wait. */
-    void writeTo(ByteBuf out, long now) {
-        Greeting first = greeting;
-        if (first != null) {
-            first.writeTo(out);
+    void writeTo(ByteBuf out, long now, Counters counters) {
+        if (!isReady()) {
+            greeting.writeTo(out);
             return;
         }
         if (unanswered.isEmpty()) {
@@ -97,16 +135,38 @@ final class Link extends Timer {
         }
         for (Call call = unwritten.poll(); call != null; call = unwritten.poll()) {
             call.skip = call.earlierReplies;
-            call.unconfirmed = call.confirmations;
-            call.cause = null;
+            if (call.confirmations != null) {
+                call.confirmations.expectAll();
+            }
+            if (call.wasLost() && call.history().awaitsResend) {
+                call.history().awaitsResend = false;
+                counters.resends++;
+            }
+            if (call.blocking && call.ordered) {
+                // A server works through what it has read before it replies: PONG alone means that the command blocks.
+                out.writeBytes(PING);
+                call.skip++;
+            }
             if (call.asked != null) {
                 out.writeBytes(ASKING);
                 call.skip++;
             }
+            if (out.writableBytes() < call.length) {
+                reserve(out, call.length);
+            }
             out.writeBytes(call.bytes, 0, call.length);
-            call.written = true;
+            call.state = Call.State.WRITTEN;
             unanswered.add(call);
         }
+    }
+
+    /** Makes room for all that waits. By itself a large buffer grows in fixed steps, and copies everything at each. */
+    private void reserve(ByteBuf out, int first) {
+        long length = first;
+        for (Call call : unwritten) {
+            length += call.length + (call.asked == null ? 0 : ASKING.length);
+        }
+        out.ensureWritable((int) Math.min(length, out.maxWritableBytes()));
     }
 
     @Override

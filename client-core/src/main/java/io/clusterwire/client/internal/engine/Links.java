@@ -26,6 +26,7 @@ final class Links {
     private Event event = Event.NONE;
 
     private @Nullable Link current;
+    private boolean written;
 
     /** {@return the link with a number; null if there is none any more} */
     @Nullable
@@ -37,6 +38,29 @@ final class Links {
     /** {@return all links that the host has not closed} */
     List<Link> all() {
         return Arrays.stream(byId).filter(Objects::nonNull).toList();
+    }
+
+    int size() {
+        return count;
+    }
+
+    /** The last event is about something else than a connection. */
+    void leaveEvent() {
+        Link last = current;
+        if (last == null) {
+            return;
+        }
+        if (event == Event.OUTPUT && !written) {
+            blocked.add(last);
+        }
+        current = null;
+        written = false;
+    }
+
+    /** {@return the link of the last event, which the host writes to now} */
+    Link write() {
+        written = true;
+        return current();
     }
 
     /** {@return the number for the next link; no earlier link had it} */
@@ -87,12 +111,7 @@ final class Links {
 
     /** {@return what the host has to do next with {@link #current()}: OPEN, CLOSE, OUTPUT or NONE} */
     Event next() {
-        Link last = current;
-        if (event == Event.OUTPUT && last != null && last.offered) {
-            // The host did not write.
-            last.offered = false;
-            blocked.add(last);
-        }
+        leaveEvent();
         event = Event.CLOSE;
         current = toClose.poll();
         if (current == null) {
@@ -101,7 +120,7 @@ final class Links {
         }
         if (current == null) {
             event = Event.OUTPUT;
-            current = toWrite.poll();
+            current = nextToWrite();
         }
         if (current == null) {
             event = Event.NONE;
@@ -110,6 +129,17 @@ final class Links {
             }
         }
         return event;
+    }
+
+    /** Skips links whose calls have been given up since: a host never gets empty output. */
+    private @Nullable Link nextToWrite() {
+        for (Link link = toWrite.poll(); link != null; link = toWrite.poll()) {
+            link.offered = false;
+            if (link.hasOutput()) {
+                return link;
+            }
+        }
+        return null;
     }
 
     /** {@return the link that the last event is about} */

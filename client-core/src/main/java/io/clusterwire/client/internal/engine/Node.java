@@ -4,8 +4,6 @@ import io.clusterwire.slot.SlotHash;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.LinkedHashSet;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A server of the cluster, known by its address, with the connections to it. */
@@ -15,11 +13,27 @@ final class Node {
     /** The ordinary connections. Each slot always uses the same one. */
     final @Nullable Link[] links;
 
-    /** Numbers of lost connections whose commands the server may still execute. */
-    final Set<Long> abandoned = new LinkedHashSet<>();
+    /** The host as it was given or reported. That of the address changes if somebody looks up its name. */
+    final String host;
+
+    /** What went wrong last; null after a reply to a command of the host. */
+    @Nullable
+    Trouble trouble;
+
+    /** Connections of any use that are open. */
+    int openLinks;
+
+    /** Ordinary connections that ended after their greeting. The node may have restarted each time. */
+    int losses;
+
+    /** Greetings in a row that took too long. */
+    int slowGreetings;
+
+    /** The last topology, or a MOVED reply since, names the node as an owner of slots. */
+    boolean primary;
 
     /** Connections for one command at a time that no one uses at present. */
-    final Deque<Link> spare = new ArrayDeque<>();
+    final Deque<Link> spare = new ArrayDeque<>(0);
 
     @Nullable
     Link subscriptions;
@@ -48,6 +62,7 @@ final class Node {
 
     Node(InetSocketAddress address, int connections) {
         this.address = address;
+        host = address.getHostString();
         links = new Link[Math.min(connections, SlotHash.SLOT_COUNT)];
     }
 
@@ -58,6 +73,6 @@ final class Node {
 
     @Override
     public String toString() {
-        return address.getHostString() + ':' + address.getPort();
+        return host + ':' + address.getPort();
     }
 }

@@ -1,37 +1,140 @@
 package io.clusterwire.client.internal.engine;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
-import io.clusterwire.client.ClientException;
+import io.clusterwire.client.ClientException.Reason;
+import io.clusterwire.client.ClientOptions;
 import io.clusterwire.client.TopologyPolicy;
+import io.clusterwire.client.internal.command.CommandParser;
 import io.clusterwire.nodes.TopologyException;
 import io.clusterwire.nodes.reply.SlotTableReader;
 import io.clusterwire.resp.RespException;
+import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotTable;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import java.util.List;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** Asks nodes for the topology when the {@link TopologyPolicy} says so, and lets the calls follow it. */
-final class Refresh extends Timer implements ReplyHandler {
-    private static final ByteBuf SLOTS = Unpooled.copiedBuffer("*2\r\n$7\r\nCLUSTER\r\n$5\r\nSLOTS\r\n", US_ASCII)
-            .asReadOnly();
+/** Asks nodes for the topology when the {@link TopologyPolicy} says so or a command needs it, and lets calls follow it. */
+final class Refresh extends Timer {
+    /** What a command has to know of the nodes. */
+    enum Need {
+        NOTHING,
+        /** Any topology. */
+        KNOWN,
+        /** One that no reply has contradicted. */
+        CURRENT,
+        /** One that is also less than a second old: a new shard causes no MOVED until one of its keys is used. */
+        RECENT
+    }
+
+    private static final long RECENT_AGE = 1_000;
+    /** The time in which the redirections of a replaced primary arrive, if it lives. */
+    private static final long REDIRECTION_TIME = 500;
 
     private final Timers timers;
     private final Cluster cluster;
     private final TopologyPolicy<Node, Shard> policy;
     private final Dispatcher dispatcher;
+    private final long timeout;
+    /** Nodes that owe a reply. It counts even if it is so late that another node has been asked. */
+    private final Set<Node> owing = new HashSet<>();
+    /** Before the first topology: why each seed has not given one. */
+    private final Map<Node, Trouble> failures = new LinkedHashMap<>();
 
-    Refresh(Timers timers, Cluster cluster, TopologyPolicy<Node, Shard> policy, Dispatcher dispatcher) {
+    /** The node that the policy waits for; null for none. */
+    private @Nullable Node asked;
+
+    /** The last query with a usable reply, and the one at the time when the policy last accepted a topology. */
+    private @Nullable Query candidate;
+
+    private @Nullable Query accepted;
+    private long queries;
+    /** Queries up to this number were sent before the last topology was accepted. */
+    private long outdated;
+    /** A command waits for the reply to a query with this number or a higher one. */
+    private long demanded;
+    /** When the seeds are asked again for a new command, after they have refused. */
+    private long retryAt = Timers.NEVER;
+
+    Refresh(Timers timers, Cluster cluster, TopologyPolicy<Node, Shard> policy, Dispatcher dispatcher, long timeout) {
         this.timers = timers;
         this.cluster = cluster;
         this.policy = policy;
         this.dispatcher = dispatcher;
+        this.timeout = Math.max(timeout, ClientOptions.DEFAULT.timeout().toMillis());
+    }
+
+    private final class Query implements ReplyHandler {
+        final Node node;
+        final long number = ++queries;
+        final long sentAt = timers.now();
+        final long doubts = cluster.doubts;
+
+        Query(Node node) {
+            this.node = node;
+        }
+
+        @Override
+        public void reply(Call call, ReplyFrame reply) {
+            owing.remove(node);
+            if (reply.isError()) {
+                failed(
+                        call,
+                        new Trouble(Reason.REFUSED_CONNECTION, node + " refuses CLUSTER SLOTS: " + reply.errorText()));
+            } else if (number > outdated) {
+                read(this, reply);
+            } else if (asked == node) {
+                ask(node);
+            }
+        }
+
+        @Override
+        public void failed(Call call, Trouble trouble) {
+            owing.remove(node);
+            note(node, trouble);
+            if (asked == node) {
+                conclude(false);
+            }
+        }
+    }
+
+    boolean satisfies(Need need) {
+        Query last = accepted;
+        return switch (need) {
+            case NOTHING -> true;
+            case KNOWN -> last != null;
+            case CURRENT -> last != null && last.doubts == cluster.doubts;
+            case RECENT -> last != null && last.doubts == cluster.doubts && timers.now() - last.sentAt < RECENT_AGE;
+        };
+    }
+
+    /** Asks for the topology without the usual delay. Returns the argument for {@link #hasAnswered}. */
+    long demand() {
+        if (accepted == null) {
+            return 1;
+        }
+        demanded = queries + 1;
+        if (asked == null && cluster.trouble == null) {
+            due();
+        }
+        return demanded;
+    }
+
+    boolean hasAnswered(long demand) {
+        return accepted != null && accepted.number >= demand;
     }
 
     /** Takes the time of the next query from the policy, which other parts of the core tell what they notice. */
-    void plan() {
-        long deadline = policy.deadline();
+    void plan(boolean hasCommands) {
+        if (asked != null) {
+            return;
+        }
+        long deadline = hasCommands ? Math.min(policy.deadline(), retryAt) : policy.deadline();
+        if (accepted != null && accepted.number < demanded && cluster.trouble == null) {
+            deadline = timers.now();
+        }
         if (deadline != (isScheduled() ? dueAt : Timers.NEVER)) {
             timers.schedule(this, deadline);
         }
@@ -39,46 +142,106 @@ final class Refresh extends Timer implements ReplyHandler {
 
     @Override
     void due() {
-        Call call = dispatcher.calls.create(SLOTS, this);
-        call.node = policy.query(cluster.members(), cluster.seeds());
-        call.once = true;
-        call.deadline = timers.now() + TopologyPolicy.REPLY_TIMEOUT;
-        timers.schedule(call, call.deadline);
-        dispatcher.dispatch(call);
+        if (asked != null) {
+            Trouble silence =
+                    Trouble.temporary(asked + " has not answered CLUSTER SLOTS").after(asked.trouble);
+            cluster.trouble = refusal() == null ? silence : refusal();
+            conclude(false);
+            return;
+        }
+        retryAt = Timers.NEVER;
+        Node node = policy.query(cluster.members(), cluster.seeds());
+        asked = node;
+        timers.schedule(this, timers.now() + TopologyPolicy.REPLY_TIMEOUT);
+        ask(node);
     }
 
-    @Override
-    public void reply(Call call, ReplyFrame reply) {
-        Node node = call.node;
-        SlotTable.Snapshot<Shard> before = cluster.owners().snapshot();
-        boolean isRead = node != null && read(reply, node);
-        if (isRead ? policy.answered(timers.now()) : policy.failed(timers.now())) {
-            follow(before);
+    private void ask(Node node) {
+        if (owing.add(node)) {
+            ByteBuf command = CommandParser.encode("CLUSTER", "SLOTS");
+            dispatcher.sendOnce(dispatcher.calls.internal(command, new Query(node), timers.in(timeout)), node);
         }
     }
 
-    private boolean read(ReplyFrame reply, Node node) {
-        SlotTableReader<Shard> reader = new SlotTableReader<>(nodes -> cluster.shard(nodes, node));
+    private void read(Query query, ReplyFrame reply) {
+        if (asked == null) {
+            // The late reply takes the place of the next one.
+            asked = policy.query(cluster.members(), cluster.seeds());
+        }
+        SlotTableReader<Shard> reader = new SlotTableReader<>(nodes -> cluster.shard(nodes, query.node));
         reader.begin(policy.draft());
+        boolean isRead = false;
         try {
-            return reader.read(reply.buffer.slice(reply.index, reply.length));
+            isRead = reader.read(reply.buffer.slice(reply.index, reply.length));
+            if (policy.draft().unassigned().size() == SlotHash.SLOT_COUNT) {
+                note(query.node, Trouble.temporary(query.node + " reports that no slot is assigned"));
+            } else {
+                candidate = query;
+            }
         } catch (TopologyException | RespException e) {
-            return false;
+            note(
+                    query.node,
+                    new Trouble(Reason.REFUSED_CONNECTION, query.node + " sent an invalid reply to CLUSTER SLOTS")
+                            .because(e));
+        }
+        conclude(isRead);
+    }
+
+    /** Fails all commands if no seed has given a topology, and one will not do so later either. */
+    private void note(Node node, Trouble trouble) {
+        cluster.trouble = trouble;
+        if (accepted != null) {
+            return;
+        }
+        failures.put(node, trouble);
+        Trouble refusal = refusal();
+        if (refusal != null && failures.keySet().containsAll(cluster.seeds())) {
+            failures.clear();
+            cluster.trouble = refusal;
+            retryAt = timers.now() + Connections.REFUSED_DELAY;
+            for (Pending pending : dispatcher.calls.pending()) {
+                // A command that has a connection needs no topology.
+                if (pending.owner != null && !(pending instanceof Call call && call.link != null)) {
+                    dispatcher.abort(pending, refusal);
+                }
+            }
+        }
+    }
+
+    private @Nullable Trouble refusal() {
+        return failures.values().stream()
+                .filter(trouble -> trouble.isRefusal() || trouble.reason() == Reason.UNSUPPORTED)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private void conclude(boolean isRead) {
+        asked = null;
+        timers.cancel(this);
+        SlotTable.Snapshot<Shard> before = cluster.owners().snapshot();
+        if (isRead ? policy.answered(timers.now()) : policy.failed(timers.now())) {
+            accepted = candidate;
+            outdated = queries;
+            retryAt = Timers.NEVER;
+            failures.clear();
+            cluster.trouble = null;
+            dispatcher.counters.refreshes++;
+            follow(before);
         }
     }
 
     private void follow(SlotTable.Snapshot<Shard> before) {
-        List<Node> replaced = cluster.update(before, dispatcher::ownerChanged);
+        Set<Node> replaced = new HashSet<>(cluster.update(before, dispatcher::ownerChanged));
         dispatcher.topologyChanged();
-        replaced.forEach(dispatcher.connections::replaced);
-        cluster.removeDeparted().forEach(dispatcher.connections::leave);
-    }
-
-    @Override
-    public void failed(Call call, ClientException failure) {
-        SlotTable.Snapshot<Shard> before = cluster.owners().snapshot();
-        if (policy.failed(timers.now())) {
-            follow(before);
+        Set<Node> members = new HashSet<>(cluster.members());
+        for (Link link : dispatcher.connections.all()) {
+            if (replaced.contains(link.node)) {
+                timers.schedule(link, timers.now() + REDIRECTION_TIME);
+            }
+            if (!members.contains(link.node) && link.session == null && !dispatcher.subscriptions.isNamed(link)) {
+                dispatcher.connections.drain(link);
+            }
         }
+        cluster.removeDeparted();
     }
 }

@@ -1,13 +1,18 @@
 package io.clusterwire.client.internal.engine;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.clusterwire.resp.ErrorReply;
 import io.clusterwire.resp.Push;
 import io.clusterwire.resp.RespLimits;
+import io.clusterwire.resp.RespType;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespValueReader;
 import io.clusterwire.resp.RespWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import java.util.Objects;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A whole reply or push where it is in the buffer of the host. Valid until the buffer changes. */
@@ -15,14 +20,16 @@ final class ReplyFrame {
     private static final String PONG = "pong";
 
     private final RespValueReader values;
-    private @Nullable RespValue push;
+    private final List<RespValue> pushes = new ArrayList<>();
+    /** The value of a frame that no node has sent. */
+    private @Nullable RespValue made;
 
     ByteBuf buffer = Unpooled.EMPTY_BUFFER;
     int index;
     int length;
 
     ReplyFrame(RespLimits limits) {
-        values = new RespValueReader(limits, value -> push = value);
+        values = new RespValueReader(limits, pushes::add);
     }
 
     ReplyFrame set(ByteBuf newBuffer, int newIndex, int newLength) {
@@ -33,9 +40,10 @@ final class ReplyFrame {
     }
 
     /** Makes a frame of a value that no node has sent. */
-    void set(RespValue value) {
-        ByteBuf bytes = Unpooled.buffer();
-        new RespWriter().wrap(bytes).protocol(3).value(value);
+    void set(RespValue value, int expectedLength, int protocol) {
+        ByteBuf bytes = Unpooled.buffer(expectedLength);
+        new RespWriter().wrap(bytes).protocol(protocol).value(value);
+        made = value;
         set(bytes, 0, bytes.readableBytes());
     }
 
@@ -46,6 +54,7 @@ final class ReplyFrame {
         buffer = Unpooled.EMPTY_BUFFER;
         index = 0;
         length = 0;
+        made = null;
     }
 
     byte type() {
@@ -55,6 +64,14 @@ final class ReplyFrame {
     /** {@return whether the reply is an error: {@code -text CR LF}} No server sends bulk errors. */
     boolean isError() {
         return type() == '-';
+    }
+
+    boolean hasCode(String code) {
+        return isError() && ErrorReply.hasCode(buffer, textIndex(), textLength(), code);
+    }
+
+    String errorText() {
+        return buffer.toString(textIndex(), textLength(), UTF_8);
     }
 
     /** {@return a copy of the text of an error} */
@@ -69,12 +86,15 @@ final class ReplyFrame {
 
     /** {@return whether it is a push} RESP2 sends arrays to subscribers, also in reply to PING. */
     boolean isPush(Link.Use use) {
-        return type() == '>' || (use == Link.Use.SUBSCRIPTIONS && type() == '*' && !endsKind(PONG));
+        byte type = type();
+        return type == '>'
+                || (use == Link.Use.SUBSCRIPTIONS && type == '*' && !endsKind(PONG))
+                || (type == '|' && value().type() == RespType.PUSH);
     }
 
-    /** {@return whether a push starts or ends a subscription: its kind ends in subscribe} */
+    /** {@return whether a push may start or end a subscription: its kind ends in subscribe, or follows an attribute} */
     boolean changesSubscription() {
-        return endsKind(Push.SUBSCRIBE);
+        return type() == '|' || endsKind(Push.SUBSCRIBE);
     }
 
     /** Whether the first element, the kind of a push, ends with a word. */
@@ -101,8 +121,18 @@ final class ReplyFrame {
 
     /** {@return a copy of the reply or push} */
     RespValue value() {
+        if (made != null) {
+            return made;
+        }
+        pushes.clear();
         values.reset();
         RespValue reply = values.next(buffer.slice(index, length));
-        return reply == null ? Objects.requireNonNull(push, "a whole frame") : reply;
+        return reply == null ? pushes.remove(pushes.size() - 1) : reply;
+    }
+
+    /** {@return the pushes inside a reply} */
+    List<RespValue> innerPushes() {
+        value();
+        return List.copyOf(pushes);
     }
 }

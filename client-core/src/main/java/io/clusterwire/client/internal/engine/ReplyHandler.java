@@ -1,6 +1,6 @@
 package io.clusterwire.client.internal.engine;
 
-import io.clusterwire.client.ClientException;
+import org.jspecify.annotations.Nullable;
 
 /** Takes the end of a command that the core sends for itself. */
 interface ReplyHandler {
@@ -8,5 +8,10 @@ interface ReplyHandler {
     void reply(Call call, ReplyFrame reply);
 
     /** There will be no reply. */
-    void failed(Call call, ClientException failure);
+    default void failed(Call call, Trouble trouble) {}
+
+    /** {@return where a call goes whose node is no primary any more; null to let it fail} */
+    default @Nullable Node successor(Call call) {
+        return call.node;
+    }
 }

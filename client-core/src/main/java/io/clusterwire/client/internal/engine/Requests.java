@@ -1,10 +1,7 @@
 package io.clusterwire.client.internal.engine;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import io.clusterwire.client.CallOptions;
 import io.clusterwire.client.ClientException;
-import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.ClientOptions;
 import io.clusterwire.client.CommandRouting;
 import io.clusterwire.client.CommandRouting.Target;
@@ -14,222 +11,203 @@ import io.clusterwire.client.ReplyMerge;
 import io.clusterwire.client.SplitCommand;
 import io.clusterwire.client.internal.command.BlockingTime;
 import io.clusterwire.client.internal.command.CommandParser;
+import io.clusterwire.client.internal.command.PubSubMerge;
 import io.clusterwire.client.internal.command.Refusals;
+import io.clusterwire.client.internal.command.Scope;
 import io.clusterwire.client.internal.command.Scripts;
 import io.clusterwire.client.internal.command.Transaction;
+import io.clusterwire.client.internal.engine.Refresh.Need;
 import io.clusterwire.resp.RespText;
+import io.clusterwire.resp.command.CommandCursor;
+import io.clusterwire.slot.SlotHash;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes calls of the commands of the host, or refuses them. */
-final class Requests implements Dispatcher.Observer {
+/** Makes calls of the commands of the host, lets them wait in the {@link Backlog}, or refuses them. */
+final class Requests {
     private final ClientOptions options;
     private final long usualTimeout;
     private final Timers timers;
     private final Cluster cluster;
     private final Dispatcher dispatcher;
     private final Calls calls;
+    private final Backlog backlog;
     private final CommandParser parser;
-    private final CommandRouting routing;
     private final Scripts scripts;
-    private final List<Early> early = new ArrayList<>();
+    private final RandomGenerator random;
 
     Requests(
             ClientOptions options,
             Timers timers,
+            RandomGenerator random,
             Cluster cluster,
             Dispatcher dispatcher,
+            Backlog backlog,
             CommandParser parser,
             Scripts scripts) {
         this.options = options;
         usualTimeout = options.timeout().toMillis();
         this.timers = timers;
+        this.random = random;
         this.cluster = cluster;
         this.dispatcher = dispatcher;
         calls = dispatcher.calls;
+        this.backlog = backlog;
         this.parser = parser;
         this.scripts = scripts;
-        routing = parser.routing();
     }
 
-    /** A command for all nodes, submitted before the nodes were known. */
-    private final class Early extends Timer {
-        private final Object owner;
-        private final ByteBuf command;
-        private final CallOptions own;
-
-        Early(Object owner, ByteBuf command, CallOptions own) {
-            this.owner = owner;
-            this.command = command;
-            this.own = own;
-            timers.schedule(this, timers.now() + timeout(own));
-        }
-
-        @Override
-        void due() {
-            early.remove(this);
-            calls.end(owner, new ClientException(Reason.TIMEOUT, false, "the nodes of the cluster are unknown"));
-        }
+    void awaitReady(Object owner) {
+        Backlog.Entry entry =
+                backlog.new Entry(timers.now(), 0, null, (host, ready) -> calls.end(host, RespText.simple("OK")));
+        entry.need = Need.KNOWN;
+        backlog.add(owner, entry, timers.in(usualTimeout), false, false);
     }
 
-    private void awaitNodes(Object owner, ByteBuf command, CallOptions own) {
-        if (early.size() < options.calls()) {
-            early.add(new Early(owner, Unpooled.copiedBuffer(command), own));
-        } else {
-            calls.end(owner, new ClientException(Reason.OVERLOAD, false, "the nodes of the cluster are unknown"));
-        }
-    }
-
-    /** Submits what has waited for the nodes. */
-    @Override
-    public void topologyChanged() {
-        if (early.isEmpty() || !cluster.isKnown()) {
-            return;
-        }
-        List<Early> waiting = List.copyOf(early);
-        early.clear();
-        for (Early call : waiting) {
-            timers.cancel(call);
-            submit(call.owner, call.command, call.own, null);
-        }
-    }
-
-    /** Ends what has waited for the nodes. */
-    void close() {
-        early.forEach(
-                call -> calls.end(call.owner, new ClientException(Reason.CLOSED, false, "the client was closed")));
-        early.clear();
-    }
-
-    /** Takes the next command of a buffer, or the next transaction as a whole. */
-    void submit(Object owner, ByteBuf in, CallOptions own, @Nullable Session session) {
+    /**
+     * Takes the next command of a buffer, or the next transaction as a whole.
+     *
+     * @param waited its place in the backlog, if its turn has come there; null for a new command
+     */
+    void submit(Object owner, ByteBuf in, CallOptions own, @Nullable Session session, Backlog.@Nullable Entry waited) {
         int start = in.readerIndex();
         Target target = parser.next(in);
-        if (routing.use() == Use.TRANSACTION && routing.command().isWord(0, "multi") && in.isReadable()) {
-            submitTransaction(owner, in, start, own, session);
-            return;
-        }
-        int slot = session == null ? own.slot() : session.slot;
-        boolean isPlaceGiven = slot != Call.NO_SLOT || own.node() != null;
-        if (target == Target.NAMED_NODE && !isPlaceGiven && Scan.isPossible(routing.command())) {
-            scan(owner, in, start, own);
-            return;
-        }
-        if (target != Target.SLOT || isPlaceGiven || routing.use() != Use.SHARED) {
-            ClientException refusal = Refusals.of(routing, target, slot, isPlaceGiven, session != null);
-            if (refusal != null) {
-                calls.end(owner, refusal);
-                return;
-            }
-            if (!isPlaceGiven && target != Target.SLOT && target != Target.ANY_NODE) {
-                fanOut(owner, in, start, target, own);
+        CommandRouting routing = parser.routing();
+        if (target == Target.SLOT
+                && routing.use() == Use.SHARED
+                && session == null
+                && own.slot() == Call.NO_SLOT
+                && own.node() == null) {
+            Scope scope = slotScope(isRead(own));
+            if (waited == null && !backlog.hasOrdered() && !calls.excludes(scope)) {
+                Call call = create(owner, in, start, routing.slot(), null, null, timers.in(timeout(own)));
+                if (call != null) {
+                    describe(call, own, scope);
+                    dispatcher.dispatch(call);
+                }
                 return;
             }
         }
-        Call call = create(in, start, in.readerIndex() - start, own);
-        call.owner = owner;
-        call.slot = slot == Call.NO_SLOT ? routing.slot() : slot;
-        begin(call, own, session);
+        submitAny(owner, in, start, target, own, session, waited);
     }
 
-    private void scan(Object owner, ByteBuf in, int start, CallOptions own) {
-        if (!cluster.isKnown()) {
-            awaitNodes(owner, in.slice(start, in.readerIndex() - start), own);
-            return;
-        }
-        Scan scan = Scan.of(routing.command(), cluster, calls, owner);
-        if (scan == null) {
-            calls.end(owner, RespText.error("ERR invalid cursor"));
-            return;
-        }
-        ByteBuf command = parser.with(1, scan.cursor().getBytes(US_ASCII));
-        Call call = create(command, 0, command.readableBytes(), own);
-        call.handler = scan;
-        call.slot = Call.NO_SLOT;
-        call.node = scan.node();
-        begin(call, own, null);
-    }
-
-    private void submitTransaction(Object owner, ByteBuf in, int start, CallOptions own, @Nullable Session session) {
-        Transaction transaction = new Transaction(parser, in);
-        int slot = session == null ? own.slot() : session.slot;
-        ClientException refusal = Refusals.of(transaction, slot);
+    private void submitAny(
+            Object owner,
+            ByteBuf in,
+            int start,
+            Target routed,
+            CallOptions own,
+            @Nullable Session session,
+            Backlog.@Nullable Entry waited) {
+        Transaction transaction =
+                parser.command().isWord(0, "multi") && in.isReadable() ? new Transaction(parser, in) : null;
+        CommandRouting routing = parser.routing();
+        CommandCursor command = routing.command();
+        int given = session == null ? own.slot() : session.slot;
+        boolean isPlaceGiven = given != Call.NO_SLOT || own.node() != null;
+        Target target = PubSubMerge.of(command) == null ? routed : Target.ALL_NODES;
+        boolean scans = !isPlaceGiven && Scan.isPossible(command);
+        boolean spreads = !isPlaceGiven && (target == Target.ALL_NODES || target == Target.ALL_PRIMARIES);
+        Set<String> unknown = isPlaceGiven || (waited != null && waited.hasAsked) ? Set.of() : unknown(transaction);
+        ClientException refusal = transaction != null
+                ? Refusals.of(transaction, given, isPlaceGiven)
+                : scans || !unknown.isEmpty()
+                        ? null
+                        : Refusals.of(routing, target, given, isPlaceGiven, session != null);
         if (refusal != null) {
-            calls.end(owner, refusal);
+            Trouble trouble = new Trouble(refusal.reason(), String.valueOf(refusal.getMessage()));
+            calls.refuse(owner, trouble.after(waited == null ? null : waited.undescribed), null);
             return;
         }
-        Call call = create(in, start, in.readerIndex() - start, own);
-        call.owner = owner;
-        call.slot = slot == Call.NO_SLOT ? transaction.slot() : slot;
-        call.read = false;
-        call.script = false;
-        call.barrier = transaction.keys() > 1;
-        call.earlierReplies = transaction.commands() + 1;
-        begin(call, own, session);
-    }
-
-    /** Sends a command to several nodes, or a part of it for each slot. */
-    private void fanOut(Object owner, ByteBuf in, int start, Target target, CallOptions own) {
-        if (target == Target.SLOTS) {
-            SplitCommand split = new SplitCommand(routing);
-            FanOut whole = new FanOut(calls, owner, new ReplyMerge(split));
-            for (int part = 0; part < split.size(); part++) {
-                ByteBuf command = Unpooled.buffer();
-                split.writeTo(part, command);
-                beginPart(whole, part, command, split.slot(part), null, own);
+        int slot = given != Call.NO_SLOT ? given : transaction != null ? transaction.slot() : slotOf(routing);
+        boolean hasKeys = slot != Call.NO_SLOT || target == Target.SLOTS || transaction != null;
+        Scope scope = routing.use() == Use.SUBSCRIPTION
+                ? Scope.NONE
+                : hasKeys ? slotScope(transaction == null && isRead(own)) : keylessScope();
+        Need need = scans ? Need.CURRENT : spreads ? needOf(command) : unknown.isEmpty() ? Need.NOTHING : Need.KNOWN;
+        boolean hasOrder =
+                scope != Scope.NONE || session != null || routing.use() == Use.SUBSCRIPTION || !unknown.isEmpty();
+        long since = waited == null ? timers.now() : waited.submittedAt;
+        long deadline = deadline(own, since);
+        boolean waits = waited == null
+                ? (hasOrder && backlog.hasOrdered()) || backlog.delays(scope, need)
+                : (waited.scope != scope || waited.need != need) && backlog.delays(scope, need);
+        if (waits || !unknown.isEmpty()) {
+            ByteBuf copy = Unpooled.copiedBuffer(in.slice(start, in.readerIndex() - start));
+            Backlog.Entry entry = backlog
+            .new Entry(since, copy.readableBytes(), session, (host, turn) -> submit(host, copy, own, session, turn));
+            entry.scope = scope;
+            entry.need = need;
+            // Only in its turn: an earlier command may ask for the same description.
+            entry.unknown = waited == null ? Set.of() : unknown;
+            entry.hasAsked = waited != null && waited.hasAsked;
+            backlog.add(owner, entry, deadline, hasOrder, waited != null);
+        } else if (scans) {
+            new Scan(dispatcher, cluster, timers, deadline).start(owner, command);
+        } else if (spreads) {
+            spread(owner, in.slice(start, in.readerIndex() - start), target, own, scope, deadline);
+        } else if (target == Target.SLOTS) {
+            split(owner, own, scope, deadline);
+        } else {
+            InetSocketAddress address = own.node();
+            Call call =
+                    create(owner, in, start, slot, address == null ? null : cluster.node(address), session, deadline);
+            if (call != null) {
+                describe(call, own, scope);
+                specialize(call, transaction, session, since);
+                dispatcher.dispatch(call);
             }
-            return;
-        }
-        scripts.remember();
-        ByteBuf command = in.slice(start, in.readerIndex() - start);
-        if (!cluster.isKnown()) {
-            awaitNodes(owner, command, own);
-            return;
-        }
-        boolean primaries = target == Target.ALL_PRIMARIES;
-        List<Node> nodes = primaries ? cluster.primaries() : cluster.members();
-        List<String> names = nodes.stream().map(Node::toString).toList();
-        FanOut whole = new FanOut(
-                calls,
-                owner,
-                new ReplyMerge(Objects.requireNonNull(routing.command().info()), names));
-        for (int part = 0; part < nodes.size(); part++) {
-            // A primary that fails is replaced: then the new owner of its slots is meant.
-            beginPart(
-                    whole,
-                    part,
-                    command,
-                    primaries ? cluster.slotOf(nodes.get(part)) : Call.NO_SLOT,
-                    primaries ? null : nodes.get(part),
-                    own);
         }
     }
 
-    private void beginPart(FanOut whole, int part, ByteBuf command, int slot, @Nullable Node node, CallOptions own) {
-        Call call = create(command, command.readerIndex(), command.readableBytes(), own);
-        call.handler = whole;
-        call.part = part;
-        call.slot = slot;
-        call.node = node;
-        begin(call, own, null);
+    private Set<String> unknown(@Nullable Transaction transaction) {
+        CommandCursor command = parser.command();
+        return transaction != null
+                ? transaction.unknown()
+                : command.info() == null ? Set.of(CommandParser.text(command, 0)) : Set.of();
     }
 
-    private Call create(ByteBuf command, int index, int length, CallOptions own) {
-        Call call = calls.create();
-        call.copy(command, index, length);
-        InetSocketAddress address = own.node();
-        call.node = address == null ? null : cluster.node(address);
-        call.resendRule = own.resendRule() == null ? options.resendRule() : own.resendRule();
-        call.read = own.isWithoutWrites() || routing.isReplicaAllowed();
-        call.script = routing.isScript();
-        call.barrier = routing.command().keyCount() > 1;
-        return call;
+    /** Two commands name a slot by its number. Other nodes than its owner reply that it is empty. */
+    private static int slotOf(CommandRouting routing) {
+        CommandCursor command = routing.command();
+        if (command.argumentCount() > 2
+                && command.isWord(0, "cluster")
+                && (command.isWord(1, "countkeysinslot") || command.isWord(1, "getkeysinslot"))) {
+            String number = CommandParser.text(command, 2);
+            return number.matches("\\d{1,5}") ? Integer.parseInt(number) % SlotHash.SLOT_COUNT : Call.NO_SLOT;
+        }
+        return routing.slot();
+    }
+
+    private boolean isRead(CallOptions own) {
+        return own.isWithoutWrites() || parser.routing().isReplicaAllowed();
+    }
+
+    private Scope slotScope(boolean read) {
+        return !options.isOrdered() ? Scope.NONE : read ? Scope.SLOT_READ : Scope.SLOT_WRITE;
+    }
+
+    private Scope keylessScope() {
+        CommandCursor command = parser.command();
+        boolean continuesScan = Scan.isPossible(command) && !command.isWord(1, "0");
+        return options.isOrdered() && !continuesScan ? Scope.ofKeyless(command) : Scope.NONE;
+    }
+
+    private static Need needOf(CommandCursor command) {
+        // A node that runs a script does not report the topology.
+        boolean stopsScript = command.argumentCount() > 1 && (command.isWord(1, "kill") || command.isWord(1, "stats"));
+        return Scope.ofKeyless(command).isWide() ? Need.RECENT : stopsScript ? Need.KNOWN : Need.CURRENT;
     }
 
     private long timeout(CallOptions own) {
@@ -237,37 +215,118 @@ final class Requests implements Dispatcher.Observer {
         return timeout == null ? usualTimeout : timeout.toMillis();
     }
 
-    private void begin(Call call, CallOptions own, @Nullable Session session) {
-        Shard owner = call.slot == Call.NO_SLOT ? null : cluster.owner(call.slot);
-        long timeout = timeout(own);
-        if (routing.use() == Use.BLOCKING) {
-            long block = BlockingTime.millis(routing.command());
-            call.blockedUntil = block == 0 ? Timers.NEVER : timers.now() + block;
-            timeout = block == 0 ? Timers.NEVER : block + timeout;
+    private long deadline(CallOptions own, long since) {
+        long block = parser.routing().use() == Use.BLOCKING ? BlockingTime.millis(parser.command()) : -1;
+        long left = Math.max(0, block) + timeout(own) - (timers.now() - since);
+        return block == 0 && own.timeout() == null ? Timers.NEVER : timers.in(Math.max(0, left));
+    }
+
+    /** Sends a part of the command for each slot. */
+    private void split(Object owner, CallOptions own, Scope scope, long deadline) {
+        SplitCommand split = new SplitCommand(parser.routing());
+        List<FanOut.Part> parts = new ArrayList<>();
+        for (int part = 0; part < split.size(); part++) {
+            ByteBuf command = Unpooled.buffer();
+            split.writeTo(part, command);
+            parts.add(new FanOut.Part(command, split.slot(part), null));
         }
-        String limit = calls.begin(call, owner == null ? call.node : owner.primary(), timeout);
-        if (limit != null) {
-            calls.fail(call, Reason.OVERLOAD, limit);
-            calls.release(call);
-            return;
+        new FanOut(dispatcher, cluster, new ReplyMerge(split), reply -> reply)
+                .start(owner, parts, deadline, call -> describe(call, own, scope));
+    }
+
+    /** Sends the command to all primaries or all nodes. */
+    private void spread(Object owner, ByteBuf bytes, Target target, CallOptions own, Scope scope, long deadline) {
+        CommandCursor command = parser.command();
+        scripts.remember(command);
+        boolean primaries = target == Target.ALL_PRIMARIES;
+        List<Node> nodes = new ArrayList<>(primaries ? cluster.shards() : cluster.members());
+        if (command.isWord(0, "randomkey")) {
+            // The merge alone would always choose the same among nodes that have one key each.
+            Collections.shuffle(nodes, new Random(random.nextLong()));
         }
-        if (session != null && session.aborted) {
-            calls.fail(call, Reason.TRANSACTION_ABORTED, "the session has lost its connection");
-            calls.release(call);
-            return;
+        List<FanOut.Part> parts = nodes.stream()
+                .map(node -> new FanOut.Part(bytes, primaries ? cluster.slotOf(node) : Call.NO_SLOT, node))
+                .toList();
+        ReplyMerge merge = new ReplyMerge(
+                Objects.requireNonNull(command.info()),
+                nodes.stream().map(Node::toString).toList());
+        PubSubMerge pubSub = PubSubMerge.of(command);
+        new FanOut(dispatcher, cluster, merge, reply -> pubSub == null ? reply : pubSub.apply(reply, nodes.size()))
+                .start(owner, parts, deadline, call -> {
+                    describe(call, own, scope);
+                    call.ordered = false;
+                });
+    }
+
+    /** Returns null if there is no room for the call, which has failed then. */
+    private @Nullable Call create(
+            Object owner,
+            ByteBuf in,
+            int start,
+            int slot,
+            @Nullable Node named,
+            @Nullable Session session,
+            long deadline) {
+        int length = in.readerIndex() - start;
+        Node node = cluster.nodeOf(slot, named);
+        Trouble overload = calls.overload(1, length, node);
+        if (overload != null) {
+            calls.refuse(owner, overload, session);
+            return null;
+        }
+        Call call = calls.create(in, start, length, node, deadline);
+        calls.own(call, owner);
+        call.slot = slot;
+        call.node = named;
+        return call;
+    }
+
+    /** Describes the command that was read last as an ordinary one. */
+    private void describe(Call call, CallOptions own, Scope scope) {
+        call.resendRule = own.resendRule() == null ? options.resendRule() : own.resendRule();
+        call.read = isRead(own) && scope != Scope.SETTINGS && scope != Scope.ALL_WRITE;
+        call.script = parser.routing().isScript();
+        call.barrier = parser.command().keyCount() > 1;
+        call.mayUseReplica =
+                call.read && call.node == null && (call.slot == Call.NO_SLOT || options.readRule() != ReadRule.PRIMARY);
+        call.ordered = options.isOrdered() && call.slot != Call.NO_SLOT;
+        calls.enterScope(call, scope);
+    }
+
+    private void specialize(Call call, @Nullable Transaction transaction, @Nullable Session session, long since) {
+        CommandCursor command = parser.command();
+        Use use = parser.routing().use();
+        if (transaction != null) {
+            call.read = false;
+            call.barrier = transaction.keys() > 1;
+            call.earlierReplies = transaction.commands() + 1;
+        } else if (use == Use.BLOCKING) {
+            long block = BlockingTime.millis(command);
+            call.blockedUntil = block <= 0 ? Timers.NEVER : since + block;
+            call.blocking = true;
+            call.use = Link.Use.EXCLUSIVE;
+        } else if (use == Use.SUBSCRIPTION) {
+            List<String> names = IntStream.range(1, command.argumentCount())
+                    .mapToObj(i -> CommandParser.text(command, i))
+                    .toList();
+            call.confirmations =
+                    new Confirmations(Objects.requireNonNull(command.info()).name(), names);
+            call.use = Link.Use.SUBSCRIPTIONS;
+            // Subscriptions may overtake each other, but not their ends.
+            call.read = call.confirmations.subscribes();
+            call.barrier = true;
+            call.ordered = options.isOrdered() && call.node == null;
+        } else if (use == Use.TRANSACTION) {
+            // No transaction is sent before its WATCH has succeeded.
+            call.read = true;
+            call.barrier = true;
         }
         if (session != null) {
-            session.add(call);
-        } else if (routing.use() == Use.BLOCKING) {
+            session.unfinished++;
+            call.session = session;
             call.use = Link.Use.EXCLUSIVE;
-        } else if (routing.use() == Use.SUBSCRIPTION) {
-            call.use = Link.Use.SUBSCRIPTIONS;
-            call.confirmations = routing.command().argumentCount() - 1;
-            call.confirmation = Objects.requireNonNull(routing.command().info()).name();
-        } else {
-            call.mayUseReplica = call.read && (call.slot == Call.NO_SLOT || options.readRule() != ReadRule.PRIMARY);
-            call.ordered = options.isOrdered() && call.slot != Call.NO_SLOT && call.node == null && !call.mayUseReplica;
+            call.ordered = true;
         }
-        dispatcher.dispatch(call);
+        call.mayUseReplica &= call.read && call.use == Link.Use.ORDINARY;
     }
 }

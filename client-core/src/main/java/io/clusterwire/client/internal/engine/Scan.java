@@ -1,92 +1,206 @@
 package io.clusterwire.client.internal.engine;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
-import io.clusterwire.client.ClientException;
+import io.clusterwire.client.ClientException.Reason;
+import io.clusterwire.client.ResendRule;
+import io.clusterwire.client.internal.command.CommandParser;
 import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.command.CommandCursor;
-import io.clusterwire.slot.SlotHash;
+import io.clusterwire.slot.SlotSet;
+import io.netty.buffer.ByteBuf;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One step of a SCAN that visits all primaries, one after the other. Cursors are valid on one node only, so the host gets {@code cursor-slot-node}: the
- * cursor of the node, the first slot that it has, and its address. If the slot belongs to another node at the next step, that one is scanned from the start.
+ * One step of a SCAN that visits the primaries one after the other. The pass over a node completes the slots that the
+ * node had for itself both before and after it. Other slots stay pending, and their owners get another pass.
  */
-final class Scan implements ReplyHandler {
-    private static final String END = "0";
+final class Scan extends Job {
+    /** The reply that the step waits for. */
+    private enum Awaited {
+        INFO,
+        NODES,
+        SLOTS,
+        PAGE
+    }
+
+    private static final int MOST_SETBACKS = 8;
+    private static final long FIRST_DELAY = 10;
 
     private final Cluster cluster;
-    private final Calls calls;
-    private final Object owner;
-    private final int slot;
-    private final Node node;
-    private final String cursor;
+    private final Timers timers;
+    private final long deadline;
+    /** The cursor and the options. */
+    private final List<String> arguments = new ArrayList<>();
 
-    private Scan(Cluster cluster, Calls calls, Object owner, int slot, Node node, String cursor) {
+    private ScanCursor cursor = ScanCursor.before(SlotSet.EMPTY, 0);
+    private Awaited awaited = Awaited.INFO;
+    private @Nullable Node node;
+    private String run = "";
+    /** The keys of this step; null until the node has sent them. */
+    private @Nullable RespValue keys;
+
+    private int length;
+
+    Scan(Dispatcher dispatcher, Cluster cluster, Timers timers, long deadline) {
+        super(dispatcher);
         this.cluster = cluster;
-        this.calls = calls;
-        this.owner = owner;
-        this.slot = slot;
-        this.node = node;
-        this.cursor = cursor;
+        this.timers = timers;
+        this.deadline = deadline;
     }
 
     static boolean isPossible(CommandCursor command) {
         return command.argumentCount() > 1 && command.isWord(0, "scan");
     }
 
-    /** {@return the step that a cursor stands for; null if no step has returned it} */
-    static @Nullable Scan of(CommandCursor command, Cluster cluster, Calls calls, Object owner) {
-        String text = command.buffer().toString(command.index(1), command.length(1), US_ASCII);
-        String[] parts = text.split("-", 3);
-        boolean first = text.equals(END);
-        if (!first && (parts.length < 3 || !parts[1].matches("\\d{1,5}"))) {
-            return null;
+    void start(Object host, CommandCursor command) {
+        dispatcher.calls.own(this, host);
+        for (int i = 1; i < command.argumentCount(); i++) {
+            arguments.add(CommandParser.text(command, i));
         }
-        int slot = first ? cluster.nextPrimary(-1) : Integer.parseInt(parts[1]);
-        Shard shard = slot < SlotHash.SLOT_COUNT ? cluster.owner(slot) : null;
-        if (shard == null) {
-            return null;
+        ScanCursor given = arguments.get(0).equals(ScanCursor.START)
+                ? ScanCursor.before(cluster.owners().snapshot().slotsOf(null).complement(), 0)
+                : ScanCursor.parse(arguments.get(0));
+        if (given == null || given.pending().isEmpty()) {
+            dispatcher.calls.answer(this, RespText.error("ERR invalid cursor"), 0);
+            return;
         }
-        Node node = shard.primary();
-        boolean continues = !first && node.toString().equals(parts[2]);
-        return new Scan(cluster, calls, owner, slot, node, continues ? parts[0] : END);
+        Node current = cluster.primaries().stream()
+                .filter(primary -> primary.toString().equals(given.node()))
+                .findFirst()
+                .orElse(null);
+        cursor = current == null ? ScanCursor.before(given.pending(), given.setbacks()) : given;
+        node = cluster.nodeOf(cursor.pending().nextSet(0), current);
+        Trouble overload = dispatcher.calls.overload(
+                1, arguments.stream().mapToLong(String::length).sum(), node);
+        if (overload != null) {
+            abort(overload);
+        } else if (node == null) {
+            complete(SlotSet.EMPTY);
+        } else if (current != null) {
+            ask(Awaited.PAGE);
+        } else if (cursor.setbacks() == 0) {
+            due();
+        } else {
+            timers.schedule(this, Math.min(deadline, timers.now() + (FIRST_DELAY << cursor.setbacks())));
+        }
     }
 
-    /** {@return the cursor for the node} */
-    String cursor() {
-        return cursor;
+    @Override
+    void due() {
+        ask(Awaited.INFO);
     }
 
-    Node node() {
-        return node;
+    private void ask(Awaited next) {
+        awaited = next;
+        arguments.set(0, cursor.position());
+        ByteBuf command = switch (next) {
+            case INFO -> CommandParser.encode("INFO", "server");
+            case NODES -> CommandParser.encode("CLUSTER", "NODES");
+            case SLOTS -> CommandParser.encode("CLUSTER", "SLOTS");
+            case PAGE -> CommandParser.encode(arguments, "SCAN");
+        };
+        Call call = dispatcher.calls.create(command, 0, command.readableBytes(), node, deadline);
+        adopt(call);
+        call.node = node;
+        call.slot = cursor.pending().nextSet(0);
+        call.read = true;
+        call.resendRule = ResendRule.ALWAYS;
+        dispatcher.dispatch(call);
     }
 
     @Override
     public void reply(Call call, ReplyFrame reply) {
-        RespValue page = reply.value();
+        Node from = Objects.requireNonNull(node);
+        if (awaited == Awaited.PAGE) {
+            length = reply.length;
+            page(reply.value());
+        } else if (awaited == Awaited.INFO) {
+            run = NodeFacts.run(reply.value(), from);
+            ask(Awaited.NODES);
+        } else {
+            NodeFacts facts = awaited == Awaited.NODES
+                    ? NodeFacts.ofNodes(reply.value(), run)
+                    : NodeFacts.ofSlots(reply, run, cluster, from);
+            if (facts != null) {
+                compare(facts, from);
+            } else if (awaited == Awaited.NODES) {
+                ask(Awaited.SLOTS);
+            } else {
+                abort(new Trouble(
+                        Reason.UNSUPPORTED,
+                        "SCAN: " + from + " does not report its slots"
+                                + (reply.isError() ? ": " + reply.errorText() : "")));
+            }
+        }
+    }
+
+    private void compare(NodeFacts facts, Node from) {
+        SlotSet claimed = facts.slots().intersect(cursor.pending());
+        if (keys != null) {
+            complete(facts.stamp() == cursor.stamp() ? claimed.intersect(cursor.claimed()) : SlotSet.EMPTY);
+        } else if (claimed.isEmpty()) {
+            complete(claimed);
+        } else {
+            cursor = new ScanCursor(
+                    ScanCursor.START, cursor.setbacks(), cursor.pending(), claimed, facts.stamp(), from.toString());
+            ask(Awaited.PAGE);
+        }
+    }
+
+    private void page(RespValue page) {
         if (page.bare() instanceof RespAggregate elements
                 && elements.children().size() == 2
                 && elements.child(0).bare() instanceof RespText next) {
-            calls.end(owner, RespAggregate.array(RespText.bulk(after(next.text())), elements.child(1)));
+            keys = elements.child(1);
+            if (next.isText(ScanCursor.START)) {
+                ask(Awaited.INFO);
+            } else {
+                answer(cursor.at(next.text()));
+            }
         } else {
-            calls.end(owner, page);
+            dispatcher.calls.answer(this, page, length);
         }
     }
 
-    private String after(String next) {
-        if (!next.equals(END)) {
-            return next + "-" + slot + "-" + node;
+    /** Ends the pass over a node. */
+    private void complete(SlotSet slots) {
+        if (!slots.isEmpty()) {
+            answer(ScanCursor.before(cursor.pending().minus(slots), 0));
+            return;
         }
-        int following = cluster.nextPrimary(slot);
-        Shard shard = following < 0 ? null : cluster.owner(following);
-        return shard == null ? END : END + "-" + following + "-" + shard.primary();
+        cluster.doubts++;
+        if (cursor.setbacks() < MOST_SETBACKS) {
+            answer(ScanCursor.before(cursor.pending(), cursor.setbacks() + 1));
+        } else {
+            abort(new Trouble(
+                    Reason.TOO_MANY_REDIRECTIONS,
+                    "SCAN may miss keys: slot " + cursor.pending().nextSet(0)
+                            + " is being migrated, or has no stable owner"));
+        }
+    }
+
+    private void answer(ScanCursor next) {
+        dispatcher.calls.answer(
+                this,
+                RespAggregate.array(RespText.bulk(next.text()), keys == null ? RespAggregate.array() : keys),
+                length);
     }
 
     @Override
-    public void failed(Call call, ClientException failure) {
-        calls.end(owner, failure);
+    public @Nullable Node successor(Call call) {
+        return null;
+    }
+
+    @Override
+    public void failed(Call call, Trouble trouble) {
+        if (call.node == null) {
+            complete(SlotSet.EMPTY);
+        } else {
+            abort(trouble);
+        }
     }
 }

@@ -1,5 +1,8 @@
 package io.clusterwire.client.internal.engine;
 
+import io.clusterwire.client.ClientException.Reason;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,10 +16,21 @@ final class Session {
     @Nullable
     Link link;
 
-    private int unfinished;
-    private boolean answered;
-    /** The session cannot continue. */
-    boolean aborted;
+    /** The node that imports the slot, if ASK has led the session there. */
+    @Nullable
+    Node importer;
+    /** The keys that the owner of the slot is known not to have. */
+    final Set<String> movedKeys = new HashSet<>();
+
+    /** Commands that have been submitted and have not ended. */
+    int unfinished;
+    /** Something depends on the connection. Until then, one command at a time is sent, and may go to another node. */
+    boolean bound;
+    /** A command waits for data in the server. Those behind it must not hold the slot, or the data might never come. */
+    boolean blocked;
+    /** Why the session cannot continue; null if it can. */
+    @Nullable
+    Trouble aborted;
     /** The host needs the session no longer. */
     boolean closed;
 
@@ -24,27 +38,29 @@ final class Session {
         this.slot = slot;
     }
 
-    void add(Call call) {
-        call.session = this;
-        call.use = Link.Use.EXCLUSIVE;
-        unfinished++;
+    /** Later commands must not run without one that has failed. Returns why they fail. */
+    Trouble abort(@Nullable Trouble cause) {
+        if (aborted == null) {
+            aborted = new Trouble(Reason.TRANSACTION_ABORTED, "the session cannot continue").after(cause);
+        }
+        return aborted;
     }
 
-    /** A command of the session has its reply, or has failed. */
-    void remove() {
-        answered = true;
-        unfinished--;
+    void lostLink(Trouble trouble) {
+        leaveLink();
+        if (bound) {
+            abort(trouble);
+        }
     }
 
-    /** The connection is lost. */
-    void lostLink() {
-        link = null;
-        aborted |= answered;
-    }
-
-    /** {@return whether a command that was not executed may be sent again, perhaps to another node: nothing depends on the connection yet} */
-    boolean canMove() {
-        return !answered && unfinished == 1;
+    void leaveLink() {
+        if (link != null) {
+            link.session = null;
+            link = null;
+        }
+        blocked = false;
+        importer = null;
+        movedKeys.clear();
     }
 
     /** {@return whether the connection can be given back} */

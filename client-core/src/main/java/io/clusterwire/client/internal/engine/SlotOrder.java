@@ -1,89 +1,124 @@
 package io.clusterwire.client.internal.engine;
 
+import io.clusterwire.client.internal.command.CommandParser;
 import io.clusterwire.slot.SlotHash;
 import java.util.ArrayDeque;
-import java.util.function.IntConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the commands of each slot in the order in which they were submitted, whatever servers refuse or redirect. Two rules hold, besides one
- * connection for each slot:
+ * Keeps the commands of each slot in the order in which they were submitted, whatever servers refuse or redirect.
  *
  * <ul>
- *   <li>After a refused command, or a change of the owner, the slot is held: new commands wait until all commands on their way have been
- *       answered. Then the refused ones are sent in their original order, and the new ones after them.
- *   <li>No command is sent after an unanswered one with several keys, which may still be refused with TRYAGAIN, nor after one that follows an ASK reply:
- *       if the slot returns to its owner meanwhile, that is refused too. Reads do not wait for reads.
+ *   <li>The commands of a slot that are on their way use one connection. One that needs another connection waits.
+ *   <li>After a refused command, a lost connection or a change of the owner, the slot is held: nothing is sent until
+ *       all commands on their way have been answered. Then the refused ones are sent in their original order.
+ *   <li>A refused command fails if a later one that conflicts with it was executed meanwhile, or may have been.
+ *   <li>To make that rare, nothing is sent after an unanswered {@link Call#barrier}. Reads do not wait for reads.
  * </ul>
  *
- * <p>A command <em>enters</em> before it is sent and <em>leaves</em> when it has been answered, or is <em>refused</em> and waits again.
+ * <p>A command <em>enters</em> before it is sent and <em>leaves</em> when it has been answered, or is <em>refused</em>
+ * and waits again. Waiting commands move only in {@link #run}. Commands without a slot have one more queue.
  */
 final class SlotOrder {
     private final Timers timers;
-    private final IntConsumer sendNext;
-    private final int[] unanswered = new int[SlotHash.SLOT_COUNT];
-    private final @Nullable SlotQueue[] queues = new SlotQueue[SlotHash.SLOT_COUNT];
+    private final CommandParser parser;
+    private final Consumer<Call> send;
+    private final Consumer<Call> overtaken;
+    // By slot + 1.
+    private final int[] unanswered = new int[SlotHash.SLOT_COUNT + 1];
+    private final @Nullable SlotQueue[] queues = new SlotQueue[SlotHash.SLOT_COUNT + 1];
 
+    private final ArrayDeque<SlotQueue> awake = new ArrayDeque<>();
     /** Queues that no slot needs at present. */
     private final ArrayDeque<SlotQueue> spare = new ArrayDeque<>();
 
-    /** @param sendNext takes a slot whose waiting commands may be sent now: takes them from {@link #poll} */
-    SlotOrder(Timers timers, IntConsumer sendNext) {
+    /**
+     * @param send takes a command that has waited, and has entered now
+     * @param overtaken takes a command that has been removed because it must not be sent again
+     */
+    SlotOrder(Timers timers, CommandParser parser, Consumer<Call> send, Consumer<Call> overtaken) {
         this.timers = timers;
-        this.sendNext = sendNext;
+        this.parser = parser;
+        this.send = send;
+        this.overtaken = overtaken;
     }
 
-    /** {@return whether the command may be sent now; if not, it waits and {@link #poll} returns it later} */
+    /** {@return whether the command may be sent now; if not, it waits} */
     boolean enter(Call call) {
-        int slot = call.slot;
-        SlotQueue queue = queues[slot];
-        if (queue != null || call.barrier) {
-            queue = queue(slot);
-            if (queue.first() != null || queue.isBlocked(call)) {
-                queue.insert(call);
-                return false;
-            }
-            queue.countBarrier(call, 1);
+        if (queues[call.slot + 1] == null && !call.barrier && call.lane() == null) {
+            unanswered[call.slot + 1]++;
+            return true;
         }
-        unanswered[slot]++;
+        SlotQueue queue = queue(call.slot);
+        if (queue.first() != null || isBlocked(queue, call)) {
+            queue.insert(call);
+            return false;
+        }
+        admit(queue, call);
         return true;
     }
 
-    /** The command has been answered, or will never be. */
-    void leave(Call call) {
-        int slot = call.slot;
-        unanswered[slot]--;
-        SlotQueue queue = queues[slot];
-        if (queue != null) {
-            queue.countBarrier(call, -1);
-            wake(queue);
+    private boolean isBlocked(SlotQueue queue, Call call) {
+        return queue.isBlocked(call) || (unanswered[call.slot + 1] > 0 && queue.lane != call.lane());
+    }
+
+    private void admit(SlotQueue queue, Call call) {
+        queue.lane = call.lane();
+        queue.countBarrier(call, 1);
+        unanswered[call.slot + 1]++;
+    }
+
+    /** A command that had left holds its slot until it leaves again. */
+    void reenter(Call call) {
+        call.ordered = true;
+        admit(hold(call.slot, timers.now()), call);
+    }
+
+    /** A command on its way was executed, or may have been. */
+    void executed(Call call) {
+        SlotQueue queue = queues[call.slot + 1];
+        if (queue != null && queue.held) {
+            if (queue.effects == null) {
+                queue.effects = new Effects();
+            }
+            queue.effects.add(call, parser.footprint(call.command()));
         }
     }
 
+    /** The command has no place in the order any more: it has been answered, will never be, or blocks. */
+    void leave(Call call) {
+        call.ordered = false;
+        SlotQueue queue = queues[call.slot + 1];
+        if (queue == null) {
+            unanswered[call.slot + 1]--;
+            return;
+        }
+        if (call.state == Call.State.QUEUED) {
+            queue.remove(call);
+        } else {
+            unanswered[call.slot + 1]--;
+            queue.countBarrier(call, -1);
+        }
+        wake(queue);
+    }
+
     /**
-     * The command was not executed and waits to be sent again.
+     * The command waits to be sent again.
      *
-     * @param retryAt the earliest time; {@link Timers#NEVER} to wait for {@link #wake(int)}
+     * @param retryAt the earliest time; {@link Timers#NEVER} to wait for {@link #wakeAll}
      */
     void refuse(Call call, long retryAt) {
         SlotQueue queue = hold(call.slot, retryAt);
-        unanswered[call.slot]--;
+        unanswered[call.slot + 1]--;
         queue.countBarrier(call, -1);
         queue.insert(call);
         wake(queue);
     }
 
-    /** The command is sent to the node that an ASK reply named. Later ones wait until it has been answered. */
-    void ask(Call call) {
-        if (!call.barrier) {
-            call.barrier = true;
-            queue(call.slot).countBarrier(call, 1);
-        }
-    }
-
     /** Lets new commands of a slot wait until all commands on their way have been answered. */
     void hold(int slot) {
-        if (unanswered[slot] > 0) {
+        if (unanswered[slot + 1] > 0) {
             hold(slot, timers.now());
         }
     }
@@ -95,80 +130,91 @@ final class SlotOrder {
         return queue;
     }
 
-    boolean isHeld(int slot) {
-        SlotQueue queue = queues[slot];
-        return queue != null && queue.held;
-    }
-
-    /** Lets the commands of a held slot go as soon as those on their way have been answered, without further delay. */
-    void wake(int slot) {
-        SlotQueue queue = queues[slot];
-        if (queue != null && queue.held) {
-            queue.retryAt = timers.now();
-            wake(queue);
-        }
-    }
-
+    /** Lets the commands of held slots go as soon as those on their way have been answered, without further delay. */
     void wakeAll() {
-        for (int slot = 0; slot < queues.length; slot++) {
-            wake(slot);
+        for (SlotQueue queue : queues) {
+            if (queue != null && queue.held) {
+                queue.retryAt = timers.now();
+                wake(queue);
+            }
         }
     }
 
-    /** Gives up a waiting command. */
-    void remove(Call call) {
-        SlotQueue queue = call.queue;
-        if (queue != null) {
-            queue.remove(call);
-            wake(queue);
+    void wake(SlotQueue queue) {
+        if (!queue.awake) {
+            queue.awake = true;
+            awake.add(queue);
         }
     }
 
-    /** {@return the next waiting command of a slot that may be sent now; null if there is none} */
-    @Nullable
-    Call poll(int slot) {
-        SlotQueue queue = queues[slot];
-        if (queue == null || !isReady(queue)) {
-            return null;
+    /** Sends the waiting commands whose turn has come. Returns whether any queue had changed. */
+    boolean run() {
+        if (awake.isEmpty()) {
+            return false;
+        }
+        for (SlotQueue queue = awake.poll(); queue != null; queue = awake.poll()) {
+            queue.awake = false;
+            if (!queue.held || release(queue)) {
+                sendNext(queue);
+            }
+        }
+        return true;
+    }
+
+    private boolean release(SlotQueue queue) {
+        if (unanswered[queue.slot + 1] > 0) {
+            return false;
+        }
+        failOvertaken(queue);
+        Call first = queue.first();
+        if (first != null && queue.retryAt > timers.now()) {
+            timers.schedule(queue, queue.retryAt);
+            return false;
+        }
+        if (first != null) {
+            // A refusal may end between two commands, so the first one goes alone.
+            first.barrier |= first.isDoubtful();
         }
         queue.held = false;
+        return true;
+    }
+
+    private void failOvertaken(SlotQueue queue) {
+        Effects effects = queue.effects;
+        queue.effects = null;
         Call call = queue.first();
-        if (call == null || queue.isBlocked(call)) {
-            if (queue.isUnused()) {
-                timers.cancel(queue);
-                queues[slot] = null;
-                spare.push(queue);
+        while (effects != null && call != null && effects.hasLaterThan(call)) {
+            Call next = call.next;
+            if (effects.overtakes(call, parser.footprint(call.command()))) {
+                leave(call);
+                overtaken.accept(call);
             }
-            return null;
-        }
-        queue.remove(call);
-        queue.countBarrier(call, 1);
-        unanswered[slot]++;
-        return call;
-    }
-
-    private boolean isReady(SlotQueue queue) {
-        return !queue.held || (unanswered[queue.slot] == 0 && queue.retryAt <= timers.now());
-    }
-
-    private void wake(SlotQueue queue) {
-        if (isReady(queue)) {
-            sendNext.accept(queue.slot);
-        } else if (unanswered[queue.slot] == 0) {
-            timers.schedule(queue, queue.retryAt);
+            call = next;
         }
     }
 
-    void due(SlotQueue queue) {
-        wake(queue);
+    private void sendNext(SlotQueue queue) {
+        for (Call call = queue.first(); call != null && !isBlocked(queue, call); call = queue.first()) {
+            queue.remove(call);
+            admit(queue, call);
+            send.accept(call);
+        }
+        if (unanswered[queue.slot + 1] == 0) {
+            queue.lane = null;
+        }
+        if (queue.isUnused() && !queue.awake) {
+            timers.cancel(queue);
+            queues[queue.slot + 1] = null;
+            spare.push(queue);
+        }
     }
 
     private SlotQueue queue(int slot) {
-        SlotQueue queue = queues[slot];
+        SlotQueue queue = queues[slot + 1];
         if (queue == null) {
             queue = spare.isEmpty() ? new SlotQueue(this) : spare.pop();
             queue.slot = slot;
-            queues[slot] = queue;
+            queues[slot + 1] = queue;
         }
         return queue;
     }

@@ -19,6 +19,17 @@ final class SlotQueue extends Timer {
     /** When {@link #held}, the earliest time to send again. */
     long retryAt;
 
+    /** When {@link #held}, what has been executed since; null for nothing. */
+    @Nullable
+    Effects effects;
+
+    /** The {@link Call#lane} of the commands on their way. */
+    @Nullable
+    Object lane;
+
+    /** The queue waits for {@link SlotOrder#run}. */
+    boolean awake;
+
     private @Nullable Call first;
     private @Nullable Call last;
     /** The last refused command that came back into the queue. The next one belongs near it. */
@@ -39,7 +50,7 @@ final class SlotQueue extends Timer {
     }
 
     boolean isUnused() {
-        return !held && first == null && writeBarriers + readBarriers == 0;
+        return !held && first == null && lane == null && writeBarriers + readBarriers == 0;
     }
 
     /** A command is on its way, or not any more. */
@@ -73,7 +84,7 @@ final class SlotQueue extends Timer {
         } else {
             after.previous = call;
         }
-        call.queue = this;
+        call.state = Call.State.QUEUED;
     }
 
     private @Nullable Call predecessor(Call call) {
@@ -107,11 +118,11 @@ final class SlotQueue extends Timer {
         }
         call.previous = null;
         call.next = null;
-        call.queue = null;
+        call.state = Call.State.LOOSE;
     }
 
     @Override
     void due() {
-        order.due(this);
+        order.wake(this);
     }
 }

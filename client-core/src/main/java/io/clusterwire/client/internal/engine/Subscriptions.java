@@ -1,26 +1,27 @@
 package io.clusterwire.client.internal.engine;
 
-import io.clusterwire.client.ClientException;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.clusterwire.client.TopologyPolicy;
 import io.clusterwire.client.internal.command.CommandParser;
 import io.clusterwire.resp.Push;
 import io.clusterwire.resp.RespText;
-import io.clusterwire.resp.RespWriter;
 import io.clusterwire.slot.SlotHash;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The channels and patterns that the host has subscribed to, and the connection of each. A subscription that a node ends, or that is lost with its
  * connection, is renewed, and sharded channels follow the primary of their slot. The host sees the push that confirms the renewal: messages before it may be
- * lost.
+ * lost. A subscription at a node that the host has named stays at that node, beside those of the same channel at others.
  */
-final class Subscriptions extends Timer implements Dispatcher.Observer {
+final class Subscriptions extends Timer {
     /** After this time, a subscription that was refused is tried again. */
     private static final long RETRY_DELAY = 1_000;
 
@@ -28,132 +29,155 @@ final class Subscriptions extends Timer implements Dispatcher.Observer {
     private final Cluster cluster;
     private final TopologyPolicy<Node, Shard> topology;
     private final Dispatcher dispatcher;
-    private final CommandParser parser;
-    private final Map<Channel, Subscription> subscriptions = new LinkedHashMap<>();
+    private final Map<Channel, List<Subscription>> subscriptions = new LinkedHashMap<>();
 
-    Subscriptions(
-            Timers timers,
-            Cluster cluster,
-            TopologyPolicy<Node, Shard> topology,
-            Dispatcher dispatcher,
-            CommandParser parser) {
+    Subscriptions(Timers timers, Cluster cluster, TopologyPolicy<Node, Shard> topology, Dispatcher dispatcher) {
         this.timers = timers;
         this.cluster = cluster;
         this.topology = topology;
         this.dispatcher = dispatcher;
-        this.parser = parser;
     }
 
-    /** @param kind the push that confirms the subscription: subscribe, psubscribe or ssubscribe */
-    private record Channel(String kind, RespText name) {
+    /**
+     * @param kind the push that confirms the subscription: subscribe, psubscribe or ssubscribe
+     * @param name one character for each byte
+     */
+    private record Channel(String kind, String name) {
         int slot() {
-            return kind.equals(Push.SSUBSCRIBE) ? SlotHash.slot(name.toByteArray()) : Call.NO_SLOT;
+            return kind.equals(Push.SSUBSCRIBE) ? SlotHash.slot(name.getBytes(ISO_8859_1)) : Call.NO_SLOT;
         }
     }
 
     private final class Subscription implements ReplyHandler {
         final Channel channel;
+        /** The node that the host has named; null for any that serves the channel. */
+        final @Nullable InetSocketAddress named;
         /** The connection that delivers the messages; null for none. */
         @Nullable
         Link link;
         /** The core has sent a command that renews the subscription. */
         boolean renewing;
 
-        Subscription(Channel channel) {
+        Subscription(Channel channel, @Nullable InetSocketAddress named) {
             this.channel = channel;
+            this.named = named;
         }
 
         boolean isMisplaced() {
             Link place = link;
-            Shard owner = channel.slot() < 0 ? null : cluster.owner(channel.slot());
+            Shard owner = channel.slot() < 0 || named != null ? null : cluster.owner(channel.slot());
             return place == null || (owner != null && owner.primary() != place.node);
         }
 
         void renew() {
             if (!renewing) {
                 renewing = true;
-                send(channel.kind, channel, null, this);
+                send(channel.kind, channel, named == null ? null : cluster.node(named), this);
             }
         }
 
         @Override
         public void reply(Call call, ReplyFrame reply) {
             renewing = false;
-            if (reply.isError() && !isScheduled()) {
-                timers.schedule(Subscriptions.this, timers.now() + RETRY_DELAY);
+            if (reply.isError()) {
+                retryLater();
             }
         }
 
         @Override
-        public void failed(Call call, ClientException failure) {
+        public void failed(Call call, Trouble trouble) {
             renewing = false;
-            timers.schedule(Subscriptions.this, timers.now() + RETRY_DELAY);
+            retryLater();
+        }
+    }
+
+    private void retryLater() {
+        if (!isScheduled()) {
+            timers.schedule(this, timers.now() + RETRY_DELAY);
         }
     }
 
     /** Takes a push that starts or ends a subscription. Returns whether it confirms one of the names of the call that is answered next. */
     boolean take(Link link, Push push, @Nullable Call first) {
-        boolean confirms = first != null && push.kind().equals(first.confirmation);
-        if (push.size() == 0 || !(push.get(0).bare() instanceof RespText name)) {
-            // Nothing was subscribed to.
-            return confirms;
-        }
-        confirms = confirms && first != null && parser.hasArgument(first.command(), name.toByteArray());
-        boolean own = confirms && first != null && first.owner == null;
         String kind = push.kind();
-        if (kind.endsWith(Push.UNSUBSCRIBE)) {
-            ended(link, new Channel(kind.replace(Push.UNSUBSCRIBE, Push.SUBSCRIBE), name), confirms && !own);
-        } else {
-            begun(link, new Channel(kind, name), own);
+        String name = push.size() > 0 && push.get(0).bare() instanceof RespText text
+                ? new String(text.toByteArray(), ISO_8859_1)
+                : null;
+        Call confirmed =
+                first != null && first.confirmations != null && first.confirmations.matches(kind, name) ? first : null;
+        if (name != null && kind.endsWith(Push.UNSUBSCRIBE)) {
+            ended(link, new Channel(kind.replace(Push.UNSUBSCRIBE, Push.SUBSCRIBE), name), confirmed);
+        } else if (name != null && confirmed != null) {
+            begun(link, new Channel(kind, name), confirmed);
         }
-        return confirms;
+        return confirmed != null;
     }
 
-    private void begun(Link link, Channel channel, boolean renewed) {
-        Subscription subscription = subscriptions.get(channel);
-        if (subscription == null && renewed) {
+    private List<Subscription> of(Channel channel) {
+        return subscriptions.getOrDefault(channel, List.of());
+    }
+
+    private List<Subscription> all() {
+        return subscriptions.values().stream().flatMap(List::stream).toList();
+    }
+
+    private void begun(Link link, Channel channel, Call call) {
+        InetSocketAddress named = call.node == null ? null : call.node.address;
+        Subscription subscription = of(channel).stream()
+                .filter(one -> Objects.equals(one.named, named))
+                .findFirst()
+                .orElse(null);
+        if (subscription == null && call.owner == null) {
             end(channel, link); // The host has ended it meanwhile.
             return;
         }
         if (subscription == null) {
-            subscription = new Subscription(channel);
-            subscriptions.put(channel, subscription);
+            subscription = new Subscription(channel, named);
+            subscriptions.computeIfAbsent(channel, key -> new ArrayList<>(1)).add(subscription);
         }
         Link old = subscription.link;
         subscription.link = link;
-        if (old != link) {
-            end(channel, old);
-        }
+        end(channel, old);
     }
 
-    private void ended(Link link, Channel channel, boolean byHost) {
-        Subscription subscription = subscriptions.get(channel);
-        if (subscription == null) {
-            return;
-        }
-        if (byHost) {
-            subscriptions.remove(channel);
-            if (subscription.link != link) {
-                end(channel, subscription.link);
+    private void ended(Link link, Channel channel, @Nullable Call call) {
+        for (Subscription subscription : List.copyOf(of(channel))) {
+            boolean isHere = subscription.link == link;
+            if (call != null
+                    && !call.internal
+                    && (call.node == null || isHere || link.node.address.equals(subscription.named))) {
+                subscriptions.computeIfPresent(
+                        channel, (key, rest) -> rest.remove(subscription) && rest.isEmpty() ? null : rest);
+                if (!isHere) {
+                    end(channel, subscription.link);
+                }
+            } else if (isHere) {
+                subscription.link = null;
+                topology.stale(link.node, timers.now());
+                subscription.renew();
             }
-        } else if (subscription.link == link) {
-            subscription.link = null;
-            topology.stale(link.node, timers.now());
-            subscription.renew();
         }
     }
 
-    /** Ends a subscription that another one has replaced. */
+    /** Ends the subscription of a channel on a connection, unless it is still needed there. */
     private void end(Channel channel, @Nullable Link link) {
-        if (link != null && !link.closed) {
+        if (link != null && !link.closed && of(channel).stream().noneMatch(one -> one.link == link)) {
             send(channel.kind.replace(Push.SUBSCRIBE, Push.UNSUBSCRIBE), channel, link.node, null);
         }
     }
 
+    /** {@return whether a connection has a subscription for which the host has named the node} */
+    boolean isNamed(Link link) {
+        return link.use == Link.Use.SUBSCRIPTIONS
+                && all().stream().anyMatch(one -> one.link == link && one.named != null);
+    }
+
     /** Renews what was subscribed on a connection that is lost. */
-    @Override
-    public void lost(Link link) {
-        for (Subscription subscription : List.copyOf(subscriptions.values())) {
+    void lost(Link link) {
+        if (link.use != Link.Use.SUBSCRIPTIONS) {
+            return;
+        }
+        for (Subscription subscription : all()) {
             if (subscription.link == link) {
                 subscription.link = null;
                 subscription.renew();
@@ -162,31 +186,24 @@ final class Subscriptions extends Timer implements Dispatcher.Observer {
     }
 
     /** Lets the sharded channels follow their slots. */
-    @Override
-    public void topologyChanged() {
-        List.copyOf(subscriptions.values()).stream()
-                .filter(Subscription::isMisplaced)
-                .forEach(Subscription::renew);
+    void renewMisplaced() {
+        all().stream().filter(Subscription::isMisplaced).forEach(Subscription::renew);
     }
 
     private void send(String kind, Channel channel, @Nullable Node node, @Nullable ReplyHandler handler) {
-        ByteBuf bytes = Unpooled.buffer();
-        new RespWriter()
-                .wrap(bytes)
-                .command(2)
-                .argument(kind.toUpperCase(Locale.ROOT))
-                .argument(channel.name.toByteArray());
-        Call call = dispatcher.calls.create(bytes, handler);
+        List<String> names = List.of(channel.name);
+        Call call = dispatcher.calls.internal(
+                CommandParser.encode(names, kind.toUpperCase(Locale.ROOT)), handler, Timers.NEVER);
         call.use = Link.Use.SUBSCRIPTIONS;
         call.slot = channel.slot();
         call.node = node;
-        call.confirmation = kind;
-        call.confirmations = 1;
+        call.once = node != null;
+        call.confirmations = new Confirmations(kind, names);
         dispatcher.dispatch(call);
     }
 
     @Override
     void due() {
-        topologyChanged();
+        renewMisplaced();
     }
 }

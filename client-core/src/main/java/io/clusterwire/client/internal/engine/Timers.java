@@ -1,8 +1,6 @@
 package io.clusterwire.client.internal.engine;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The current time and everything that is due later: a binary heap, the earliest first. */
@@ -76,19 +74,6 @@ final class Timers {
             last.position = position;
             place(last);
         }
-    }
-
-    /** Cancels all timers and returns them. */
-    List<Timer> clear() {
-        List<Timer> all = new ArrayList<>();
-        for (int i = 0; i < size; i++) {
-            Timer timer = at(i);
-            timer.position = -1;
-            all.add(timer);
-        }
-        Arrays.fill(heap, null);
-        size = 0;
-        return all;
     }
 
     /** Moves a timer up or down from its position to where it belongs. */

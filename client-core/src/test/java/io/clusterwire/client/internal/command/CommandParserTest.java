@@ -21,7 +21,7 @@ class CommandParserTest {
     private static final String DIGEST_OF_X = "11f6ad8ec52a2984abaafd7c3b516503785c2072";
 
     private final CommandParser parser = new CommandParser();
-    private final Scripts scripts = new Scripts(parser);
+    private final Scripts scripts = new Scripts();
 
     private static ByteBuf command(String line) {
         ByteBuf command = Unpooled.buffer();
@@ -71,7 +71,7 @@ class CommandParserTest {
     @ValueSource(strings = {"EVALSHA", "EVALSHA " + DIGEST_OF_X, "SCRIPT EXISTS " + DIGEST_OF_X})
     void replacesNothingElse(String line) {
         parser.next(command("SCRIPT EXISTS x"));
-        scripts.remember();
+        scripts.remember(parser.command());
         assertNull(scripts.withScript(command(line)));
     }
 
@@ -96,7 +96,7 @@ class CommandParserTest {
         ByteBuf command = Unpooled.buffer();
         new RespWriter().wrap(command).command("SCRIPT", "LOAD", script);
         parser.next(command);
-        scripts.remember();
+        scripts.remember(parser.command());
     }
 
     private static String digest(String script) throws NoSuchAlgorithmException {

@@ -11,7 +11,6 @@ import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,7 +23,7 @@ class GreetingTest {
     @Test
     void asksForResp3WithCredentialsAndName() {
         Greeting greeting =
-                new Greeting(ClientOptions.DEFAULT.withPassword("app", "secret").withName("me"), Set.of());
+                start(ClientOptions.DEFAULT.withPassword("app", "secret").withName("me"));
         assertEquals("HELLO 3 AUTH app secret SETNAME me", written(greeting));
         assertEquals(Result.READY, greeting.reply(HELLO));
         assertEquals(7, greeting.connectionId());
@@ -33,21 +32,24 @@ class GreetingTest {
 
     @Test
     void fallsBackToResp2() {
-        Greeting greeting = new Greeting(
-                ClientOptions.DEFAULT.withPassword("default", "secret").withName("me"), Set.of());
+        Greeting greeting =
+                start(ClientOptions.DEFAULT.withPassword("default", "secret").withName("me"));
         written(greeting);
         assertEquals(Result.UNFINISHED, greeting.reply(UNKNOWN));
         assertEquals("AUTH secret; CLIENT SETNAME me; CLIENT ID", written(greeting));
         greeting.reply(OK);
         greeting.reply(OK);
-        assertEquals(Result.READY, greeting.reply(RespValue.parse(":5")));
+        greeting.reply(RespValue.parse(":5"));
+        assertEquals("CLIENT INFO", written(greeting));
+        assertEquals(Result.READY, greeting.reply(RespText.bulk("id=5 addr=[::1]:9 laddr=[::1]:7000")));
+        assertEquals("[::1]:9", greeting.address());
         assertEquals(5, greeting.connectionId());
     }
 
     @Test
     void logsInWithAUserInResp2() {
         ClientOptions options = ClientOptions.DEFAULT.withProtocol(2).withPassword("app", "secret");
-        assertEquals("AUTH app secret; CLIENT ID", written(new Greeting(options, Set.of())));
+        assertEquals("AUTH app secret; CLIENT ID", written(start(options)));
     }
 
     @Test
@@ -55,27 +57,34 @@ class GreetingTest {
         ClientOptions options = ClientOptions.DEFAULT
                 .withDatabase(2)
                 .withReadRule(ReadRule.REPLICA_PREFERRED)
-                .withSetup("CLIENT", "TRACKING", "ON");
-        Greeting greeting = new Greeting(options, Set.of(3L));
+                .withSetup("CLIENT", "TRACKING", "ON")
+                .withSetup("CLIENT", "SETINFO", "lib-name", "x");
+        Greeting greeting = start(options);
         written(greeting);
         assertEquals(Result.UNFINISHED, greeting.reply(HELLO));
-        assertEquals("SELECT 2; READONLY; CLIENT TRACKING ON; CLIENT KILL ID 3", written(greeting));
+        assertEquals("SELECT 2; READONLY; CLIENT TRACKING ON; CLIENT SETINFO lib-name x", written(greeting));
         greeting.reply(OK);
         greeting.reply(OK);
-        greeting.reply(UNKNOWN);
-        assertEquals(Result.READY, greeting.reply(RespValue.parse(":0")));
+        greeting.reply(OK);
+        assertEquals(Result.READY, greeting.reply(UNKNOWN));
     }
 
     @Test
-    void doesNotKillAConnectionWithAHigherNumber() {
-        Greeting greeting = new Greeting(ClientOptions.DEFAULT, Set.of(8L));
-        written(greeting);
-        assertEquals(Result.READY, greeting.reply(HELLO));
+    void keepsThePasswordOutOfARefusal() {
+        Greeting greeting = start(ClientOptions.DEFAULT.withProtocol(2).withPassword("app", "secret"));
+        greeting.reply(RespText.error("ERR unknown command 'AUTH', with args beginning with: 'app' 'secret'"));
+        assertEquals("ERR unknown command 'AUTH'", greeting.refusal());
+    }
+
+    private static Greeting start(ClientOptions options) {
+        Greeting greeting = new Greeting();
+        greeting.start(options);
+        return greeting;
     }
 
     @Test
     void reportsWrongCredentials() {
-        Greeting greeting = new Greeting(ClientOptions.DEFAULT.withPassword("app", "wrong"), Set.of());
+        Greeting greeting = start(ClientOptions.DEFAULT.withPassword("app", "wrong"));
         assertEquals(Result.REFUSED, greeting.reply(RespValue.parse("-\"WRONGPASS invalid username-password pair\"")));
         assertEquals("WRONGPASS invalid username-password pair", greeting.refusal());
     }
@@ -83,13 +92,13 @@ class GreetingTest {
     @ParameterizedTest
     @ValueSource(strings = {"ERR max number of clients reached", "BUSY Redis is busy running a script", "LOADING x"})
     void comesBackLaterToAServerThatIsNotReady(String error) {
-        Greeting greeting = new Greeting(ClientOptions.DEFAULT, Set.of());
+        Greeting greeting = start(ClientOptions.DEFAULT);
         assertEquals(Result.BUSY, greeting.reply(RespText.error(error)));
     }
 
     @Test
     void survivesRepliesOfOtherTypes() {
-        Greeting greeting = new Greeting(ClientOptions.DEFAULT, Set.of());
+        Greeting greeting = start(ClientOptions.DEFAULT);
         assertEquals(Result.REFUSED, greeting.reply(OK));
     }
 

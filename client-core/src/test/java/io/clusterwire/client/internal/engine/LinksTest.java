@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.clusterwire.client.ClientCore.Event;
-import io.clusterwire.client.ClientOptions;
 import io.clusterwire.resp.RespLimits;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -21,7 +20,7 @@ class LinksTest {
     private final Node node = new Node(InetSocketAddress.createUnresolved("a", 1), 1);
 
     private Link open() {
-        Greeting greeting = new Greeting(ClientOptions.DEFAULT, Set.of());
+        Greeting greeting = new Greeting();
         Link link = new Link(links.nextId(), node, Link.Use.ORDINARY, 0, greeting, RespLimits.DEFAULT, due -> {});
         links.open(link);
         return link;

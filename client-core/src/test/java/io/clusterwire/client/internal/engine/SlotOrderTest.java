@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.clusterwire.client.internal.command.CommandParser;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -19,9 +20,11 @@ class SlotOrderTest {
     private static final int SLOT = 7;
 
     private final Timers timers = new Timers(0);
-    private final SlotOrder order = new SlotOrder(timers, this::sendNext);
+
     private final List<Long> sent = new ArrayList<>();
     private final List<Call> calls = new ArrayList<>();
+    private final SlotOrder order = new SlotOrder(
+            timers, new CommandParser(), call -> sent.add(call.sequence), call -> sent.add(-call.sequence));
 
     @BeforeEach
     void create() {
@@ -33,10 +36,9 @@ class SlotOrderTest {
         }
     }
 
-    private void sendNext(int slot) {
-        for (Call call = order.poll(slot); call != null; call = order.poll(slot)) {
-            sent.add(call.sequence);
-        }
+    private List<Long> sent() {
+        order.run();
+        return sent;
     }
 
     /** Six commands are refused in any order, and two new ones wait for them. */
@@ -49,9 +51,9 @@ class SlotOrderTest {
         assertFalse(order.enter(calls.get(6)));
         order.refuse(refused.get(1), 0);
         assertFalse(order.enter(calls.get(7)));
-        order.remove(refused.get(1));
+        order.leave(refused.get(1));
         for (Call call : refused.subList(2, 6)) {
-            assertEquals(List.of(), sent);
+            assertEquals(List.of(), sent());
             order.refuse(call, 0);
         }
 
@@ -60,7 +62,7 @@ class SlotOrderTest {
                         .filter(sequence -> sequence != refused.get(1).sequence)
                         .boxed()
                         .toList(),
-                sent);
+                sent());
     }
 
     @Test
@@ -71,12 +73,12 @@ class SlotOrderTest {
         order.leave(calls.get(2));
         timers.setNow(19);
         timers.run();
-        assertEquals(List.of(), sent);
-        assertTrue(order.isHeld(SLOT));
+        assertEquals(List.of(), sent());
+
         timers.setNow(20);
         timers.run();
-        assertEquals(List.of(1L, 2L), sent);
-        assertFalse(order.isHeld(SLOT));
+        assertEquals(List.of(1L, 2L), sent());
+        assertTrue(order.enter(calls.get(3)));
     }
 
     @Test
@@ -86,7 +88,7 @@ class SlotOrderTest {
         order.hold(SLOT);
         assertFalse(order.enter(calls.get(1)));
         order.leave(calls.get(0));
-        assertEquals(List.of(2L), sent);
+        assertEquals(List.of(2L), sent());
     }
 
     @Test
@@ -96,7 +98,7 @@ class SlotOrderTest {
         calls.get(1).read = true;
         assertFalse(order.enter(calls.get(1)));
         order.leave(calls.get(0));
-        assertEquals(List.of(2L), sent);
+        assertEquals(List.of(2L), sent());
         assertTrue(order.enter(calls.get(2)));
     }
 }

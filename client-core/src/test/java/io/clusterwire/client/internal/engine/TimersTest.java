@@ -68,17 +68,6 @@ class TimersTest {
     }
 
     @Test
-    void returnsAllTimersWhenItIsCleared() {
-        Timer first = timer();
-        Timer second = timer();
-        timers.schedule(first, 1);
-        timers.schedule(second, 2);
-        assertEquals(List.of(first, second), timers.clear());
-        assertFalse(first.isScheduled() || second.isScheduled());
-        assertEquals(Timers.NEVER, timers.deadline());
-    }
-
-    @Test
     void addsTimesWithoutOverflow() {
         timers.setNow(5);
         timers.setNow(3);

@@ -1,0 +1,103 @@
+package io.clusterwire.client.internal.engine;
+
+import io.clusterwire.client.internal.command.CommandParser;
+import io.netty.buffer.ByteBuf;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes sure that a server does not execute the writes of a lost connection later, by closing that connection there.
+ * CLIENT KILL names both its number and its address: after a restart, the number alone may be that of another client.
+ */
+final class Fence extends Timer implements ReplyHandler {
+    private static final long INTERVAL = 100;
+    /** How long a node that cannot be reached delays commands for other nodes. */
+    private static final long LONGEST_DELAY = 10_000;
+
+    private final Timers timers;
+    private final Cluster cluster;
+    private final Dispatcher dispatcher;
+    private final Link lost;
+    private final int[] slots;
+    private final long start;
+    /** Null when it has the result. */
+    private @Nullable Result result;
+
+    private boolean isAsking;
+
+    /** Takes the end of a fence. */
+    interface Result {
+        /** Takes why the writes may still take effect; null if they cannot */
+        void accept(@Nullable Trouble refusal);
+    }
+
+    Fence(Timers timers, Cluster cluster, Dispatcher dispatcher, Link lost, List<Call> writes, Result result) {
+        this.timers = timers;
+        this.cluster = cluster;
+        this.dispatcher = dispatcher;
+        this.lost = lost;
+        this.result = result;
+        slots = writes.stream()
+                .mapToInt(call -> call.scope.isWide() ? Call.NO_SLOT : call.slot)
+                .distinct()
+                .toArray();
+        start = timers.now();
+    }
+
+    @Override
+    void due() {
+        long now = timers.now();
+        String address = lost.greeting.address();
+        if (lost.node.replaced && now - lost.silentSince >= Liveness.REPLACED_SILENCE) {
+            end(null); // What a former primary executes does not reach its successor.
+        } else if (address == null) {
+            refuse("CLIENT INFO has not reported its address");
+        } else if (now - start >= LONGEST_DELAY && !Arrays.stream(slots).allMatch(this::delaysNoOtherNode)) {
+            refuse("the node does not answer");
+        } else {
+            timers.schedule(this, now + INTERVAL);
+            if (!isAsking && lost.node.retryAt <= now) {
+                isAsking = true;
+                ByteBuf kill = CommandParser.encode(
+                        "CLIENT", "KILL", "ID", String.valueOf(lost.greeting.connectionId()), "ADDR", address);
+                dispatcher.sendOnce(dispatcher.calls.internal(kill, this, Timers.NEVER), lost.node);
+            }
+        }
+    }
+
+    private boolean delaysNoOtherNode(int slot) {
+        Shard owner = slot == Call.NO_SLOT ? null : cluster.owner(slot);
+        return owner != null && owner.primary() == lost.node;
+    }
+
+    @Override
+    public void reply(Call call, ReplyFrame reply) {
+        if (reply.isError()) {
+            refuse(reply.errorText());
+        } else {
+            end(null);
+        }
+    }
+
+    @Override
+    public void failed(Call call, Trouble trouble) {
+        isAsking = false;
+        if (trouble.isRefusal()) {
+            refuse(trouble.text());
+        }
+    }
+
+    private void refuse(String why) {
+        end(Trouble.temporary("not sent again, because CLIENT KILL cannot end the old connection: " + why));
+    }
+
+    private void end(@Nullable Trouble refusal) {
+        Result waiting = result;
+        result = null;
+        timers.cancel(this);
+        if (waiting != null) {
+            waiting.accept(refusal);
+        }
+    }
+}
