@@ -9,6 +9,9 @@ final class BufferBytes {
     /** For more bytes, copying by words costs much more than a view. */
     private static final int MAX_BY_WORDS = 1024;
 
+    /** The same for whole frames: enough for a PING in a cluster of 1000 nodes. */
+    private static final int MAX_FRAME_BY_WORDS = 16 << 10;
+
     private static final boolean UNSAFE = Unpooled.buffer(1) instanceof UnpooledUnsafeHeapByteBuf;
 
     private BufferBytes() {}
@@ -24,10 +27,10 @@ final class BufferBytes {
 
     /** Copies from a buffer that no other thread uses, so that its cached view is free. Derived buffers cache none. */
     static void getExclusively(ByteBuf source, int index, byte[] target, int count) {
-        if (UNSAFE) {
-            source.getBytes(index, target, 0, count);
-        } else if (source.isDirect() && source.isContiguous() && source.unwrap() == null) {
+        if (!UNSAFE && source.isDirect() && source.isContiguous() && source.unwrap() == null) {
             source.internalNioBuffer(index, count).get(target, 0, count);
+        } else if (UNSAFE || count > MAX_FRAME_BY_WORDS) {
+            source.getBytes(index, target, 0, count);
         } else {
             getByWords(source, index, target, 0, count);
         }
