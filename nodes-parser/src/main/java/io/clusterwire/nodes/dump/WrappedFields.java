@@ -1,5 +1,6 @@
 package io.clusterwire.nodes.dump;
 
+import io.clusterwire.nodes.ClusterNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -23,11 +24,17 @@ final class WrappedFields {
     private static final int LONGEST = 1000;
     private static final int MAX_LINES = 64;
     private static final int MAX_READINGS = 32;
+    /** Bounds the work for a text in which many lines could begin a node and none does. */
+    private static final long FAILED_READINGS_PER_LINE = 4;
 
     private final List<Line> lines;
     private final List<Line> result = new ArrayList<>();
     private final Matcher fields = FIELDS.matcher("");
     private int next;
+    /** The first line from {@link #next} on in which a link state ends. */
+    private int linkState;
+
+    private long failedReadings = -MAX_LINES * MAX_READINGS;
 
     private WrappedFields(List<Line> lines) {
         this.lines = lines;
@@ -47,7 +54,7 @@ final class WrappedFields {
     /** Adds a line up to a node whose fields continue on the next lines, and returns that node; null if there is none. */
     private @Nullable Line take(Line line) {
         if (next < lines.size()
-                && !lines.get(next).regular
+                && !lines.get(next).regular && isLinkStateNear() && failedReadings < FAILED_READINGS_PER_LINE * next
                 && Math.max(line.text.length(), lines.get(next).text.length()) >= NARROWEST) {
             String text = withoutEnd(line.text);
             int end = text.length();
@@ -67,6 +74,21 @@ final class WrappedFields {
         return null;
     }
 
+    private boolean isLinkStateNear() {
+        if (linkState < next) {
+            linkState = next;
+            String before = withoutEnd(lines.get(next - 1).text);
+            for (; linkState < lines.size(); linkState++) {
+                String end = before.substring(Math.max(0, before.length() - ClusterNode.CONNECTED.length() + 1));
+                before = end + withoutEnd(lines.get(linkState).text).stripLeading();
+                if (before.contains(ClusterNode.CONNECTED)) {
+                    break;
+                }
+            }
+        }
+        return linkState < Math.min(lines.size(), next + MAX_LINES);
+    }
+
     /** Adds the text before a node as a line if it has another node. Otherwise returns it. */
     private String addUnlessPrefix(Line line, String before) {
         if (NodeLine.find(before) < 0 && before.length() < LONGEST) {
@@ -79,6 +101,7 @@ final class WrappedFields {
     /** Completes the fields with the next lines, and moves over these; null if the text is not an incomplete beginning that they complete. */
     private @Nullable String complete(String begun) {
         List<String> readings = isIncomplete(begun) ? List.of(begun) : List.of();
+        int tried = 0;
         for (int i = next; i < lines.size() && i < next + MAX_LINES && !readings.isEmpty(); i++) {
             String rest = withoutEnd(lines.get(i).text).stripLeading();
             if (rest.isEmpty()) {
@@ -102,8 +125,10 @@ final class WrappedFields {
                 next = i + 1;
                 return best;
             }
+            tried += readings.size();
             readings = longer;
         }
+        failedReadings += tried;
         return null;
     }
 

@@ -40,6 +40,7 @@ class LargeInputTest {
             List.of("id|addr|flags\na|", " ", "a"),
             List.of(NODE, "1 3 5 7 9\n", ""),
             List.of(NODE.strip(), " **a _a <b ", ""),
+            List.of("", "connected\n", ""),
             List.of("", "`", "a b"));
 
     static Stream<String> longLines(int length) {
