@@ -3,11 +3,24 @@ package io.clusterwire.examples.guide;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.Reading;
+import io.clusterwire.nodes.ServerVersion;
+import io.clusterwire.nodes.check.CheckReport;
 import io.clusterwire.nodes.check.ClusterCheck;
+import io.clusterwire.nodes.dump.DumpReader;
+import io.clusterwire.nodes.dump.Observation;
+import io.clusterwire.nodes.plan.SlotPlan;
 import io.clusterwire.nodes.reply.Redirect;
+import io.clusterwire.nodes.reply.ReplyWriter;
 import io.clusterwire.nodes.text.NodesTextReader;
+import io.clusterwire.nodes.text.NodesTextWriter;
+import io.clusterwire.resp.RespWriter;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotTable;
+import io.netty.buffer.ByteBuf;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /** The code of <em>Read and write topology</em>. */
@@ -28,6 +41,26 @@ final class TopologyGuide {
         Reading<ClusterView> reading = NodesTextReader.NODES.parseLenient(pasted);
         reading.problems().forEach(problem -> System.err.println(problem.message()));
         return reading.value().nodes().size();
+    }
+
+    static void write(ClusterView view, ByteBuf text, RespWriter reply) {
+        ServerVersion release = ServerVersion.valkey(9, 1, 0);
+        NodesTextWriter.writeNodes(view, release, text); // text is a ByteBuf; writeConf writes a nodes.conf
+        ReplyWriter.writeSlots(view, release, ReplyWriter.PreferredEndpoint.IP, reply); // reply is a RespWriter
+    }
+
+    static ClusterView rebalanced(ClusterView view) {
+        SlotPlan plan = SlotPlan.rebalance(view, SlotPlan.Rebalance.EVEN);
+        plan.moves().forEach(move -> System.out.println(move.slots() + " to " + move.to()));
+        ClusterView afterwards = plan.applyTo(view);
+        return afterwards;
+    }
+
+    static CheckReport.State state(InputStream input) throws IOException {
+        Map<String, Observation> views = new LinkedHashMap<>();
+        DumpReader.observe(input, null).forEach(each -> views.put("view " + (views.size() + 1), each));
+        CheckReport report = ClusterCheck.standard().diagnose(views).report();
+        return report.state();
     }
 
     static String route(ClusterView view) {
