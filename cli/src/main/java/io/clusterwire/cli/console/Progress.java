@@ -7,7 +7,7 @@ public final class Progress {
 
     private final Terminal terminal;
     private final int steps;
-    private final boolean shown;
+    private boolean shown;
     private int done;
 
     /** Starts work with a known number of steps. */
@@ -21,7 +21,15 @@ public final class Progress {
     public void step() {
         done++;
         if (shown) {
-            terminal.err().text(CLEAR_LINE + "read " + done + " of " + steps).flush();
+            show("read " + done + " of " + steps);
+        }
+    }
+
+    /** Replaces the line with a text, however few steps there are. */
+    public void show(String text) {
+        shown = terminal.interactive();
+        if (shown) {
+            terminal.err().text(CLEAR_LINE + text).flush();
         }
     }
 

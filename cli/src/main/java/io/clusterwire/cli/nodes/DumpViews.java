@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The listings of all DUMP arguments by the names that findings use, and the problems of the inputs. */
@@ -185,14 +184,6 @@ public final class DumpViews {
     /** The same, but refuses the views of several clusters. */
     ViewChoice chooseOfOneCluster() {
         return new ViewChoice(observations).requireOneCluster().announce(terminal);
-    }
-
-    String only() {
-        return chooseOfOneCluster().name();
-    }
-
-    ClusterView view(String name) {
-        return Objects.requireNonNull(observations.get(name)).dump().view().orElseThrow();
     }
 
     /** The views in the order given. */

@@ -6,6 +6,8 @@ import io.clusterwire.cli.console.ExitStatus;
 import io.clusterwire.cli.console.Input;
 import io.clusterwire.cli.console.Terminal;
 import io.clusterwire.cli.console.Version;
+import io.clusterwire.nodes.check.CheckReport;
+import io.clusterwire.nodes.check.ClusterCheck;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -57,9 +59,11 @@ final class NodesMapCommand implements Callable<Integer> {
         if (dumps.status() != ExitStatus.OK) {
             return dumps.status();
         }
-        String name = dumps.only();
+        ViewChoice choice = dumps.chooseOfOneCluster();
         dumps.complain(terminal);
-        SlotMap map = new SlotMap(name, dumps.view(name));
+        CheckReport report =
+                ClusterCheck.standard().diagnose(dumps.observations()).report();
+        SlotMap map = new SlotMap(choice.name(), choice.view(), report);
         write(html ? SlotMapHtml.of(map) : SlotMapSvg.of(map));
         return dumps.isFlawed() ? ExitStatus.FINDINGS : ExitStatus.OK;
     }

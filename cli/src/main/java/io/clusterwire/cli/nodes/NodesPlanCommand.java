@@ -110,8 +110,7 @@ final class NodesPlanCommand implements Callable<Integer> {
         if (dumps.status() != ExitStatus.OK) {
             return dumps.status();
         }
-        String name = dumps.only();
-        ClusterView view = dumps.view(name);
+        ClusterView view = dumps.chooseOfOneCluster().view();
         dumps.complain(terminal);
         ClusterCheck check = zones.applyTo(cli.applyTo(ClusterCheck.standard(), terminal), dumps, terminal);
         Diagnosis diagnosis = check.diagnose(dumps.observations());

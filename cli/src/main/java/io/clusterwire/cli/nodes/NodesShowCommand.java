@@ -94,7 +94,7 @@ final class NodesShowCommand implements Callable<Integer> {
         if (view == null || view.nodes().isEmpty()) {
             DumpTable.print(part, terminal.out());
         } else {
-            ShardTable.print(dump, view, terminal);
+            ShardTable.print(part, view, terminal);
         }
     }
 }

@@ -14,6 +14,7 @@ import io.clusterwire.nodes.TopologyFormat;
 import io.clusterwire.nodes.check.CheckReport;
 import io.clusterwire.nodes.check.ClusterCheck;
 import io.clusterwire.nodes.dump.Dump;
+import io.clusterwire.nodes.dump.Observation;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
@@ -39,14 +40,14 @@ final class ShardTable {
     private static final List<String> HEAD =
             List.of("NODE", "ID", "STATE", "PONG", "OFFSET", "KEYS", "SLOTS", "SHARE", "RANGES");
 
-    private final Dump dump;
+    private final Observation observation;
     private final ClusterView view;
     private final TextTable table;
     private final Map<NodeId, List<ClusterNode>> replicas = new HashMap<>();
     private final long newestPong;
 
-    private ShardTable(Dump dump, ClusterView view, Terminal terminal) {
-        this.dump = dump;
+    private ShardTable(Observation observation, ClusterView view, Terminal terminal) {
+        this.observation = observation;
         this.view = view;
         this.table = TextTable.sparse(new Style(terminal.colour())).row(Tone.QUIET, HEAD);
         long newest = 0;
@@ -60,8 +61,8 @@ final class ShardTable {
         newestPong = newest;
     }
 
-    static void print(Dump dump, ClusterView view, Terminal terminal) {
-        ShardTable shards = new ShardTable(dump, view, terminal);
+    static void print(Observation observation, ClusterView view, Terminal terminal) {
+        ShardTable shards = new ShardTable(observation, view, terminal);
         terminal.out().line(shards.summary()).line("");
         shards.addRows();
         shards.table.print(terminal.out());
@@ -69,7 +70,8 @@ final class ShardTable {
     }
 
     private String summary() {
-        CheckReport report = ClusterCheck.standard().checkDumps(Map.of("", dump));
+        CheckReport report =
+                ClusterCheck.standard().diagnose(Map.of("", observation)).report();
         long shards =
                 view.nodes().stream().filter(node -> node.slotRangeCount() > 0).count();
         String served = report.slotsNotServed().isPresent()
@@ -102,7 +104,10 @@ final class ShardTable {
     }
 
     private void addRow(ClusterNode node, int depth) {
-        Dump.Counts counts = dump.context().counts().get(node.id());
+        Dump.Counts counts = observation.dump().context().counts().get(node.id());
+        long keys = counts != null
+                ? counts.keys()
+                : node.isMyself() ? observation.keys().orElse(-1) : -1;
         int slots = node.slotRangeCount() == 0 && counts != null ? Math.max(0, counts.slots()) : node.slotCount();
         boolean failed = node.hasFlag(ClusterNode.FAIL)
                 || node.hasFlag(ClusterNode.SUSPECTED)
@@ -116,7 +121,7 @@ final class ShardTable {
                         state(node),
                         pong(node),
                         view.format() == TopologyFormat.SHARDS ? String.valueOf(node.replicationOffset()) : "",
-                        counts == null || counts.keys() < 0 ? "" : String.valueOf(counts.keys()),
+                        keys < 0 ? "" : String.valueOf(keys),
                         slots == 0 ? "" : String.valueOf(slots),
                         slots == 0 ? "" : String.format(Locale.ROOT, "%.1f%%", 100.0 * slots / SlotHash.SLOT_COUNT),
                         ranges(node)));

@@ -7,7 +7,6 @@ import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.NodeRole;
 import io.clusterwire.nodes.check.CheckReport;
 import io.clusterwire.nodes.check.CheckReport.State;
-import io.clusterwire.nodes.check.ClusterCheck;
 import io.clusterwire.nodes.check.Finding;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
@@ -16,7 +15,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The content of a slot map: the owners, numbered by their lowest slots, the owner of each slot, and the open slots. */
@@ -77,12 +78,15 @@ final class SlotMap {
     private final String headline;
     private final String origin;
 
-    SlotMap(String title, ClusterView view) {
+    /** The map of one view, with the report on all views; a finding that several views have is shown once. */
+    SlotMap(String title, ClusterView view, CheckReport report) {
         this.title = title;
         this.members = view.nodes().size();
         this.uncovered = view.covered().complement();
-        CheckReport report = ClusterCheck.standard().check(view);
-        this.findings = report.checks().stream()
+        Set<List<Object>> shown = new HashSet<>();
+        this.findings = report.findings()
+                .sorted(Comparator.comparing(Finding::severity))
+                .filter(finding -> shown.add(List.of(finding.code(), finding.nodes(), finding.message())))
                 .filter(finding -> !isExplained(finding, view))
                 .toList();
         this.isQuorumLost = findings.stream().anyMatch(finding -> finding.code().equals(Finding.QUORUM_LOST));

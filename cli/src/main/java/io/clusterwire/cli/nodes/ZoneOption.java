@@ -40,7 +40,7 @@ public final class ZoneOption {
     }
 
     /** The check with these zones. Hosts that no view has are reported: a typing error would hide a finding. */
-    ClusterCheck applyTo(ClusterCheck check, DumpViews dumps, Terminal terminal) {
+    public ClusterCheck applyTo(ClusterCheck check, DumpViews dumps, Terminal terminal) {
         Set<String> unknown = byHost().keySet();
         dumps.dumps().values().stream()
                 .flatMap(dump -> dump.view().stream())

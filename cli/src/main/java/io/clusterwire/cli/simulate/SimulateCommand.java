@@ -7,7 +7,7 @@ import io.clusterwire.cli.console.Format;
 import io.clusterwire.cli.console.Input;
 import io.clusterwire.cli.console.Terminal;
 import io.clusterwire.cli.console.Version;
-import io.clusterwire.cli.nodes.DumpViews;
+import io.clusterwire.cli.nodes.ZoneOption;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.simulation.Cluster;
@@ -20,13 +20,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -35,17 +32,14 @@ import picocli.CommandLine.Parameters;
         name = "simulate",
         description = {
             "Simulates the cluster of DUMP, or one of --primaries and --replicas, and reports the effect of a failure.",
-            "Connects to no server. WHAT is a node id, an address HOST:PORT, a HOST (all its nodes), or",
+            "Connects to no server. WHAT is a node id, an address HOST:PORT, a HOST (all its nodes), zone:NAME, or",
             "primaries:K, replicas:K or nodes:K for K random nodes.",
-            "Exit status 1 if some slots were not served again in at least one run."
+            "Exit status 1 if some slots were not served again in at least one run, or a node of DUMP is unreadable."
         },
         footer = {"", "Example: clusterwire simulate --primaries 5 --replicas 1 --fail nodes:1 --then nodes:1"},
         mixinStandardHelpOptions = true,
         versionProvider = Version.class)
 public final class SimulateCommand implements Callable<Integer> {
-    /** Approximate number of bytes that a node needs for each node that it knows. */
-    private static final long BYTES_PER_PAIR = 1500;
-
     private static final int MAX_DEFAULT_RUNS = 20;
     private static final int NODES_OF_DEFAULT_RUNS = 2000;
 
@@ -54,7 +48,8 @@ public final class SimulateCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "DUMP",
             arity = "0..1",
-            description = "File with CLUSTER NODES, SLOTS or SHARDS; - for standard input.")
+            description =
+                    "File or folder with the output of nodes collect, CLUSTER NODES, SLOTS or SHARDS; - for standard input.")
     private @Nullable String dump;
 
     @Option(names = "--primaries", paramLabel = "N", description = "Number of primaries of a cluster without DUMP.")
@@ -100,6 +95,9 @@ public final class SimulateCommand implements Callable<Integer> {
             description = "One of: ${COMPLETION-CANDIDATES} (default: text).")
     private Format format = Format.text;
 
+    @Mixin
+    private ZoneOption zones;
+
     public SimulateCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -109,16 +107,23 @@ public final class SimulateCommand implements Callable<Integer> {
         ServerVersion release = release();
         require(nodeTimeout >= 100 && nodeTimeout <= 600_000, "--node-timeout: " + nodeTimeout, "100..600000");
         require(then.isEmpty() || !fail.isEmpty(), "--then without --fail", "--fail WHAT first");
-        ClusterView view = primaries == null ? view() : null;
+        DumpedCluster dumped = primaries == null ? dumped() : null;
+        ClusterView view = dumped == null ? null : dumped.view();
         int size = view == null ? size() : view.nodes().size();
         int runs = runs(size);
-        List<List<Loss>> losses = losses(view, size);
+        List<List<Loss>> losses =
+                losses(view == null ? Loss.Targets.of(primaries(), size) : Loss.Targets.of(view, zones.byHost()));
 
-        List<FailureReport> reports = run(runs, size, number -> {
-            Simulation simulation = view == null ? Simulation.of(primaries(), replicas()) : Simulation.of(view);
-            simulation.seed(seed + number).nodeTimeout(nodeTimeout).release(release);
-            return FailureTrial.run(simulation, choices(losses, seed + number));
-        });
+        List<FailureReport> reports = new Runs(runs, size, Runtime.getRuntime().maxMemory())
+                .execute(terminal, (number, progress) -> {
+                    Simulation simulation = view == null ? Simulation.of(primaries(), replicas()) : Simulation.of(view);
+                    simulation
+                            .seed(seed + number)
+                            .nodeTimeout(nodeTimeout)
+                            .release(release)
+                            .progress(progress);
+                    return FailureTrial.run(simulation, choices(losses, seed + number));
+                });
         FailureSummary summary = new FailureSummary(reports, !fail.isEmpty());
         if (format == Format.json) {
             summary.json(seed, terminal.out());
@@ -129,7 +134,8 @@ public final class SimulateCommand implements Callable<Integer> {
             summary.text(view, terminal.out());
         }
         terminal.out().flush();
-        return fail.isEmpty() || summary.recovered() == runs ? ExitStatus.OK : ExitStatus.FINDINGS;
+        boolean recovered = fail.isEmpty() || summary.recovered() == runs;
+        return recovered && (dumped == null || dumped.complete()) ? ExitStatus.OK : ExitStatus.FINDINGS;
     }
 
     /** Fewer runs for large clusters, so that all runs together take about a minute. */
@@ -167,30 +173,26 @@ public final class SimulateCommand implements Callable<Integer> {
 
     private int size() {
         require(dump == null, "both DUMP and --primaries", "one of them");
+        require(zones.byHost().isEmpty(), "--zone with --primaries", "a DUMP that has the hosts");
         require(primaries() >= 1 && primaries() <= 2000, "--primaries: " + primaries, "1..2000");
         require(replicas() >= 0 && replicas() <= 10, "--replicas: " + replicas, "0..10");
         return primaries() * (1 + replicas());
     }
 
-    private ClusterView view() {
+    private DumpedCluster dumped() {
         require(replicas == null, "--replicas without --primaries", "both, or a DUMP");
         if (dump == null && terminal.interactive()) {
             throw CliException.usage("no cluster given (expected: a DUMP, or --primaries N --replicas R)");
         }
-        String name = dump == null ? Input.STANDARD_INPUT : dump;
-        ClusterView view = DumpViews.read(name, terminal).choose().view();
-        if (view.nodes().isEmpty()) {
-            throw CliException.unreadable(name + ": no members of a cluster");
-        }
-        return view;
+        return DumpedCluster.read(dump == null ? Input.STANDARD_INPUT : dump, zones, terminal);
     }
 
-    private List<List<Loss>> losses(@Nullable ClusterView view, int size) {
+    private List<List<Loss>> losses(Loss.Targets targets) {
         List<List<Loss>> losses = new ArrayList<>();
         if (!fail.isEmpty()) {
-            losses.add(fail.stream().map(text -> Loss.parse(text, view, size)).toList());
+            losses.add(fail.stream().map(text -> Loss.parse(text, targets)).toList());
         }
-        then.forEach(text -> losses.add(List.of(Loss.parse(text, view, size))));
+        then.forEach(text -> losses.add(List.of(Loss.parse(text, targets))));
         return losses;
     }
 
@@ -205,33 +207,5 @@ public final class SimulateCommand implements Callable<Integer> {
             });
         }
         return choices;
-    }
-
-    /** Executes the runs in parallel, as many as processors and memory allow. */
-    private List<FailureReport> run(int runs, int size, Function<Integer, FailureReport> trial) {
-        long memory = Runtime.getRuntime().maxMemory() / 2 / (BYTES_PER_PAIR * size * size + 1);
-        int threads = (int) Math.max(1, Math.min(Runtime.getRuntime().availableProcessors(), memory));
-        ExecutorService executor = Executors.newFixedThreadPool(Math.min(threads, runs));
-        try {
-            List<Future<FailureReport>> running = new ArrayList<>();
-            for (int i = 0; i < runs; i++) {
-                int number = i;
-                running.add(executor.submit(() -> trial.apply(number)));
-            }
-            List<FailureReport> reports = new ArrayList<>();
-            for (Future<FailureReport> run : running) {
-                reports.add(run.get());
-            }
-            return reports;
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof OutOfMemoryError) {
-                throw CliException.unreadable("too little memory for " + size + " nodes (give java more with -Xmx)");
-            }
-            throw new IllegalStateException(e.getCause());
-        } finally {
-            executor.shutdownNow();
-        }
     }
 }

@@ -35,7 +35,7 @@ class ReportsTest {
 
     @Test
     void shouldFindTheReports() throws IOException {
-        assertThat(reports()).hasSize(25);
+        assertThat(reports()).hasSize(38);
     }
 
     @ParameterizedTest

@@ -1,12 +1,19 @@
 package io.clusterwire.cli.simulate;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterwire.cli.CliRun;
 import io.clusterwire.cli.console.ExitStatus;
+import io.clusterwire.cli.console.Output;
+import io.clusterwire.cli.console.Terminal;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -28,7 +35,11 @@ class SimulateCommandTest {
     private Path folder;
 
     private CliRun simulate(String... args) throws IOException {
-        Path dump = Files.writeString(folder.resolve("dump.txt"), DUMP);
+        return simulateText(DUMP, args);
+    }
+
+    private CliRun simulateText(String text, String... args) throws IOException {
+        Path dump = Files.writeString(folder.resolve("dump.txt"), text);
         String[] all = new String[args.length + 6];
         all[0] = "simulate";
         all[1] = dump.toString();
@@ -133,6 +144,63 @@ class SimulateCommandTest {
     }
 
     @Test
+    void shouldFailAZoneOfTheDumpOrOfAnOption() throws IOException {
+        String text = DUMP + "\navailability-zone\na\n";
+
+        assertThat(simulateText(text, "--fail", "zone:a").out()).contains("promoted: 10.0.0.2:6379 in 3 of 3");
+        assertThat(simulateText(text, "--fail", "zone:a", "--zone", "10.0.0.3=a")
+                        .out())
+                .contains("too few primaries");
+        assertThat(simulateText(text, "--fail", "zone:a", "--zone", "10.0.0.1=b")
+                        .err())
+                .contains("one of the zones b");
+    }
+
+    @Test
+    void shouldNotPromoteAReplicaWithoutData() throws IOException {
+        CliRun run = simulateText(
+                DUMP + "10.0.0.2:6379> info replication\nrole:slave\nmaster_link_status:down\n", "--fail", PRIMARY);
+
+        assertThat(run.status()).isEqualTo(ExitStatus.FINDINGS);
+        assertThat(run.out()).contains("again in 0 of 3 runs");
+        assertThat(run.err()).contains("10.0.0.2:6379", "unable to take over");
+    }
+
+    @Test
+    void shouldNotPromiseRecoveryFromUnreadText() throws IOException {
+        CliRun run = simulateText(DUMP.replace("slave", "slave,fail!"), "--fail", PRIMARY);
+
+        assertThat(run.status()).isEqualTo(ExitStatus.FINDINGS);
+        assertThat(run.err()).contains("fail!", "the result may be wrong");
+    }
+
+    @Test
+    void shouldRefuseWhatDoesNotFitIntoTheHeap() {
+        CliRun run = CliRun.of("simulate", "--primaries", "2000", "--replicas", "10");
+
+        assertThat(run.status()).isEqualTo(ExitStatus.UNREADABLE);
+        assertThat(run.err()).contains("22000 nodes", "-Xmx");
+        assertThatThrownBy(() -> new Runs(1, 1000, 64 << 20)).hasMessageContaining("the heap has 64 MiB");
+    }
+
+    @Test
+    void shouldShowProgressOnATerminalOnly() throws IOException {
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        Terminal terminal = new Terminal(
+                InputStream.nullInputStream(),
+                new Output(OutputStream.nullOutputStream()),
+                new Output(err),
+                false,
+                true,
+                () -> 0);
+
+        CliRun.on(terminal, "simulate", "--primaries", "3", "--runs", "2");
+
+        assertThat(err.toString(UTF_8)).contains("run 2 of 2").endsWith("\r\u001b[K");
+        assertThat(simulate().err()).isEmpty();
+    }
+
+    @Test
     void shouldRefuseWhatNamesNoNode() throws IOException {
         CliRun run = simulate("--fail", "10.0.0.9");
 
@@ -148,6 +216,11 @@ class SimulateCommandTest {
                 "--primaries 3 --fail primaries:0",
                 "--primaries 3 --fail primaries:4",
                 "--primaries 3 --then nodes:1",
+                "--primaries 3 --fail replicas:2",
+                "--primaries 3 --replicas 1 --fail replicas:4",
+                "--primaries 1 --replicas 1 --node-timeout 500 --runs 1 --fail replicas:1 --then replicas:1",
+                "--primaries 3 --fail zone:a",
+                "--primaries 3 --zone 10.0.0.1=a",
                 "--primaries 3 --runs 0",
                 "--primaries 3 --server redis-5.0",
                 "--primaries 3 --server memcached",

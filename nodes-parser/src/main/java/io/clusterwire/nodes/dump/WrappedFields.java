@@ -54,7 +54,9 @@ final class WrappedFields {
     /** Adds a line up to a node whose fields continue on the next lines, and returns that node; null if there is none. */
     private @Nullable Line take(Line line) {
         if (next < lines.size()
-                && !lines.get(next).regular && isLinkStateNear() && failedReadings < FAILED_READINGS_PER_LINE * next
+                && !lines.get(next).regular
+                && isLinkStateNear()
+                && failedReadings < FAILED_READINGS_PER_LINE * next
                 && Math.max(line.text.length(), lines.get(next).text.length()) >= NARROWEST) {
             String text = withoutEnd(line.text);
             int end = text.length();
