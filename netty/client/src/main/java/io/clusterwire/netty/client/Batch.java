@@ -1,0 +1,44 @@
+package io.clusterwire.netty.client;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A list of commands for {@link ClusterClient#pipeline} or {@link ClusterClient#transaction}. It can be sent any number of times. Not thread-safe while
+ * commands are added.
+ */
+public final class Batch {
+    final List<Command> commands = new ArrayList<>();
+
+    /** Creates an empty batch. */
+    public Batch() {}
+
+    /**
+     * Adds a command of texts.
+     *
+     * @param words the name and the arguments, sent as UTF-8
+     * @return this batch
+     * @throws IllegalArgumentException if there is no word, or one is null
+     */
+    public Batch add(String... words) {
+        commands.add(new Command(words));
+        return this;
+    }
+
+    /**
+     * Adds a command of bytes.
+     *
+     * @param words the name and the arguments, copied
+     * @return this batch
+     * @throws IllegalArgumentException if there is no word, or one is null
+     */
+    public Batch add(byte[]... words) {
+        commands.add(new Command(words));
+        return this;
+    }
+
+    /** {@return the number of commands} */
+    public int size() {
+        return commands.size();
+    }
+}

@@ -1,0 +1,100 @@
+package io.clusterwire.netty.client;
+
+import io.clusterwire.client.CallOptions;
+import io.clusterwire.client.ClientCore;
+import io.clusterwire.client.ClientCore.Event;
+import io.clusterwire.client.ClientException;
+import io.clusterwire.client.ClientException.Reason;
+import io.clusterwire.resp.RespException;
+import io.clusterwire.resp.RespWriter;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Gives calls to the core and completes them. It knows the unfinished ones, so that they end even if the core fails. Used on the event loop. */
+final class Calls {
+    private static final int SCRATCH = 16 << 10;
+
+    private final ClientCore<Call> core;
+    private final List<Call> unfinished = new ArrayList<>();
+    private final RespWriter writer = new RespWriter();
+    private final ByteBuf scratch = Unpooled.buffer(SCRATCH);
+
+    Calls(ClientCore<Call> core) {
+        this.core = core;
+    }
+
+    void submit(Call call, long now) {
+        if (call.isDone()) {
+            call.refuse(new ClientException(Reason.CLOSED, false, "the call was cancelled"));
+            return;
+        }
+        CallOptions options;
+        ByteBuf command;
+        try {
+            options = call.session == null ? call.options : call.session.bind(core, call.options);
+            command = encode(call);
+        } catch (ClientException e) {
+            call.refuse(e);
+            return;
+        }
+        add(call);
+        core.submit(call, command, options, now);
+    }
+
+    private ByteBuf encode(Call call) {
+        try {
+            boolean isShort = call.length <= SCRATCH;
+            ByteBuf out = isShort ? scratch.clear() : Unpooled.buffer(Math.toIntExact(call.length + SCRATCH));
+            // A writer keeps its last buffer.
+            call.moveTo((isShort ? writer.reset() : new RespWriter()).wrap(out));
+            return out;
+        } catch (OutOfMemoryError | ArithmeticException | IndexOutOfBoundsException e) {
+            throw new ClientException(
+                    Reason.OVERLOAD, false, "no memory for a command of " + call.length + " bytes", e);
+        }
+    }
+
+    void awaitReady(Call call, long now) {
+        add(call);
+        core.awaitReady(call, now);
+    }
+
+    /** Executes {@link Event#REPLY}. */
+    void replied() {
+        Call call = core.call();
+        try {
+            call.reply(core.replyValue());
+        } catch (OutOfMemoryError | RespException e) {
+            call.fail(new ClientException(Reason.OVERLOAD, true, "the reply is too large: " + e.getMessage(), e));
+        }
+        remove(call);
+    }
+
+    /** Executes {@link Event#FAILURE}. */
+    void failed() {
+        Call call = core.call();
+        call.fail(core.failure());
+        remove(call);
+    }
+
+    void failAll(ClientException failure) {
+        unfinished.forEach(call -> call.fail(failure));
+        unfinished.clear();
+    }
+
+    private void add(Call call) {
+        call.index = unfinished.size();
+        unfinished.add(call);
+    }
+
+    private void remove(Call call) {
+        Call last = unfinished.remove(unfinished.size() - 1);
+        if (last.index != call.index) {
+            last.index = call.index;
+            unfinished.set(call.index, last);
+        }
+        call.index = -1;
+    }
+}

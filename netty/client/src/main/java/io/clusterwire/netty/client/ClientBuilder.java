@@ -1,0 +1,214 @@
+package io.clusterwire.netty.client;
+
+import io.clusterwire.client.ClientOptions;
+import io.clusterwire.resp.Push;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import java.io.UncheckedIOException;
+import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/** The settings of a {@link ClusterClient}; see {@link ClusterClient#builder(String...)}. It can start any number of clients. Not thread-safe. */
+public final class ClientBuilder {
+    /** The limit of Linux. */
+    private static final int LONGEST_KEEP_ALIVE = 32_767;
+
+    private final Seeds seeds;
+    private ClientOptions options = ClientOptions.DEFAULT;
+    private @Nullable SslContext sslContext;
+    private @Nullable String serverName;
+    private boolean verifyNames = true;
+    private @Nullable Supplier<Credentials> credentials;
+    private Duration credentialsInterval = Duration.ZERO;
+    private UnaryOperator<InetSocketAddress> mapping = UnaryOperator.identity();
+    private @Nullable Bootstrap bootstrap;
+    private int keepAliveSeconds = 30;
+    private @Nullable Consumer<? super Push> pushes;
+
+    ClientBuilder(Seeds seeds) {
+        this.seeds = seeds;
+    }
+
+    /**
+     * Sets timeouts, limits and the other options of the core. Credentials and a database in the addresses replace those given here.
+     *
+     * @param newOptions the default is {@link ClientOptions#DEFAULT}
+     * @return this builder
+     */
+    public ClientBuilder options(ClientOptions newOptions) {
+        options = Objects.requireNonNull(newOptions, "newOptions");
+        return this;
+    }
+
+    /**
+     * Uses TLS, whatever the scheme of the addresses. Without this, {@code rediss} and {@code valkeys} use the trust store of the JVM.
+     *
+     * @param context from {@link SslContextBuilder#forClient()}, with the trusted certificates and perhaps a client certificate; still owned by the caller
+     * @return this builder
+     * @throws IllegalArgumentException if it is the context of a server
+     */
+    public ClientBuilder tls(SslContext context) {
+        if (!context.isClient()) {
+            throw new IllegalArgumentException("tls: the context of a server (expected: SslContextBuilder.forClient)");
+        }
+        sslContext = context;
+        return this;
+    }
+
+    /**
+     * Sets the name that is sent with SNI and that the certificates of all nodes must have. The default is the host of each node, as the address or the
+     * cluster gives it, before {@link #addressMapping}.
+     *
+     * @param name a host name or an IP address
+     * @return this builder
+     * @throws IllegalArgumentException if it is blank
+     */
+    public ClientBuilder serverName(String name) {
+        if (name.isBlank()) {
+            throw new IllegalArgumentException("serverName: blank (expected: a host name or an IP address)");
+        }
+        serverName = name;
+        return this;
+    }
+
+    /**
+     * Sets whether a certificate must name its node. Without this check, anybody with a trusted certificate can pose as a node: prefer {@link #serverName}.
+     *
+     * @param verify the default is true
+     * @return this builder
+     */
+    public ClientBuilder verifyNames(boolean verify) {
+        verifyNames = verify;
+        return this;
+    }
+
+    /**
+     * Takes the credentials from a supplier, in place of any others. It is called before connections are opened, and at an interval. When the credentials
+     * change, open connections authenticate again. If it throws or takes more than 3 seconds, the last ones are used; without any, calls fail with that cause.
+     *
+     * @param supplier called on a thread of its own, where it may block
+     * @param interval at least a millisecond; shorter than the time for which replaced credentials stay valid
+     * @return this builder
+     * @throws IllegalArgumentException if the interval is shorter than a millisecond
+     */
+    public ClientBuilder credentials(Supplier<Credentials> supplier, Duration interval) {
+        if (interval.compareTo(Duration.ofMillis(1)) < 0) {
+            throw new IllegalArgumentException("interval: " + interval + " (expected: 1 ms or more)");
+        }
+        credentials = Objects.requireNonNull(supplier, "supplier");
+        credentialsInterval = interval;
+        return this;
+    }
+
+    /**
+     * Translates the addresses of nodes, also of the seeds, for NAT and port forwarding.
+     *
+     * @param newMapping returns where to connect to; an unresolved result is looked up. Called for each connection, off the event loop and
+     *     perhaps on several threads at once. If it throws, the calls for that node fail with this cause
+     * @return this builder
+     */
+    public ClientBuilder addressMapping(UnaryOperator<InetSocketAddress> newMapping) {
+        mapping = Objects.requireNonNull(newMapping, "newMapping");
+        return this;
+    }
+
+    /**
+     * Uses one of the caller's event loops and the caller's transport. The default is NIO on a daemon thread that ends with the client.
+     *
+     * @param template has a group and a type of channel, and is copied. Its options apply, except for automatic reading and half closure; its resolver is not
+     *     used. Its handler, if any, must be sharable and comes first in each pipeline. If the group is shut down, the client closes
+     * @return this builder
+     * @throws IllegalArgumentException if the group or the type of channel is missing
+     */
+    public ClientBuilder transport(Bootstrap template) {
+        if (template.config().group() == null || template.config().channelFactory() == null) {
+            throw new IllegalArgumentException("transport: incomplete (expected: a group and a type of channel)");
+        }
+        bootstrap = template.clone();
+        return this;
+    }
+
+    /**
+     * Sets the idle time before TCP keepalive probes. After about the same time again without an answer, the connection is closed. Transports other than
+     * NIO, epoll and io_uring use the times of the operating system.
+     *
+     * @param idle 1 to 32767 seconds, or zero to leave the socket as it is; the default is 30 seconds
+     * @return this builder
+     * @throws IllegalArgumentException for any other time
+     */
+    public ClientBuilder keepAlive(Duration idle) {
+        if (!idle.isZero() && (idle.toSeconds() < 1 || idle.toSeconds() > LONGEST_KEEP_ALIVE)) {
+            throw new IllegalArgumentException(
+                    "keepAlive: " + idle + " (expected: zero, or 1 to " + LONGEST_KEEP_ALIVE + " s)");
+        }
+        keepAliveSeconds = (int) idle.toSeconds();
+        return this;
+    }
+
+    /**
+     * Sets the listener for published messages, renewed subscriptions and invalidations. Without one, they are discarded with one warning.
+     *
+     * @param listener called on the event loop, in the order of arrival; it must not block. What it throws is logged
+     * @return this builder
+     */
+    public ClientBuilder onPush(Consumer<? super Push> listener) {
+        pushes = Objects.requireNonNull(listener, "listener");
+        return this;
+    }
+
+    /**
+     * {@return a new client} It connects in the background: see {@link ClusterClient#ready()}. The caller closes it.
+     *
+     * @throws IllegalStateException if a {@link #serverName} is set without TLS
+     * @throws UncheckedIOException if the trust store of the JVM is needed and cannot be read
+     */
+    public ClusterClient connect() {
+        Transport transport = new Transport(bootstrap, tlsSettings(), keepAliveSeconds);
+        Lookups lookups = new Lookups(
+                mapping, credentials == null ? null : new CredentialsSource(credentials, credentialsInterval));
+        Host host;
+        try {
+            host = new Host(
+                    seeds.applyTo(options), seeds.nodes(), transport, lookups, pushes == null ? warnOnce() : pushes);
+        } catch (RuntimeException e) {
+            transport.close();
+            throw e;
+        }
+        host.start();
+        return new ClusterClient(host, seeds.nodes(), options.timeout());
+    }
+
+    private @Nullable Tls tlsSettings() {
+        if (sslContext == null && !seeds.tls()) {
+            if (serverName != null) {
+                throw new IllegalStateException(
+                        "serverName without TLS (expected: rediss://, valkeys:// or a call of tls)");
+            }
+            return null;
+        }
+        try {
+            return new Tls(
+                    sslContext == null ? SslContextBuilder.forClient().build() : sslContext, serverName, verifyNames);
+        } catch (SSLException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Consumer<Push> warnOnce() {
+        AtomicBoolean warned = new AtomicBoolean();
+        return push -> {
+            if (!warned.getAndSet(true)) {
+                Host.LOG.log(Level.WARNING, "pushes are discarded; set a listener with ClientBuilder.onPush");
+            }
+        };
+    }
+}

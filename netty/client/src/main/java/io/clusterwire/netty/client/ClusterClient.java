@@ -1,0 +1,171 @@
+package io.clusterwire.netty.client;
+
+import io.clusterwire.client.CallOptions;
+import io.clusterwire.client.ClientCore;
+import io.clusterwire.client.ClientCounters;
+import io.clusterwire.client.ClientException;
+import io.clusterwire.client.ClientException.Reason;
+import io.clusterwire.client.ClientOptions;
+import io.clusterwire.resp.RespText;
+import io.clusterwire.resp.RespValue;
+import io.clusterwire.slot.SlotHash;
+import io.netty.util.NetUtil;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client of a Redis or Valkey cluster. Thread-safe: an application needs one.
+ *
+ * <pre>{@code
+ * try (ClusterClient client = ClusterClient.connect("redis://127.0.0.1:7000")) {
+ *     RespValue name = client.call("GET", "user:{42}:name").join();
+ * }
+ * }</pre>
+ *
+ * <p>Routing, order, retries and limits are those of {@link ClientCore}. An error of a server is a reply: see {@link RespValue#isError()}.
+ *
+ * <p>Futures are completed on the event loop, so their callbacks must not block. There, {@code join} and {@code get} of an incomplete future of this client,
+ * or of a stage that one of its instance methods returned, throw {@link IllegalStateException}. Cancelling or completing the future of a call cancels
+ * the call; a command that was already sent may still be executed.
+ */
+public final class ClusterClient extends CommandSender implements AutoCloseable {
+    private final List<InetSocketAddress> seeds;
+    private final Duration timeout;
+
+    ClusterClient(Host host, List<InetSocketAddress> seeds, Duration timeout) {
+        super(host);
+        this.seeds = seeds;
+        this.timeout = timeout;
+    }
+
+    /**
+     * {@return a client with the default settings} It connects in the background: see {@link #ready()}.
+     *
+     * @param addresses as for {@link #builder(String...)}
+     * @throws IllegalArgumentException if there is no address, one is invalid, or two disagree
+     */
+    public static ClusterClient connect(String... addresses) {
+        return builder(addresses).connect();
+    }
+
+    /**
+     * {@return a builder for a client}
+     *
+     * @param addresses some nodes of the cluster, each as {@code redis://[[user:]password@]host[:port][/database]}. The scheme may also be {@code valkey},
+     *     or for TLS {@code rediss} or {@code valkeys}. Credentials are percent-encoded; the default port is 6379
+     * @throws IllegalArgumentException if there is no address, one is invalid, or two disagree in TLS, credentials or database
+     */
+    public static ClientBuilder builder(String... addresses) {
+        return new ClientBuilder(Seeds.parse(addresses));
+    }
+
+    /**
+     * {@return a builder for a client}
+     *
+     * @param seeds some nodes of the cluster. Unresolved addresses are looked up for each connection
+     * @throws IllegalArgumentException if there is none
+     */
+    public static ClientBuilder builder(List<InetSocketAddress> seeds) {
+        return new ClientBuilder(new Seeds(seeds, false, null, null));
+    }
+
+    @Override
+    Call newCall(CallOptions options, List<Command> commands) {
+        return new Call(host, null, options, commands);
+    }
+
+    /**
+     * {@return a session for the slot of a key} The caller closes it.
+     *
+     * @param key one of the keys of the session
+     */
+    public Session session(String key) {
+        return session(SlotHash.slot(key));
+    }
+
+    /**
+     * {@return a session for a slot} The caller closes it.
+     *
+     * @param slot 0 to 16383, otherwise {@link IndexOutOfBoundsException} is thrown
+     */
+    public Session session(int slot) {
+        return new Session(host, slot);
+    }
+
+    /**
+     * {@return the keys of all primaries} A key may come more than once. Each iterator starts a new scan, waits for each page, and is not thread-safe.
+     * It throws {@link CompletionException} with the {@link ClientException} of a failed page, and {@link IllegalStateException} for an error of a
+     * server and on the event loop.
+     *
+     * @param arguments those of SCAN after the cursor, such as {@code "MATCH", "user:*", "COUNT", "1000"}
+     */
+    public Iterable<RespText> scan(String... arguments) {
+        List<String> copy = List.of(arguments);
+        return () -> new ScanIterator(this, copy);
+    }
+
+    /**
+     * {@return a future that completes when the client knows the cluster} It fails with a {@link ClientException} that names the cause: at once if
+     * the connection is refused for its credentials or certificates, otherwise after {@link ClientOptions#timeout()}. Calls need not wait for it.
+     */
+    public CompletableFuture<@Nullable Void> ready() {
+        return host.awaitReady().thenRun(() -> {});
+    }
+
+    /** {@return the primaries that serve slots, for {@link CallOptions#withNode}} It completes or fails with {@link #ready()}. */
+    public CompletableFuture<List<InetSocketAddress>> primaries() {
+        return host.awaitReady().thenCompose(ready -> host.query(ClientCore::primaries));
+    }
+
+    /** {@return their replicas, for {@link CallOptions#withNode}} It completes or fails with {@link #ready()}. */
+    public CompletableFuture<List<InetSocketAddress>> replicas() {
+        return host.awaitReady().thenCompose(ready -> host.query(ClientCore::replicas));
+    }
+
+    /** {@return a snapshot of the counters of the core} It fails if the client has been closed. */
+    public CompletableFuture<ClientCounters> counters() {
+        return host.query(ClientCore::counters);
+    }
+
+    /**
+     * Closes the client without waiting. New calls fail with {@link Reason#CLOSED}. An event loop of the caller keeps running. May be repeated.
+     *
+     * @param drainTime how long unfinished calls may continue before they fail too; zero or less for not at all
+     * @return a future that completes when all calls have ended
+     */
+    public CompletableFuture<@Nullable Void> closeAsync(Duration drainTime) {
+        return host.close(Objects.requireNonNull(drainTime, "drainTime"));
+    }
+
+    /**
+     * Closes the client as {@link #closeAsync} does with {@link ClientOptions#timeout()}, and waits for that, except on the event loop. If the thread
+     * is interrupted, it stops waiting and stays interrupted.
+     */
+    @Override
+    public void close() {
+        Future<?> closed = closeAsync(timeout);
+        try {
+            if (!host.loop.inEventLoop()) {
+                closed.get();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("closing failed", e);
+        }
+    }
+
+    /** {@return the hosts and ports of the seeds} */
+    @Override
+    public String toString() {
+        return "ClusterClient"
+                + seeds.stream().map(NetUtil::toSocketAddressString).toList();
+    }
+}

@@ -1,0 +1,300 @@
+package io.clusterwire.netty.client;
+
+import io.clusterwire.client.CallOptions;
+import io.clusterwire.client.ClientCore;
+import io.clusterwire.client.ClientCore.Event;
+import io.clusterwire.client.ClientException;
+import io.clusterwire.client.ClientException.Reason;
+import io.clusterwire.client.ClientOptions;
+import io.clusterwire.resp.Push;
+import io.clusterwire.resp.RespValue;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.FutureListener;
+import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a core on an event loop. Everything except received bytes reaches the core through one queue, so that no callback of Netty or of the user can call
+ * it while its events are executed, and so that commands that arrive together share a write.
+ */
+final class Host {
+    /** Something to do with the core on the event loop. */
+    interface Input {
+        void apply(ClientCore<Call> core);
+
+        /** Called instead if the client has stopped. */
+        default void reject(ClientException reason) {}
+    }
+
+    static final System.Logger LOG = System.getLogger(Host.class.getPackageName());
+
+    private static final long ORIGIN = System.nanoTime();
+
+    final EventLoop loop;
+
+    private final ClientCore<Call> core;
+    private final Transport transport;
+    private final Lookups lookups;
+    private final Consumer<? super Push> pushes;
+    private final Calls calls;
+    private final InputQueue queue;
+    private final Map<Integer, Connection> connections = new HashMap<>();
+    private final AtomicBoolean scheduled = new AtomicBoolean();
+    private final Runnable takeInputs = this::takeInputs;
+    /** Runs on another thread, after the last task of the loop. */
+    private final FutureListener<Object> loopEnded = ignored -> takeInputs();
+
+    private final CompletableFuture<@Nullable Void> closed;
+
+    private @Nullable Future<?> timer;
+    private long timerAt = Long.MAX_VALUE;
+    /** Null until the client has stopped. */
+    private volatile @Nullable ClientException stopped;
+
+    Host(
+            ClientOptions options,
+            List<InetSocketAddress> seeds,
+            Transport transport,
+            Lookups lookups,
+            Consumer<? super Push> pushes) {
+        this.transport = transport;
+        this.lookups = lookups;
+        this.pushes = pushes;
+        loop = transport.loop;
+        core = new ClientCore<>(options, seeds, ThreadLocalRandom.current().nextLong(), now());
+        calls = new Calls(core);
+        queue = new InputQueue(options);
+        closed = new LoopFuture<>(loop);
+    }
+
+    static long now() {
+        return (System.nanoTime() - ORIGIN) / 1_000_000;
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // It is the future that is listened to.
+    void start() {
+        lookups.start(current -> post(core -> core.authenticate(current.user(), current.password(), now())));
+        loop.terminationFuture().addListener(loopEnded);
+        wake();
+    }
+
+    /** Sends calls, or fails them. Thread-safe. */
+    void submit(List<Call> some) {
+        ClientException refusal = queue.offer(some);
+        if (refusal == null) {
+            wake();
+        } else {
+            some.forEach(call -> call.refuse(refusal));
+        }
+    }
+
+    /** Applies an input later, after the calls and inputs before it. Thread-safe. */
+    void post(Input input) {
+        if (queue.add(input)) {
+            wake();
+        } else {
+            input.reject(Objects.requireNonNull(stopped));
+        }
+    }
+
+    /** Reads a value of the core. Thread-safe. */
+    <T> CompletableFuture<T> query(Function<ClientCore<Call>, T> getter) {
+        CompletableFuture<T> value = new LoopFuture<>(loop);
+        return postFor(value, core -> value.complete(getter.apply(core)));
+    }
+
+    /** Thread-safe. */
+    CompletableFuture<RespValue> awaitReady() {
+        Call call = new Call(this, null, CallOptions.DEFAULT, List.of());
+        return postFor(call, core -> calls.awaitReady(call, now()));
+    }
+
+    private <T> CompletableFuture<T> postFor(CompletableFuture<T> result, Input input) {
+        post(new Input() {
+            @Override
+            public void apply(ClientCore<Call> core) {
+                input.apply(core);
+            }
+
+            @Override
+            public void reject(ClientException reason) {
+                result.completeExceptionally(reason);
+            }
+        });
+        return result;
+    }
+
+    /** Thread-safe. */
+    CompletableFuture<@Nullable Void> close(Duration timeout) {
+        queue.refuseCalls(new ClientException(Reason.CLOSED, false, "the client is closed"));
+        post(timeout.compareTo(Duration.ofMillis(1)) < 0 ? ClientCore::close : core -> core.drain(timeout, now()));
+        return closed.copy();
+    }
+
+    private void wake() {
+        if (!scheduled.get() && scheduled.compareAndSet(false, true)) {
+            try {
+                loop.execute(takeInputs);
+            } catch (RejectedExecutionException e) {
+                // The inputs stay for the next call, the timer or the end of the loop.
+                scheduled.set(false);
+                LOG.log(Level.DEBUG, "the event loop rejected a task", e);
+            }
+        }
+    }
+
+    private void takeInputs() {
+        scheduled.set(false);
+        if (stopped != null) {
+            return;
+        }
+        List<Object> inputs = queue.take();
+        int done = 0;
+        try {
+            for (long now = now(); done < inputs.size(); done++) {
+                if (inputs.get(done) instanceof Call call) {
+                    calls.submit(call, now);
+                } else {
+                    ((Input) inputs.get(done)).apply(core);
+                    now = now();
+                }
+            }
+            if (loop.isShuttingDown()) {
+                core.close();
+            }
+        } catch (RuntimeException | Error e) {
+            abort(e);
+            reject(inputs.subList(done, inputs.size()));
+        }
+        executeEvents();
+    }
+
+    /** Reports received bytes, on the event loop. All of them have been read when it returns. */
+    void received(int link, ByteBuf in) {
+        try {
+            core.received(link, in, now());
+        } catch (RuntimeException | Error e) {
+            abort(e);
+        }
+        executeEvents();
+    }
+
+    /** Forgets a connection that has ended by itself, on the event loop. */
+    void forget(int link) {
+        connections.remove(link);
+    }
+
+    private void executeEvents() {
+        if (stopped != null) {
+            return;
+        }
+        try {
+            for (Event event = core.next(); event != Event.NONE; event = core.next()) {
+                execute(event);
+            }
+            if (core.isClosed()) {
+                stop(new ClientException(Reason.CLOSED, false, "the client is closed"));
+            } else {
+                setTimer(core.deadline());
+            }
+        } catch (RuntimeException | Error e) {
+            abort(e);
+        }
+    }
+
+    private void execute(Event event) {
+        switch (event) {
+            case REPLY -> calls.replied();
+            case FAILURE -> calls.failed();
+            case PUSH -> push();
+            case OUTPUT -> Objects.requireNonNull(connections.get(core.link())).write(core);
+            case OPEN -> {
+                Connection connection = new Connection(this, transport, core.link(), core.address());
+                connections.put(core.link(), connection);
+                connection.open(lookups);
+            }
+            case CLOSE -> {
+                Connection connection = connections.remove(core.link());
+                if (connection != null) {
+                    connection.close();
+                }
+            }
+            case NONE -> {}
+        }
+    }
+
+    private void push() {
+        try {
+            pushes.accept(Objects.requireNonNull(Push.ofSubscriber(core.replyValue()), "a push of a known form"));
+        } catch (Throwable e) {
+            LOG.log(Level.WARNING, "a push was not handled", e);
+        }
+    }
+
+    /** A timer that is too early stays: that is cheaper than a new one for each command. */
+    private void setTimer(long deadline) {
+        if (deadline < timerAt) {
+            cancelTimer();
+            timerAt = deadline;
+            timer = loop.schedule(this::timerDue, deadline - now(), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void timerDue() {
+        timerAt = Long.MAX_VALUE;
+        post(core -> core.advance(now()));
+    }
+
+    private void cancelTimer() {
+        if (timer != null && !loop.isShutdown()) {
+            timer.cancel(false);
+        }
+    }
+
+    /** The state of a core that has thrown is unspecified: it could give a reply to the wrong call. */
+    private void abort(Throwable cause) {
+        String message = "the client has stopped after " + cause;
+        calls.failAll(new ClientException(Reason.CLOSED, true, message, cause));
+        stop(new ClientException(Reason.CLOSED, false, message, cause));
+        LOG.log(Level.ERROR, message, cause);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // It is the future that was listened to.
+    private void stop(ClientException reason) {
+        stopped = reason;
+        reject(queue.end(reason));
+        cancelTimer();
+        connections.values().forEach(Connection::close);
+        connections.clear();
+        loop.terminationFuture().removeListener(loopEnded);
+        lookups.close();
+        transport.close();
+        closed.complete(null);
+    }
+
+    private void reject(List<Object> inputs) {
+        ClientException reason = Objects.requireNonNull(stopped);
+        for (Object input : inputs) {
+            if (input instanceof Call call) {
+                call.refuse(reason);
+            } else {
+                ((Input) input).reject(reason);
+            }
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package io.clusterwire.netty.client;
+
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Does what may block before a connection is opened, off the event loop: gets the credentials, maps the address and looks up the name. */
+final class Lookups {
+    interface FailureListener {
+        /** A permanent failure would happen again at the next attempt. */
+        void failed(Throwable cause, boolean permanent);
+    }
+
+    private static final int THREADS = 16;
+
+    private final UnaryOperator<InetSocketAddress> mapping;
+    private final @Nullable CredentialsSource credentials;
+    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
+            THREADS,
+            THREADS,
+            1,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            new DefaultThreadFactory("clusterwire-lookup", true));
+
+    Lookups(UnaryOperator<InetSocketAddress> mapping, @Nullable CredentialsSource credentials) {
+        this.mapping = mapping;
+        this.credentials = credentials;
+        threads.allowCoreThreadTimeOut(true);
+    }
+
+    /** Starts to report credentials, if there is a supplier. */
+    void start(Consumer<Credentials> listener) {
+        if (credentials != null) {
+            credentials.start(listener);
+        }
+    }
+
+    /** Calls one of the listeners on another thread. Returns what withdraws the lookup if it has not started. */
+    Runnable find(InetSocketAddress node, Consumer<List<InetSocketAddress>> found, FailureListener failure) {
+        Runnable task = () -> {
+            try {
+                if (credentials != null) {
+                    credentials.refresh();
+                }
+                found.accept(resolve(Objects.requireNonNull(mapping.apply(node), "the address mapping returned null")));
+            } catch (UnknownHostException | TimeoutException | InterruptedException e) {
+                failure.failed(e, false);
+            } catch (ExecutionException e) {
+                failure.failed(Objects.requireNonNullElse(e.getCause(), e), true);
+            } catch (Throwable e) {
+                failure.failed(e, true);
+            }
+        };
+        threads.execute(task);
+        return () -> threads.remove(task);
+    }
+
+    private static List<InetSocketAddress> resolve(InetSocketAddress address) throws UnknownHostException {
+        if (!address.isUnresolved()) {
+            return List.of(address);
+        }
+        return Arrays.stream(InetAddress.getAllByName(address.getHostString()))
+                .map(ip -> new InetSocketAddress(ip, address.getPort()))
+                .toList();
+    }
+
+    void close() {
+        threads.shutdownNow();
+        if (credentials != null) {
+            credentials.close();
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.clusterwire.netty.client;
+
+import io.clusterwire.client.CallOptions;
+import io.clusterwire.client.ClientCore;
+import io.clusterwire.client.ClientException;
+import io.clusterwire.client.ClientException.Reason;
+import io.clusterwire.slot.SlotHash;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Commands of one slot on a connection that no others use: WATCH with the transaction after it, or WAIT with the writes before it. If the connection is lost
+ * or the slot moves after the first reply, or if one command is not sent, the other commands fail with {@link Reason#TRANSACTION_ABORTED}: start again in a new session. Thread-safe.
+ */
+public final class Session extends CommandSender implements AutoCloseable {
+    private final int slot;
+
+    /** The number in the core, 0 before the first command. Used on the event loop, as is {@link #closed}. */
+    private int number;
+
+    private boolean closed;
+    private volatile @Nullable ClientException abortedBy;
+
+    Session(Host host, int slot) {
+        super(host);
+        this.slot = Objects.checkIndex(slot, SlotHash.SLOT_COUNT);
+    }
+
+    @Override
+    Call newCall(CallOptions options, List<Command> commands) {
+        return new Call(host, this, options, commands);
+    }
+
+    /** Ends the session after a command that did not reach the core: a transaction must not run without its WATCH. */
+    void abort(ClientException cause) {
+        if (abortedBy == null) {
+            abortedBy = cause;
+        }
+    }
+
+    /** Returns the options with this session, or throws a {@link ClientException} if it has ended. */
+    CallOptions bind(ClientCore<Call> core, CallOptions options) {
+        if (closed) {
+            throw new ClientException(Reason.CLOSED, false, "the session is closed");
+        }
+        if (abortedBy != null) {
+            throw new ClientException(
+                    Reason.TRANSACTION_ABORTED, false, "another command of the session was not sent", abortedBy);
+        }
+        if (number == 0) {
+            number = core.openSession(slot);
+        }
+        return options.withSession(number);
+    }
+
+    /** Gives the connection back when the earlier commands have ended; later ones fail. Does not wait, and may be repeated. */
+    @Override
+    public void close() {
+        host.post(core -> {
+            if (!closed && number != 0) {
+                core.closeSession(number);
+            }
+            closed = true;
+        });
+    }
+}

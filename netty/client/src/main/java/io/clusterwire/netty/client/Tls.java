@@ -1,0 +1,48 @@
+package io.clusterwire.netty.client;
+
+import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslClosedEngineException;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The TLS settings of a client.
+ *
+ * @param serverName the name of all nodes; null for the host of each
+ */
+record Tls(SslContext context, @Nullable String serverName, boolean verifyNames) {
+    /** A server without TLS does not reply to a handshake. This ends it before the core gives up the link without a cause. */
+    private static final long HANDSHAKE_MILLIS = 8_000;
+
+    SslHandler newHandler(Channel channel, InetSocketAddress node) {
+        // Certificates and SNI have no final dot.
+        String name = (serverName == null ? node.getHostString() : serverName).replaceFirst("\\.$", "");
+        SslHandler handler = context.newHandler(channel.alloc(), name, node.getPort());
+        SSLParameters parameters = handler.engine().getSSLParameters();
+        // Netty 4.2 verifies names by default, and 4.1 does not.
+        parameters.setEndpointIdentificationAlgorithm(verifyNames ? "HTTPS" : "");
+        // The JDK sends SNI by itself only for names with a dot.
+        if (name.matches("\\p{Alnum}([\\p{Alnum}-]{0,61}\\p{Alnum})?")) {
+            parameters.setServerNames(List.of(new SNIHostName(name)));
+        }
+        handler.engine().setSSLParameters(parameters);
+        handler.setHandshakeTimeoutMillis(HANDSHAKE_MILLIS);
+        // Commands must not leave after the core has given up their link. 0 would mean no limit.
+        handler.setCloseNotifyFlushTimeoutMillis(1);
+        return handler;
+    }
+
+    /** Returns whether one side has rejected the other, so that another attempt would end the same way. */
+    static boolean isRefusal(@Nullable Throwable cause) {
+        return cause instanceof SSLException
+                && !(cause instanceof SslHandshakeTimeoutException)
+                && !(cause instanceof SslClosedEngineException);
+    }
+}

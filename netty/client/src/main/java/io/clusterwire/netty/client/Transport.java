@@ -1,0 +1,122 @@
+package io.clusterwire.netty.client;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelConfig;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.socket.nio.NioChannelOption;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import jdk.net.ExtendedSocketOptions;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the channels of a client, all on one event loop. */
+final class Transport {
+    private static final int NEXT_ADDRESS_MILLIS = 2_000;
+    private static final int PROBES = 3;
+
+    /** Named as text, because these transports are optional. */
+    private static final List<String> NATIVE_OPTIONS =
+            List.of("io.netty.channel.epoll.EpollChannelOption#", "io.netty.channel.uring.IoUringChannelOption#");
+
+    final EventLoop loop;
+
+    private final Bootstrap template;
+    private final boolean ownsLoop;
+    private final @Nullable Tls tls;
+    private final int keepAliveSeconds;
+
+    Transport(@Nullable Bootstrap given, @Nullable Tls tls, int keepAliveSeconds) {
+        ownsLoop = given == null;
+        template = given == null ? nio() : given;
+        loop = template.config().group().next();
+        this.tls = tls;
+        this.keepAliveSeconds = keepAliveSeconds;
+    }
+
+    @SuppressWarnings("deprecation") // Its replacement in Netty 4.2 is not in 4.1.
+    private static Bootstrap nio() {
+        return new Bootstrap()
+                .group(new NioEventLoopGroup(1, new DefaultThreadFactory("clusterwire-client", true)))
+                .channel(NioSocketChannel.class);
+    }
+
+    boolean hasTls() {
+        return tls != null;
+    }
+
+    /**
+     * Starts to connect.
+     *
+     * @param node the address before it was mapped and looked up, which the certificate has to name
+     * @param hasOthers whether the node has more addresses to try
+     */
+    ChannelFuture connect(InetSocketAddress node, InetSocketAddress address, boolean hasOthers, ChannelHandler reader) {
+        Bootstrap bootstrap = template.clone(loop)
+                .option(ChannelOption.AUTO_READ, true)
+                .option(ChannelOption.ALLOW_HALF_CLOSURE, null);
+        if (hasOthers && !template.config().options().containsKey(ChannelOption.CONNECT_TIMEOUT_MILLIS)) {
+            bootstrap.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, NEXT_ADDRESS_MILLIS);
+        }
+        bootstrap.handler(new ChannelInitializer<>() {
+            @Override
+            protected void initChannel(Channel channel) {
+                try {
+                    initialize(channel, node);
+                } finally {
+                    // It also gets the exception.
+                    channel.pipeline().addLast(reader);
+                }
+            }
+
+            @Override
+            public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+                context.fireExceptionCaught(cause);
+            }
+        });
+        return bootstrap.connect(address);
+    }
+
+    private void initialize(Channel channel, InetSocketAddress node) {
+        if (keepAliveSeconds > 0) {
+            keepAlive(channel.config());
+        }
+        ChannelHandler given = template.config().handler();
+        if (given != null) {
+            channel.pipeline().addLast(given);
+        }
+        if (tls != null) {
+            channel.pipeline().addLast(tls.newHandler(channel, node));
+        }
+    }
+
+    /** A channel ignores the options of other transports. */
+    private void keepAlive(ChannelConfig config) {
+        int interval = Math.max(1, keepAliveSeconds / PROBES);
+        config.setOption(ChannelOption.SO_KEEPALIVE, true);
+        config.setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), keepAliveSeconds);
+        config.setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), interval);
+        config.setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT), PROBES);
+        for (String prefix : NATIVE_OPTIONS) {
+            config.setOption(ChannelOption.valueOf(prefix + "TCP_KEEPIDLE"), keepAliveSeconds);
+            config.setOption(ChannelOption.valueOf(prefix + "TCP_KEEPINTVL"), interval);
+            config.setOption(ChannelOption.valueOf(prefix + "TCP_KEEPCNT"), PROBES);
+        }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // This runs on the loop, which cannot wait for its own end.
+    void close() {
+        if (ownsLoop) {
+            template.config().group().shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        }
+    }
+}

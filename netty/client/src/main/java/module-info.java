@@ -1,0 +1,15 @@
+/** A client for Redis and Valkey clusters on Netty. */
+@SuppressWarnings({
+    "requires-automatic", // Netty 4.1 jars are automatic modules
+    "requires-transitive-automatic"
+})
+module io.clusterwire.netty.client {
+    requires transitive io.clusterwire.client;
+    requires transitive io.netty.handler;
+    requires transitive io.netty.transport;
+    requires io.netty.codec;
+    requires jdk.net;
+    requires static transitive org.jspecify;
+
+    exports io.clusterwire.netty.client;
+}
