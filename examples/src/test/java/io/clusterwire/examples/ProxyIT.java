@@ -1,12 +1,17 @@
 package io.clusterwire.examples;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterwire.examples.proxy.ClusterProxy;
+import io.clusterwire.resp.RespText;
 import io.clusterwire.slot.HashTag;
 import io.clusterwire.slot.SlotSet;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -93,13 +98,53 @@ class ProxyIT {
     }
 
     @Test
-    void aLostConnectionFailsOneCommand() throws IOException {
+    void aReadSurvivesALostConnection() throws IOException {
         client.set("key", "value");
         for (ServerNode node : LIVE.get().nodes()) {
             node.killClients();
         }
-        assertThatThrownBy(() -> client.get("key")).hasMessageContaining("may have been executed");
         assertThat(client.get("key")).isEqualTo("value");
+    }
+
+    @Test
+    void aClientThatDoesNotReadIsNotServedUntilItDoes() throws IOException {
+        client.set("large", "x".repeat(1 << 20));
+        try (Connection slow = new Connection(new Address("127.0.0.1", proxy.port()), Duration.ofMinutes(1))) {
+            for (int i = 0; i < 300; i++) {
+                slow.send(out -> out.command("INCR", "served").command("GET", "large"));
+            }
+            slow.flush();
+            for (int i = 0; i < 600; i++) {
+                assertThat(client.incrBy("served", 0)).isLessThan(100);
+            }
+            for (int i = 1; i <= 300; i++) {
+                assertThat(slow.receive().longValue()).isEqualTo(i);
+                assertThat(((RespText) slow.receive()).length()).isEqualTo(1 << 20);
+            }
+        }
+    }
+
+    @Test
+    void requestsBeforeTheEndOfInputOrAnErrorAreAnswered() throws IOException {
+        assertThat(exchange("INCR a\r\nINCR a\r\n")).isEqualTo(":1\r\n:2\r\n");
+        assertThat(exchange("INCR a\r\n*x\r\nINCR a\r\n"))
+                .startsWith(":3\r\n-ERR ")
+                .endsWith(" at byte 8\r\n");
+    }
+
+    @Test
+    void connectedClientsAreServedAfterClose() throws IOException {
+        proxy.close();
+        assertThat(client.incr("a")).isEqualTo(1);
+    }
+
+    private String exchange(String requests) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), proxy.port())) {
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            socket.getOutputStream().write(requests.getBytes(UTF_8));
+            socket.shutdownOutput();
+            return new String(socket.getInputStream().readAllBytes(), UTF_8);
+        }
     }
 
     @Test

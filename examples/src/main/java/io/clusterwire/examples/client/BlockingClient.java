@@ -117,7 +117,7 @@ public final class BlockingClient implements AutoCloseable {
                 update(() -> core.received(link, in, now()));
             }
         } catch (IOException e) {
-            // Reported to the core below.
+            update(() -> core.closed(link, e, now()));
         } finally {
             connection.output.add(Unpooled.EMPTY_BUFFER);
             update(() -> {

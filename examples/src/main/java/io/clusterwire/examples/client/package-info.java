@@ -1,4 +1,4 @@
-/** Two hosts for {@link io.clusterwire.client.ClientCore}: one on a Netty event loop, one on blocking sockets. */
+/** The published client on an event loop of the application, and a host of {@link io.clusterwire.client.ClientCore} on blocking sockets. */
 @NullMarked
 package io.clusterwire.examples.client;
 

@@ -1,4 +1,4 @@
-/** A proxy for clients that do not support clusters, built on the decisions of {@code io.clusterwire.client}. */
+/** A proxy for clients that do not support clusters, built on the RESP handlers and the cluster client. */
 @NullMarked
 package io.clusterwire.examples.proxy;
 
