@@ -71,7 +71,7 @@ class CommandEffectsTest extends TestNode {
                         4,
                         "FAILOVER TAKEOVER",
                         (node, slots) -> node.failover(Failover.TAKEOVER, NOW),
-                        "SAVE durably, REPLICATE, CHANGED, PONG"),
+                        "SAVE durably, REPLICATE, CHANGED, PONG, PING"),
                 of(0, "RESET of a primary", (node, slots) -> node.reset(false, NOW), "SAVE durably, CHANGED, CLOSE"),
                 of(
                         3,
@@ -133,7 +133,7 @@ class CommandEffectsTest extends TestNode {
         events();
         core.commands().failover(Failover.TAKEOVER, NOW);
         assertThat(core.state().configEpoch()).isEqualTo(3);
-        assertThat(String.join(", ", events())).isEqualTo("SAVE durably, REPLICATE, CHANGED, PONG");
+        assertThat(String.join(", ", events())).isEqualTo("SAVE durably, REPLICATE, CHANGED, PONG, PING");
     }
 
     @Test

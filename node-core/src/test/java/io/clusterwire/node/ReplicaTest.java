@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.MessageFlags;
 import io.clusterwire.node.NodeCommands.Failover;
+import io.clusterwire.node.internal.state.Link;
 import io.clusterwire.node.internal.wire.Frame;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a replica does when an operator or its shard changes its role. The node is the replica of node 0. */
 class ReplicaTest extends TestNode {
@@ -65,5 +68,48 @@ class ReplicaTest extends TestNode {
         assertThat(core.replicatedSlotCommands().setOwner(6000, id(5), now)).isNull();
         assertThat(core.state().migratingTo(6000)).isNull();
         assertThat(core.state().owner(6000)).as("not a replica").isEqualTo(id(1));
+    }
+
+    /** The old primary votes until it hears of its successor. */
+    @ParameterizedTest
+    @CsvSource({"nothing, false", "steps down, true", "disconnects, true", "fails, true"})
+    void shouldNotVoteBesideItsPredecessor(String news, boolean votes) {
+        Link link = connect(0);
+        core.commands().failover(Failover.TAKEOVER, now);
+        assertThat(events()).endsWith("PONG", "PING");
+        switch (news) {
+            case "steps down" -> follow(0, 3);
+            case "disconnects" -> core.closed(link.number, now);
+            case "fails" -> fail(0);
+            default -> {}
+        }
+        assertThat(requestVote(4)).isEqualTo(votes);
+    }
+
+    /** A node that requests votes in an epoch has not voted in it. */
+    @ParameterizedTest
+    @CsvSource({"4, false", "0, true"})
+    void shouldNotVoteInTheLastEpochOfItsPredecessor(int candidate, boolean votes) {
+        connect(0);
+        core.commands().failover(Failover.TAKEOVER, now);
+        pong(0, pong -> pong.currentEpoch = 5);
+        follow(0, 3);
+        receive(
+                BusMessageType.FAILOVER_AUTH_REQUEST,
+                candidate,
+                request -> request.messageFlags = MessageFlags.FORCEACK);
+        assertThat(core.state().lastVoteEpoch() == 5).isEqualTo(votes);
+    }
+
+    @Test
+    void shouldCountOneVoteOfAShard() {
+        pong(1, pong -> pong.currentEpoch = 4);
+        core.commands().failover(Failover.FORCE, now);
+        receive(frame(BusMessageType.FAILOVER_AUTH_ACK, 1));
+        follow(1, 4);
+        receive(frame(BusMessageType.FAILOVER_AUTH_ACK, 4));
+        assertThat(core.state().primary()).isNotNull();
+        receive(frame(BusMessageType.FAILOVER_AUTH_ACK, 2));
+        assertThat(core.state().primary()).isNull();
     }
 }

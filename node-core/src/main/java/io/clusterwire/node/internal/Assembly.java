@@ -90,7 +90,8 @@ public final class Assembly {
         Election election = new Election(settings, clock, random, events, table, epochs, progress, serving, outbox);
         ManualFailover manualFailover = new ManualFailover(settings, clock, events, table, progress, outbox, heartbeat);
         ReplicaMigration migration = new ReplicaMigration(settings, clock, table, serving);
-        role = new OwnRole(saves, events, table, openSlots, owners, progress, election, manualFailover, migration);
+        role = new OwnRole(
+                saves, events, table, openSlots, owners, progress, voter, election, manualFailover, migration);
 
         handler = new FrameHandler(
                 clock,

@@ -238,6 +238,7 @@ public final class Election {
     private boolean count() {
         if (voters.size() >= serving.majority()) {
             voters.removeIf(KnownNode::isRemoved);
+            voters.removeIf(this::hasVotingSuccessor);
         }
         if (voters.size() < serving.majority()) {
             return false;
@@ -247,6 +248,11 @@ public final class Election {
         }
         notice("won");
         return true;
+    }
+
+    /** A shard has one vote, also if its primary was replaced during the election. */
+    private boolean hasVotingSuccessor(KnownNode old) {
+        return !old.isVoter() && voters.stream().anyMatch(other -> other.isVoter() && other.isInShardOf(old));
     }
 
     /** Ends the election, so that the next one can start at once. Returns false if old votes are to count again. */

@@ -21,6 +21,7 @@ public final class OwnRole {
     private final OpenSlots openSlots;
     private final SlotOwners owners;
     private final ReplicationProgress progress;
+    private final Voter voter;
     private final Election election;
     private final ManualFailover manualFailover;
     private final ReplicaMigration migration;
@@ -32,6 +33,7 @@ public final class OwnRole {
             OpenSlots openSlots,
             SlotOwners owners,
             ReplicationProgress progress,
+            Voter voter,
             Election election,
             ManualFailover manualFailover,
             ReplicaMigration migration) {
@@ -41,6 +43,7 @@ public final class OwnRole {
         this.openSlots = openSlots;
         this.owners = owners;
         this.progress = progress;
+        this.voter = voter;
         this.election = election;
         this.manualFailover = manualFailover;
         this.migration = migration;
@@ -48,6 +51,7 @@ public final class OwnRole {
 
     /** Performs the steps of a failover that have become possible. */
     public void step() {
+        voter.step();
         if (manualFailover.step()) {
             election.reset();
         }
@@ -124,6 +128,7 @@ public final class OwnRole {
         becomePrimary();
         if (old != null) {
             owners.assign(old.slots(), table.self());
+            voter.succeed(old);
         }
     }
 

@@ -1,11 +1,13 @@
 package io.clusterwire.node.internal.failover;
 
+import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.MessageFlags;
 import io.clusterwire.node.internal.host.Clock;
 import io.clusterwire.node.internal.host.HostEvents;
 import io.clusterwire.node.internal.membership.SlotClaims;
 import io.clusterwire.node.internal.state.Epochs;
 import io.clusterwire.node.internal.state.KnownNode;
+import io.clusterwire.node.internal.state.Link;
 import io.clusterwire.node.internal.state.NodeTable;
 import io.clusterwire.node.internal.state.ReleaseRules;
 import io.clusterwire.node.internal.state.ServingState;
@@ -24,6 +26,15 @@ public final class Voter {
     private final ServingState serving;
     private final Outbox outbox;
     private final SlotClaims claims;
+
+    /** The primary that this core has replaced. It votes for the shard until it learns of that. */
+    private @Nullable KnownNode predecessor;
+
+    private boolean awaitsPredecessor;
+    private long succeeded;
+
+    /** The last epoch in which the predecessor can have voted. */
+    private long inheritedEpoch;
 
     public Voter(
             Settings settings,
@@ -44,11 +55,35 @@ public final class Voter {
         this.claims = claims;
     }
 
+    /** Called when this core has replaced a primary. If both voted in one epoch, two candidates could get a majority. */
+    void succeed(KnownNode old) {
+        predecessor = old;
+        succeeded = clock.now();
+        awaitsPredecessor = true;
+        inheritedEpoch = epochs.current();
+        // Not every release announces that it has become a replica.
+        outbox.send(old.outbound(), BusMessageType.PING);
+    }
+
+    /** Ends the wait when the predecessor has stepped down, or cannot be reached: the cluster then needs this vote. */
+    void step() {
+        if (awaitsPredecessor && predecessor != null) {
+            Link link = predecessor.outbound();
+            if (link == null || !link.isConnected() || predecessor.is(KnownNode.SUSPECTED_OR_FAILED)) {
+                awaitsPredecessor = false;
+            } else if (predecessor.isReplica() || clock.now() - succeeded > settings.nodeTimeout) {
+                awaitsPredecessor = false;
+                inheritedEpoch = epochs.current();
+            }
+        }
+    }
+
     /** Handles a request for a vote. The requester gets no refusal, only an UPDATE if its view of the slots is old. */
     public void requested(KnownNode requester, Frame frame) {
         if (!table.self().isVoter()) {
             return;
         }
+        step();
         String refusal = refusal(requester, frame);
         if (refusal == null && claims.correct(requester, frame)) {
             refusal = "it claims a slot whose owner has a greater config epoch";
@@ -72,6 +107,12 @@ public final class Voter {
         }
         if (epochs.lastVote() == epochs.current()) {
             return "this node has voted in this epoch";
+        }
+        if (predecessor != null
+                && !predecessor.isRemoved()
+                && requester != predecessor
+                && (awaitsPredecessor || epochs.current() == inheritedEpoch)) {
+            return "the primary that this node has replaced can have voted in this epoch";
         }
         if (!requester.isReplica() || primary == null) {
             return "it is not a replica of a known primary";

@@ -197,9 +197,9 @@ public final class KnownNode {
 
     public void shard(@Nullable NodeId newShard) {
         if (!Objects.equals(shard, newShard)) {
-            shard = newShard;
             table.changed();
         }
+        shard = newShard; // one object for all nodes of the shard
     }
 
     public void texts(Announcements announcements) {

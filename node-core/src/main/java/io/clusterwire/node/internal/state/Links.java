@@ -12,6 +12,9 @@ public final class Links {
     private final CheckSchedule schedule;
     private @Nullable Link[] byNumber = new Link[8];
     private final BitSet used = new BitSet();
+
+    /** No lower number is free. */
+    private int firstFree;
     /** Connections that the host is to open or to close. */
     private final ArrayDeque<Link> changed = new ArrayDeque<>();
 
@@ -37,7 +40,8 @@ public final class Links {
     }
 
     private Link add(boolean inbound, String remoteHost, String localHost) {
-        int number = used.nextClearBit(0);
+        int number = used.nextClearBit(firstFree);
+        firstFree = number + 1;
         used.set(number);
         Link link = new Link(number, inbound, remoteHost, localHost, clock.now());
         if (number == byNumber.length) {
@@ -91,6 +95,7 @@ public final class Links {
     private void free(Link link) {
         byNumber[link.number] = null;
         used.clear(link.number);
+        firstFree = Math.min(firstFree, link.number);
     }
 
     private void detach(Link link) {

@@ -36,6 +36,10 @@ public final class NodeTable {
     private final Clock clock;
     private @Nullable KnownNode self;
     private int version;
+
+    /** Number of nodes with a known primary. */
+    private int replicaCount;
+
     private boolean announces;
 
     // The replica that the present input has promoted, and its old primary. Without shard ids, nothing else relates
@@ -89,6 +93,10 @@ public final class NodeTable {
 
     public int size() {
         return size;
+    }
+
+    boolean hasReplicas() {
+        return replicaCount > 0;
     }
 
     public boolean isFull() {
@@ -214,6 +222,7 @@ public final class NodeTable {
         removePrimary(member);
         for (KnownNode replica : member.replicas()) {
             replica.primary(null);
+            replicaCount--;
         }
         byIndex[member.index] = null;
         ids[member.index] = NOBODY;
@@ -256,6 +265,7 @@ public final class NodeTable {
         primary.replicas(replicas);
         primary.change(0, NodeFlags.MIGRATE_TO);
         replica.primary(primary);
+        replicaCount++;
         changed();
     }
 
@@ -265,6 +275,7 @@ public final class NodeTable {
             return;
         }
         replica.primary(null);
+        replicaCount--;
         primary.replicas(Arrays.stream(primary.replicas())
                 .filter(each -> each != replica)
                 .toArray(KnownNode[]::new));

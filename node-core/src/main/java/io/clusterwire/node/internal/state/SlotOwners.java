@@ -100,23 +100,13 @@ public final class SlotOwners {
             released.clear(slot);
         }
         if (to != null) {
-            if (to.slots().isEmpty() && anyoneHasReplicas()) {
+            if (to.slots().isEmpty() && table.hasReplicas()) {
                 to.change(0, NodeFlags.MIGRATE_TO);
             }
             to.slots(to.slots().isEmpty() ? slots : to.slots().union(slots));
         }
         table.changed();
         events.changed();
-    }
-
-    private boolean anyoneHasReplicas() {
-        for (int i = table.end() - 1; i >= 0; i--) {
-            KnownNode member = (table.flags(i) & NodeFlags.SLAVE) == 0 ? null : table.at(i);
-            if (member != null && member.primary() != null) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** Returns whether a node owns exactly these slots. If so, it keeps this object, which the cores of a process share. */
