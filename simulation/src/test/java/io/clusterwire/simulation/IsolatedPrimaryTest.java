@@ -18,6 +18,8 @@ class IsolatedPrimaryTest {
                 .filter(seed -> hasTwoPrimaries(ServerVersion.parse(release), nodeTimeout, seed))
                 .count();
 
+        System.out.println(
+                release + ", node timeout " + nodeTimeout + ": two primaries in " + runs + " of " + RUNS + " runs");
         assertThat(runs).isBetween((long) min, (long) max);
     }
 
