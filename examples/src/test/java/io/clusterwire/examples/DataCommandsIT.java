@@ -3,16 +3,16 @@ package io.clusterwire.examples;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.examples.node.data.DataCommands;
-import io.clusterwire.examples.node.data.Entry;
-import io.clusterwire.examples.node.data.Keyspace;
-import io.clusterwire.examples.node.data.Payload;
 import io.clusterwire.resp.RespScalar;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespType;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespValueReader;
 import io.clusterwire.resp.RespWriter;
+import io.clusterwire.testkit.internal.data.DataCommands;
+import io.clusterwire.testkit.internal.data.Entry;
+import io.clusterwire.testkit.internal.data.Keyspace;
+import io.clusterwire.testkit.internal.data.Payload;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
@@ -41,6 +41,8 @@ class DataCommandsIT {
             "set K V | nx xx get keepttl ex:T px:T exat:A pxat:P",
             "set K V | nx xx get keepttl ex:T px:T exat:A pxat:P",
             "set K N",
+            "set K V ifeq V | get",
+            "set K V ifne V | get",
             "setnx K V",
             "setex K T V",
             "psetex K T V",
@@ -155,6 +157,7 @@ class DataCommandsIT {
     @Test
     void repliesAreThoseOfServerInBothProtocols() throws IOException {
         LIVE.assumeRelease(7, 0);
+        commands.release(LIVE.get().node(0).version());
         List<String> differences = new ArrayList<>();
         for (int protocol = 2; protocol <= 3; protocol++) {
             try (Connection server = LIVE.get().node(0).connect()) {

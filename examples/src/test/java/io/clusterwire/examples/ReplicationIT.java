@@ -3,17 +3,17 @@ package io.clusterwire.examples;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.examples.node.data.DataCommands;
-import io.clusterwire.examples.node.data.Entry;
-import io.clusterwire.examples.node.data.Keyspace;
-import io.clusterwire.examples.node.replication.PrimaryLink;
-import io.clusterwire.examples.node.replication.ReplicaFeed;
-import io.clusterwire.examples.node.replication.ReplicationStream;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.resp.RespRequestReader;
 import io.clusterwire.resp.RespScalar;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespWriter;
+import io.clusterwire.testkit.internal.data.DataCommands;
+import io.clusterwire.testkit.internal.data.Entry;
+import io.clusterwire.testkit.internal.data.Keyspace;
+import io.clusterwire.testkit.internal.replication.PrimaryLink;
+import io.clusterwire.testkit.internal.replication.ReplicaFeed;
+import io.clusterwire.testkit.internal.replication.ReplicationStream;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -176,7 +177,7 @@ class ReplicationIT {
                 byte[][] arguments = reader.copyArguments(in);
                 switch (new String(arguments[0], ISO_8859_1).toLowerCase(Locale.ROOT)) {
                     case "ping" -> reply.simpleString("PONG");
-                    case "psync" -> feed.synchronize(arguments, reply);
+                    case "psync" -> feed.synchronize(arguments, Map.of(), reply);
                     default -> feed.configure(arguments, System.currentTimeMillis(), reply);
                 }
             }

@@ -19,6 +19,7 @@ public final class RequestRouter {
 
     private final NodeState state;
     private final SlotKeys stored;
+    private final boolean unsubscribesAnywhere;
 
     /**
      * Creates a router.
@@ -29,6 +30,7 @@ public final class RequestRouter {
     public RequestRouter(NodeCore core, SlotKeys keys) {
         state = core.state();
         stored = keys;
+        unsubscribesAnywhere = core.options().version().isRedis(8, 8);
     }
 
     /**
@@ -54,7 +56,9 @@ public final class RequestRouter {
     public @Nullable String refusal(CommandCursor command, ClientView client, boolean asking, boolean readOnly) {
         CommandInfo info = command.info();
         boolean isWrite = isWrite(command);
-        if (info == null || command.keyCount() <= 0) {
+        if (info == null
+                || command.keyCount() <= 0
+                || (unsubscribesAnywhere && info.name().equals("sunsubscribe"))) {
             return withoutKeys(isWrite);
         }
         int slot = slot(command, 0);

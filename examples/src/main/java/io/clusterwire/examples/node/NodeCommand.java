@@ -3,12 +3,14 @@ package io.clusterwire.examples.node;
 import io.clusterwire.bus.ExtensionType;
 import io.clusterwire.examples.Address;
 import io.clusterwire.examples.Connection;
+import io.clusterwire.netty.node.NettyNode;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.nodes.ServerVersion;
+import io.clusterwire.testkit.internal.node.JavaNode;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -83,24 +85,33 @@ public final class NodeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        NodeOptions options = NodeOptions.of(version()).nodeTimeout(nodeTimeout);
-        options = hostname == null ? options : options.announce(ExtensionType.HOSTNAME, hostname);
+        NodeOptions options = NodeOptions.of(version())
+                .nodeTimeout(nodeTimeout)
+                .announce(ExtensionType.HOSTNAME, hostname == null ? "" : hostname);
         InetAddress local = InetAddress.getByName(host);
-        InetSocketAddress address = new InetSocketAddress(local, port == 0 ? Ports.free(local, 1) : port);
-        try (NodeHost node = NodeHost.start(address, options, null, folder)) {
-            Runtime.getRuntime()
-                    .addShutdownHook(
-                            new Thread(node::close)); // SIGTERM and Ctrl+C end the JVM without the end of this block.
-            node.password(password);
-            say("node " + node.view().myself().orElseThrow().id() + " at " + host + ":" + address.getPort() + ", like "
+        try (JavaNode node = JavaNode.bind(
+                folder,
+                builder -> builder.host(local).port(port).options(options).password(password))) {
+            node.log().printTo(spec.commandLine().getErr()::println);
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node)));
+            NettyNode started = node.start(null).host();
+            say("node " + started.id() + " at " + host + ":" + started.address().getPort() + ", like "
                     + options.version());
             if (meet != null) {
-                String ip = InetAddress.getByName(meet.host()).getHostAddress();
-                node.meet(ip, meet.port(), Ports.bus(meet.port()));
+                started.meet(meet.host(), meet.port());
             }
-            node.awaitEnd();
+            new NodeHost(node).awaitEnd();
         }
         return 0;
+    }
+
+    /** SIGTERM and Ctrl+C. A shutdown hook can change the exit status only by halting. */
+    private static void stop(JavaNode node) {
+        try {
+            node.close();
+        } catch (UncheckedIOException e) {
+            Runtime.getRuntime().halt(1); // The node has logged the cause.
+        }
     }
 
     private ServerVersion version() throws IOException {
@@ -111,6 +122,9 @@ public final class NodeCommand implements Callable<Integer> {
             return LocalCluster.DEFAULTS.version();
         }
         try (Connection connection = new Connection(meet, ASK_LIMIT)) {
+            if (!password.isEmpty()) {
+                connection.text("AUTH", "default", password);
+            }
             return connection.version();
         }
     }

@@ -4,23 +4,24 @@ import io.clusterwire.node.NodeCore;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.NodeId;
+import io.clusterwire.testkit.internal.node.JavaNode;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that stores string keys, in a cluster of Java nodes, of real servers, or of both. It has one thread, in which {@link NodeRuntime} does the work; the
- * methods of this class may be called from any other.
+ * A node that stores string keys, in a cluster of Java nodes, of real servers, or of both. It has a thread of its own. Thread-safe.
  */
 public final class NodeHost implements AutoCloseable {
-    private final NodeRuntime runtime;
+    final JavaNode node;
 
-    private NodeHost(NodeRuntime runtime) {
-        this.runtime = runtime;
+    NodeHost(JavaNode node) {
+        this.node = node;
     }
 
     /**
@@ -36,27 +37,12 @@ public final class NodeHost implements AutoCloseable {
     public static NodeHost start(
             InetSocketAddress address, NodeOptions options, @Nullable ClusterView cluster, @Nullable Path folder)
             throws IOException {
-        NodeHost node = listen(address, options, cluster, folder);
-        node.begin();
-        return node;
-    }
-
-    /** Opens both ports. The node does nothing before {@link #begin}. */
-    static NodeHost listen(
-            InetSocketAddress address, NodeOptions options, @Nullable ClusterView cluster, @Nullable Path folder)
-            throws IOException {
-        NodeRuntime runtime = new NodeRuntime(address, options, cluster, new NodeFiles(folder));
-        try {
-            runtime.listen();
-            return new NodeHost(runtime);
-        } catch (IOException e) {
-            runtime.end();
-            throw e;
-        }
-    }
-
-    void begin() {
-        runtime.begin();
+        return new NodeHost(JavaNode.bind(
+                        folder,
+                        builder -> builder.host(address.getAddress())
+                                .port(address.getPort())
+                                .options(options))
+                .start(cluster));
     }
 
     /**
@@ -76,7 +62,7 @@ public final class NodeHost implements AutoCloseable {
 
     /** {@return where clients connect} */
     public InetSocketAddress address() {
-        return runtime.address;
+        return node.host().address();
     }
 
     /**
@@ -86,11 +72,7 @@ public final class NodeHost implements AutoCloseable {
      * @return what it returns
      */
     public <T extends @Nullable Object> T call(Function<NodeCore, T> use) {
-        return submit(() -> {
-            T result = use.apply(runtime.core);
-            runtime.handleEvents();
-            return result;
-        });
+        return node.host().call(use);
     }
 
     /**
@@ -102,7 +84,8 @@ public final class NodeHost implements AutoCloseable {
      * @throws IllegalArgumentException if that is not an address
      */
     public void meet(String ip, int port, int busPort) {
-        String refusal = this.<@Nullable String>call(used -> used.commands().meet(ip, port, busPort, runtime.now()));
+        String refusal = this.<@Nullable String>call(
+                used -> used.commands().meet(ip, port, busPort, System.currentTimeMillis()));
         if (refusal != null) {
             throw new IllegalArgumentException(refusal);
         }
@@ -114,10 +97,7 @@ public final class NodeHost implements AutoCloseable {
      * @param password the password; empty for none
      */
     public void password(String password) {
-        submit(() -> {
-            runtime.settings.password(password);
-            return true;
-        });
+        node.host().password(password);
     }
 
     /** {@return the cluster as this node sees it} */
@@ -132,40 +112,26 @@ public final class NodeHost implements AutoCloseable {
 
     /** {@return false after {@link #kill}, {@link #close} or the command SHUTDOWN} */
     public boolean isRunning() {
-        return !runtime.isEnding();
+        return node.host().isRunning();
     }
 
-    /** {@return the replication offset; -1 for a replica without a connection to its primary} */
-    long replicationOffset() {
-        return submit(runtime::replicationOffset);
-    }
-
-    /** Waits until the node has ended, after {@link #close} or the command SHUTDOWN. */
+    /** Waits until the node has ended, after {@link #close} or the command SHUTDOWN. Throws {@link IllegalStateException} if a file could not be written. */
     public void awaitEnd() throws InterruptedException {
-        runtime.network.end().sync();
-    }
-
-    private <T extends @Nullable Object> T submit(Callable<T> task) {
-        return runtime.loop.submit(task).syncUninterruptibly().getNow();
+        try {
+            node.host().ended().get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e.getMessage(), e.getCause());
+        }
     }
 
     /** Ends the node at once, as a crash does: the data are not saved. */
     public void kill() {
-        runtime.end();
+        node.kill();
     }
 
-    /** Saves the data and ends the node: closes both ports and all connections. */
+    /** Waits for the replicas, closes all connections and saves the data. Throws {@link UncheckedIOException} if it cannot be saved. */
     @Override
     public void close() {
-        if (isRunning()) {
-            runtime.loop
-                    .submit(() -> {
-                        runtime.saveData();
-                        return true;
-                    })
-                    .awaitUninterruptibly();
-            kill();
-        }
-        runtime.network.end().awaitUninterruptibly();
+        node.close();
     }
 }

@@ -174,8 +174,8 @@ class ClientPortTest {
     @Test
     void shouldRefuseUnknownCommandsInTheWordsOfServers() throws IOException {
         try (Connection connection = connect(0, 2)) {
-            assertThat(connection.call("LPUSH", "a", "b"))
-                    .isEqualTo(RespText.error("ERR unknown command 'LPUSH', with args beginning with: 'a' 'b' "));
+            assertThat(connection.call("NOSUCH", "a", "b"))
+                    .isEqualTo(RespText.error("ERR unknown command 'NOSUCH', with args beginning with: 'a' 'b' "));
             assertThat(connection.call("CLUSTER", "NOSUCH"))
                     .isEqualTo(RespText.error("ERR unknown subcommand 'NOSUCH'. Try CLUSTER HELP."));
             assertThat(connection.call("GET"))

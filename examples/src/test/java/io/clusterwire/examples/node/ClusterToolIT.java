@@ -9,20 +9,22 @@ import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.slot.HashTag;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
+import io.clusterwire.testing.Programs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Operates a cluster with {@code redis-cli --cluster}. The property {@code live.cli} is the path of the program. */
-@EnabledIfSystemProperty(named = "live.cli", matches = ".+")
+/** Operates a cluster with {@code redis-cli --cluster}. */
+@ExtendWith(MixedNodes.class)
 class ClusterToolIT {
     private static final int KEYS = 600;
 
     @Test
     void createMoveAddRepairAndRemove() throws Exception {
+        Programs.cli();
         try (EmbeddedCluster cluster = EmbeddedCluster.unformed(7, Map.of("cluster-node-timeout", "5000"))) {
             List<ServerNode> nodes = cluster.nodes();
             List<String> create = new ArrayList<>(List.of("create"));
@@ -92,7 +94,7 @@ class ClusterToolIT {
     }
 
     private static void run(String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(List.of(System.getProperty("live.cli"), "--cluster"));
+        List<String> command = new ArrayList<>(List.of(Programs.cli().toString(), "--cluster"));
         command.addAll(List.of(arguments));
         command.add("--cluster-yes");
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();

@@ -13,11 +13,13 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Scenarios of the servers' own tests with five primaries and five replicas. Runs if the property {@code live.server} names Java nodes, alone or among servers. */
-@EnabledIfSystemProperty(named = "live.server", matches = ".*java.*")
+/** Scenarios of the servers' own tests with five primaries and five replicas. */
+@Tag("long")
+@ExtendWith(MixedNodes.class)
 class FailoverScenariosIT {
     private static Scene scene;
 

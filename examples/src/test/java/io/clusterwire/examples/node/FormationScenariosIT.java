@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Scenarios of the servers' own tests in which nodes meet, leave, and are too few for a majority. Runs as {@link FailoverScenariosIT}. */
-@EnabledIfSystemProperty(named = "live.server", matches = ".*java.*")
+/** Scenarios of the servers' own tests in which nodes meet, leave, and are too few for a majority. */
+@Tag("long")
+@ExtendWith(MixedNodes.class)
 class FormationScenariosIT {
 
     @Test

@@ -8,19 +8,27 @@ import io.clusterwire.bus.BusReceiver;
 import io.clusterwire.bus.BusVerdict;
 import io.clusterwire.bus.GossipEntry;
 import io.clusterwire.bus.PingExtension;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -47,22 +55,34 @@ final class FrameTap implements AutoCloseable {
 
     private final List<Heard> heard = new CopyOnWriteArrayList<>();
     private final List<String> bad = new CopyOnWriteArrayList<>();
-    private final Network network;
+
+    @SuppressWarnings("deprecation") // The group that both Netty lines have.
+    private final EventLoopGroup loop = new NioEventLoopGroup(1);
+
     private final int port;
 
     /** Relays connections to a bus port. */
     FrameTap(int busPort) throws IOException {
         InetAddress host = InetAddress.getLoopbackAddress();
         port = Ports.free(host, 1);
-        InetSocketAddress address = new InetSocketAddress(host, port);
-        network = new Network(address);
-        network.listen(address, caller -> {
-            caller.config().setAutoRead(false); // Until the other connection is made.
-            network.connect(new InetSocketAddress(host, busPort), callee -> {
-                callee.pipeline().addLast(new Side(caller, "<"));
-                caller.pipeline().addLast(new Side(callee, ">"));
-            });
-        });
+        new ServerBootstrap()
+                .group(loop)
+                .channel(NioServerSocketChannel.class)
+                .childOption(ChannelOption.AUTO_READ, false) // Until the other connection is made.
+                .childHandler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel caller) {
+                        Channel callee = new Bootstrap()
+                                .group(loop)
+                                .channel(NioSocketChannel.class)
+                                .handler(new Side(caller, "<"))
+                                .connect(host, busPort)
+                                .channel();
+                        caller.pipeline().addLast(new Side(callee, ">"));
+                    }
+                })
+                .bind(host, port)
+                .syncUninterruptibly();
     }
 
     int port() {
@@ -212,6 +232,6 @@ final class FrameTap implements AutoCloseable {
 
     @Override
     public void close() {
-        network.close();
+        loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
     }
 }

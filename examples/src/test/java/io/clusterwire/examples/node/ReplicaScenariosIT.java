@@ -11,11 +11,13 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Scenarios of the servers' own tests with three primaries and six replicas. Runs as {@link FailoverScenariosIT}. */
-@EnabledIfSystemProperty(named = "live.server", matches = ".*java.*")
+/** Scenarios of the servers' own tests with three primaries and six replicas. */
+@Tag("long")
+@ExtendWith(MixedNodes.class)
 class ReplicaScenariosIT {
     /** The better replica starts its election a fifteenth of this earlier: enough on a busy machine. */
     private static final long NODE_TIMEOUT = 15_000;

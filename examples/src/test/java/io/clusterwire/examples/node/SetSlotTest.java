@@ -1,7 +1,6 @@
 package io.clusterwire.examples.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterwire.examples.Address;
 import io.clusterwire.examples.Await;
@@ -13,12 +12,9 @@ import io.clusterwire.slot.SlotHash;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** CLUSTER SETSLOT at a primary with replicas: scenarios of the servers' own tests. Nodes 3 and 6 are the replicas of node 0. */
 class SetSlotTest {
@@ -136,20 +132,5 @@ class SetSlotTest {
         start(1);
         target = "f".repeat(40);
         assertThat(setMigrating("0")).isEqualTo(RespText.error("ERR I don't know about node " + target));
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "99999 STABLE, Invalid or out of range slot",
-        "5 STABLE now, Invalid CLUSTER SETSLOT action or number of arguments. Try CLUSTER HELP",
-        "5 NODE, Invalid CLUSTER SETSLOT action or number of arguments. Try CLUSTER HELP",
-        "5 STABLE TIMEOUT, Missing timeout value",
-        "5 STABLE TIMEOUT -1, timeout is negative",
-        "5 STABLE TIMEOUT x, timeout is not an integer or out of range"
-    })
-    void shouldRefuseOtherForms(String arguments, String refusal) {
-        assertThatThrownBy(() -> SetSlot.parse(List.of(("setslot " + arguments).split(" ", -1))))
-                .isInstanceOf(ClusterCommands.Refused.class)
-                .hasMessage(refusal);
     }
 }

@@ -85,6 +85,10 @@ final class BusPort {
         if (link == null) {
             core.closed(core.link(), Member.now());
         } else {
+            log.line(
+                    link.channel.isActive() ? Level.INFO : Level.DEBUG,
+                    "closes the bus connection with " + NodeLog.text(link.channel.remoteAddress()) + ": "
+                            + core.closeReason());
             Network.abort(link.channel);
         }
     }

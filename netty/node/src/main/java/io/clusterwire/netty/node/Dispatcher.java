@@ -32,6 +32,7 @@ final class Dispatcher {
             "ping",
             "quit",
             "reset");
+    private static final String NO_AUTH = "NOAUTH Authentication required.";
     private static final int MAX_QUOTED = 128;
 
     private final Member member;
@@ -114,12 +115,12 @@ final class Dispatcher {
         return true;
     }
 
-    private static void refuse(Request request, String refusal) {
+    private void refuse(Request request, String refusal) {
         ClientConnection client = request.client;
         if (request.name().equals("exec")) {
             client.transaction.discard();
         }
-        client.transaction.fail();
+        client.transaction.fail(version.isValkey(8, 0));
         client.session.isAsking &= client.transaction.isOpen();
         client.error(refusal);
     }
@@ -128,6 +129,11 @@ final class Dispatcher {
     private @Nullable String refusal(Request request, CommandCatalog.@Nullable Entry entry) {
         ClientConnection client = request.client;
         String name = request.name();
+        List<String> flags = entry == null ? List.of() : entry.description().flags();
+        boolean isLockedOut = client.needsPassword() && !flags.contains("no_auth");
+        if (isLockedOut && version.isValkey(9, 0)) {
+            return NO_AUTH; // Others report an unknown command first.
+        }
         if (entry == null && (catalog.isComplete() || name.contains("|"))) {
             return unknown(request);
         }
@@ -137,9 +143,8 @@ final class Dispatcher {
                 : !entry.description().allows(request.size())) {
             return request.wrongArity();
         }
-        List<String> flags = entry == null ? List.of() : entry.description().flags();
-        if (client.needsPassword() && !flags.contains("no_auth")) {
-            return "NOAUTH Authentication required.";
+        if (isLockedOut) {
+            return NO_AUTH;
         }
         if (client.transaction.isOpen()) {
             boolean isNested = version.isValkey(8, 0) && (name.equals("multi") || name.equals("watch"));

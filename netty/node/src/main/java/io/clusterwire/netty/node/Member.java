@@ -4,6 +4,7 @@ import io.clusterwire.node.NodeCore;
 import io.clusterwire.node.NodeCore.Event;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.node.NodeState;
+import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
@@ -46,7 +47,8 @@ final class Member {
 
     private boolean hasCopy;
     private boolean wasServing;
-    private @Nullable NodeId followed;
+    /** The role as the store was last told it. */
+    private String role = "";
 
     Member(
             NodeOptions options,
@@ -172,6 +174,9 @@ final class Member {
                 default -> {}
             }
         }
+        for (String notice = core.nextNotice(); notice != null; notice = core.nextNotice()) {
+            log.line(Level.INFO, notice);
+        }
         isBusy = false;
         schedule();
     }
@@ -208,15 +213,18 @@ final class Member {
     }
 
     private void follow() {
-        NodeId primary = core.state().primary();
-        if (!Objects.equals(primary, followed)) {
-            log.line(Level.INFO, primary == null ? "is a primary" : "is a replica of " + primary);
-            written.set(0, SlotHash.SLOT_COUNT); // Replication adds keys without requests.
+        NodeId id = core.state().primary();
+        ClusterNode primary = id == null ? null : core.state().view().node(id).orElseThrow();
+        String current =
+                primary == null ? "a primary" : "a replica of " + id + " at " + primary.host() + ":" + primary.port();
+        if (current.equals(role)) {
+            return;
         }
-        followed = primary;
+        role = current;
+        log.line(Level.INFO, "is " + role);
+        written.set(0, SlotHash.SLOT_COUNT); // Replication adds keys without requests.
         if (store instanceof ReplicatingStore copy) {
-            copy.follow(
-                    primary == null ? null : core.state().view().node(primary).orElseThrow());
+            copy.follow(primary);
         } else if (primary != null) {
             log.line(
                     Level.WARNING,
@@ -226,9 +234,7 @@ final class Member {
     }
 
     private void changed() {
-        if (!Objects.equals(core.state().primary(), followed)) {
-            follow();
-        }
+        follow();
         if (wasServing != core.state().isServing()) {
             wasServing = !wasServing;
             log.line(Level.INFO, "cluster state: " + (wasServing ? "ok" : "fail"));

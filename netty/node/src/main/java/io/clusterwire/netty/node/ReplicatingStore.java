@@ -25,7 +25,7 @@ public interface ReplicatingStore extends Store {
     /**
      * Starts to copy the data of a primary, or stops. Called after {@link #start}, and whenever the primary or its address changes.
      *
-     * @param primary its id, host and client port; null if this node is a primary
+     * @param primary its id, host and client port, which is 0 while its address is unknown; null if this node is a primary
      */
     void follow(@Nullable ClusterNode primary);
 

@@ -29,6 +29,7 @@ final class ServerCommands {
     /** The length of a payload without libraries: a version and a checksum. */
     private static final int EMPTY_PAYLOAD = 10;
 
+    private static final byte LIBRARY = (byte) 0xf5;
     private static final String NO_FUNCTIONS = "ERR this node runs no functions";
 
     private final ServerInfo info;
@@ -117,8 +118,9 @@ final class ServerCommands {
         require(
                 request.size() == 3 || List.of("flush", "append", "replace").contains(request.word(3)),
                 "ERR Wrong restore policy given, value should be either FLUSH, APPEND or REPLACE.");
-        require(request.bytes(2).length >= EMPTY_PAYLOAD, "ERR DUMP payload version or checksum are wrong");
-        require(request.bytes(2).length == EMPTY_PAYLOAD, NO_FUNCTIONS);
+        byte[] payload = request.bytes(2);
+        require(payload.length == 0 || payload[0] != LIBRARY, NO_FUNCTIONS);
+        require(payload.length == EMPTY_PAYLOAD, "ERR DUMP payload version or checksum are wrong");
         request.replyOk();
     }
 }

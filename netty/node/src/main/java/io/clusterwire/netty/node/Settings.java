@@ -34,7 +34,7 @@ final class Settings {
         fixed.put("cluster-databases", "1"); // valkey-cli reads it before it moves keys.
         fixed.put("cluster-enabled", "yes");
         fixed.put("cluster-node-timeout", "" + options.nodeTimeout());
-        fixed.put("databases", "16");
+        fixed.put("databases", options.version().isRedis(7, 4) ? "1" : "16");
         fixed.put("maxclients", "" + maxClients);
         fixed.put("maxmemory", "0");
         fixed.put("maxmemory-clients", "" + clientMemory);

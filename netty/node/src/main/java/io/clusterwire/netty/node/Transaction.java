@@ -1,11 +1,13 @@
 package io.clusterwire.netty.node;
 
+import io.clusterwire.slot.SlotHash;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
@@ -22,7 +24,7 @@ final class Transaction {
     private static final int ENTRY_OVERHEAD = 128;
 
     private final LongConsumer budget;
-    private Map<ByteBuffer, Object> watched = new HashMap<>();
+    private Map<ByteBuffer, BooleanSupplier> watched = new HashMap<>();
     private List<Runnable> queue = new ArrayList<>();
     private List<byte[]> keys = new ArrayList<>();
     private long memory;
@@ -30,6 +32,8 @@ final class Transaction {
     private boolean isRunning;
     private boolean isWrite;
     private boolean isFailed;
+    private boolean isChanged;
+    private boolean isCrossSlot;
 
     Transaction(LongConsumer budget) {
         this.budget = budget;
@@ -54,9 +58,12 @@ final class Transaction {
         return keys;
     }
 
-    /** A command was refused: EXEC will not run the others. */
-    void fail() {
+    /** A command was refused: EXEC will not run the others. Valkey also forgets them, so that their keys cause no other error. */
+    void fail(boolean forgetsKeys) {
         isFailed = isOpen;
+        if (forgetsKeys) {
+            keys.clear();
+        }
     }
 
     boolean queues(String name) {
@@ -64,7 +71,11 @@ final class Transaction {
     }
 
     void queue(Request request, Consumer<Request> handler, List<byte[]> commandKeys, boolean writes) {
-        if (!isFailed) {
+        // Servers queue nothing after a watched key has changed. That shows only if EXEC would reply CROSSSLOT.
+        if (!isCrossSlot && !keys.isEmpty() && !commandKeys.isEmpty()) {
+            isCrossSlot = SlotHash.slot(keys.get(0)) != SlotHash.slot(commandKeys.get(0)) && !isChanged();
+        }
+        if (!isFailed && !isChanged) {
             queue.add(() -> request.client.execute(request, handler));
             keys.addAll(commandKeys);
             isWrite |= writes;
@@ -92,8 +103,9 @@ final class Transaction {
             case "watch" -> {
                 CommandException.require(!isOpen, "ERR WATCH inside MULTI is not allowed");
                 for (byte[] key : request.from(1)) {
-                    if (request.channel().isOpen()
-                            && watched.putIfAbsent(ByteBuffer.wrap(key), store.version(key)) == null) {
+                    Object version = store.version(key);
+                    BooleanSupplier hasChanged = () -> !version.equals(store.version(key));
+                    if (request.channel().isOpen() && watched.putIfAbsent(ByteBuffer.wrap(key), hasChanged) == null) {
                         charge(key.length);
                     }
                 }
@@ -103,16 +115,18 @@ final class Transaction {
         request.replyOk();
     }
 
-    @SuppressWarnings("ByteBufferBackingArray") // Each buffer wraps a whole array.
+    private boolean isChanged() {
+        isChanged = isChanged || watched.values().stream().anyMatch(BooleanSupplier::getAsBoolean);
+        return isChanged;
+    }
+
     private void run(Request request, TransactionalStore store) {
         List<Runnable> commands = queue;
-        Map<ByteBuffer, Object> versions = watched;
+        boolean isStale = isChanged();
         boolean isAborted = isFailed;
         discard();
         CommandException.require(!isAborted, "EXECABORT Transaction discarded because of previous errors.");
-        if (versions.entrySet().stream()
-                .anyMatch(each ->
-                        !each.getValue().equals(store.version(each.getKey().array())))) {
+        if (isStale) {
             request.reply().nullArray();
             return;
         }
@@ -140,5 +154,7 @@ final class Transaction {
         isOpen = false;
         isWrite = false;
         isFailed = false;
+        isChanged = false;
+        isCrossSlot = false;
     }
 }

@@ -1,0 +1,116 @@
+package io.clusterwire.testkit.internal.node;
+
+import io.clusterwire.netty.node.NettyNode;
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.TopologyFormat;
+import io.clusterwire.slot.NodeId;
+import io.clusterwire.slot.SlotHash;
+import io.clusterwire.slot.SlotSet;
+import io.netty.util.NetUtil;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/** Operations on all Java nodes of a cluster. */
+public final class JavaCluster {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+
+    private JavaCluster() {}
+
+    /**
+     * Starts new nodes as one cluster, without the gossip of a meeting. Returns when all serve and are connected, and all replicas follow.
+     *
+     * @param nodes from {@link JavaNode#bind}, with empty folders: the primaries, then one replica of each, and so on. The caller ends them, also after a failure
+     * @param primaries how many of them share the slots evenly
+     */
+    public static void form(List<JavaNode> nodes, int primaries) throws IOException {
+        List<ClusterNode> table = table(nodes, primaries);
+        for (int i = 0; i < nodes.size(); i++) {
+            List<ClusterNode> view = new ArrayList<>(table);
+            view.set(
+                    i,
+                    table.get(i).toBuilder()
+                            .flags(List.of(
+                                    ClusterNode.MYSELF, table.get(i).flags().get(0)))
+                            .build());
+            nodes.get(i).found(ClusterView.of(TopologyFormat.NODES_CONF, view, Map.of("currentEpoch", "" + primaries)));
+        }
+        for (JavaNode node : nodes) {
+            await(
+                    "the start",
+                    node,
+                    () -> node.host().isServing()
+                            && node.replicationOffset() >= 0
+                            && node.host().view().nodes().stream()
+                                    .allMatch(other -> other.isMyself() || other.pongReceived() > 0));
+        }
+    }
+
+    /** Waits until the running replicas have what their running primaries have now. Frozen nodes do not count as running. */
+    public static void awaitReplication(List<JavaNode> nodes) {
+        List<JavaNode> running = nodes.stream()
+                .filter(node -> node.host().isRunning() && !node.isFrozen())
+                .toList();
+        Map<NodeId, Long> offsets = new HashMap<>();
+        running.forEach(node -> offsets.put(node.host().id(), node.replicationOffset()));
+        for (JavaNode node : running) {
+            await(
+                    "the replication",
+                    node,
+                    () -> node.replicationOffset()
+                            >= node.host()
+                                    .call(core ->
+                                            offsets.getOrDefault(core.state().primary(), -1L)));
+        }
+    }
+
+    /** The table of nodes that a new cluster would have after its members have met. */
+    private static List<ClusterNode> table(List<JavaNode> nodes, int primaries) {
+        List<ClusterNode> table = new ArrayList<>();
+        for (int i = 0; i < nodes.size(); i++) {
+            NettyNode host = nodes.get(i).host();
+            var node = ClusterNode.builder(id())
+                    .host(NetUtil.toAddressString(host.address().getAddress()))
+                    .port(host.address().getPort())
+                    .busPort(host.busPort());
+            if (i < primaries) {
+                int from = i * SlotHash.SLOT_COUNT / primaries;
+                int to = (i + 1) * SlotHash.SLOT_COUNT / primaries - 1;
+                node.flags(List.of(ClusterNode.MASTER)).configEpoch(i + 1).slots(SlotSet.ofRange(from, to));
+            } else {
+                node.flags(List.of(ClusterNode.SLAVE))
+                        .primaryId(table.get(i % primaries).id());
+            }
+            table.add(node.build());
+        }
+        return table;
+    }
+
+    private static NodeId id() {
+        byte[] bytes = new byte[20];
+        ThreadLocalRandom.current().nextBytes(bytes);
+        return NodeId.parse(HexFormat.of().formatHex(bytes));
+    }
+
+    private static void await(String what, JavaNode node, BooleanSupplier condition) {
+        long start = System.nanoTime();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - start > LIMIT.toNanos()
+                    || Thread.currentThread().isInterrupted()) {
+                throw new IllegalStateException(
+                        "gave up waiting for " + what + " of " + node.host().address() + ":\n"
+                                + String.join("\n", node.log().lines()));
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2));
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package io.clusterwire.testkit.internal.node;
+
+import io.clusterwire.netty.node.NettyNode;
+import io.clusterwire.netty.node.NodeBuilder;
+import io.clusterwire.nodes.ClusterView;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** One run of a node that stores strings, in a thread of its own. To restart it, create another one with the same port and folder. Thread-safe. */
+public final class JavaNode implements AutoCloseable {
+    /** As {@code repl-timeout} of servers, in milliseconds. */
+    private static final long REPLICATION_TIMEOUT = 60_000;
+
+    private final RecentLog log = new RecentLog();
+    private final StringStore store;
+    private final NettyNode host;
+    /** Incomplete while the node is frozen; its thread then runs the result before anything else. */
+    private volatile CompletableFuture<Runnable> thaw = CompletableFuture.completedFuture(() -> {});
+
+    JavaNode(@Nullable Path folder, UnaryOperator<NodeBuilder> settings, long replicationTimeout) throws IOException {
+        store = new StringStore(new DumpFile(folder), log, replicationTimeout);
+        host = settings.apply(NettyNode.builder(store))
+                .folder(folder)
+                .logger(log)
+                .bind();
+    }
+
+    /**
+     * Takes the ports. The node accepts no connection before {@link #start} or {@link JavaCluster#form}.
+     *
+     * @param folder where the node keeps nodes.conf and dump.rdb; null to keep nothing
+     * @param settings sets ports, options, password and TLS
+     */
+    public static JavaNode bind(@Nullable Path folder, UnaryOperator<NodeBuilder> settings) throws IOException {
+        return new JavaNode(folder, settings, REPLICATION_TIMEOUT);
+    }
+
+    /** Loads the data and starts, as {@link NettyNode#start} does. */
+    public JavaNode start(@Nullable ClusterView cluster) throws IOException {
+        host.start(cluster);
+        return this;
+    }
+
+    /** Starts in a cluster whose nodes are all new. */
+    void found(ClusterView cluster) throws IOException {
+        store.foundCluster();
+        start(cluster);
+    }
+
+    /** {@return the host: address, view, isolation} Its methods that use the node's thread wait while the node is frozen. */
+    public NettyNode host() {
+        return host;
+    }
+
+    /** {@return the log} */
+    public RecentLog log() {
+        return log;
+    }
+
+    /** {@return the replication offset; -1 for a replica without a connection to its primary} */
+    public long replicationOffset() {
+        return host.call(core -> store.replicationOffset());
+    }
+
+    /** Stops the node's thread, as SIGSTOP stops a server, and returns when it has stopped. Connections stay open. */
+    public synchronized void freeze() {
+        if (!isFrozen()) {
+            CompletableFuture<Runnable> end = new CompletableFuture<>();
+            CompletableFuture<Boolean> frozen = new CompletableFuture<>();
+            host.eventLoop().execute(() -> {
+                frozen.complete(true);
+                end.join().run();
+            });
+            thaw = end;
+            frozen.join();
+        }
+    }
+
+    /** {@return whether the node is frozen} */
+    public boolean isFrozen() {
+        return !thaw.isDone();
+    }
+
+    /** Lets a frozen node continue. */
+    public void resume() {
+        thaw.complete(() -> {});
+    }
+
+    /** Ends the node without saving, as a crash does, and returns when its ports are free. A frozen node executes nothing more. */
+    public void kill() {
+        thaw.complete(host::kill);
+        host.kill();
+    }
+
+    /**
+     * Stops writes, waits up to ten seconds for the replicas, closes all connections and saves the data.
+     *
+     * @throws UncheckedIOException if the data cannot be saved; the node has ended nevertheless
+     */
+    @Override
+    public void close() {
+        resume();
+        try {
+            if (!host.eventLoop().inEventLoop()) {
+                CompletableFuture.anyOf(
+                                host.call(core -> store.drain()), host.ended().exceptionally(failure -> null))
+                        .join();
+            }
+        } catch (IllegalStateException e) {
+            log.log(Level.DEBUG, "no replicas to wait for: " + e.getMessage());
+        }
+        host.close();
+    }
+}

@@ -1,0 +1,103 @@
+package io.clusterwire.testkit.internal.node;
+
+import static io.clusterwire.testkit.internal.node.Commands.require;
+
+import io.clusterwire.netty.node.NettyNode;
+import io.clusterwire.netty.node.Request;
+import io.clusterwire.node.NodeCore;
+import io.clusterwire.resp.RespText;
+import io.clusterwire.resp.RespValue;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** {@code SHUTDOWN [NOSAVE|SAVE] [NOW] [FORCE] [ABORT]}, and from Valkey 9.0 on {@code [SAFE] [FAILOVER]}. */
+final class Shutdown {
+    /** As {@code shutdown-timeout} of servers, in milliseconds. */
+    private static final long TIMEOUT = 10_000;
+
+    private static final RespValue FAILED = RespText.error("ERR Errors trying to SHUTDOWN. Check logs.");
+
+    private final NettyNode node;
+    private final NodeCore core;
+    private final Replicas replicas;
+    private final BooleanSupplier save;
+    private final Logger log;
+    /** The reply to the clients that wait for the end; incomplete while a shutdown is in progress. */
+    private CompletableFuture<RespValue> outcome = CompletableFuture.completedFuture(FAILED);
+
+    Shutdown(NettyNode node, NodeCore core, Replicas replicas, BooleanSupplier save, Logger log) {
+        this.node = node;
+        this.core = core;
+        this.replicas = replicas;
+        this.save = save;
+        this.log = log;
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // The outcome is completed in any case.
+    void execute(Request request) {
+        Set<String> options = options(request);
+        if (options.contains("abort")) {
+            require(outcome.complete(FAILED), "ERR No shutdown in progress.");
+            request.reply().simpleString("OK");
+            return;
+        }
+        CompletableFuture<RespValue> attempt = outcome.isDone() ? new CompletableFuture<>() : outcome;
+        outcome = attempt;
+        request.replyLater(attempt);
+        CompletableFuture<Integer> drained = drain(attempt);
+        if (options.contains("now")) {
+            drained.complete(0);
+        }
+        drained.thenRunAsync(
+                        () -> {
+                            if (!attempt.isDone() && node.isRunning()) {
+                                finish(options);
+                            }
+                        },
+                        node.eventLoop())
+                .whenComplete((result, failure) -> {
+                    if (failure != null) {
+                        attempt.completeExceptionally(failure);
+                    }
+                    attempt.complete(FAILED);
+                });
+    }
+
+    private Set<String> options(Request request) {
+        Set<String> options = IntStream.range(1, request.size())
+                .mapToObj(i -> Commands.word(request, i))
+                .collect(Collectors.toSet());
+        String known =
+                "nosave|save|now|force|abort" + (core.options().version().isValkey(9, 0) ? "|safe|failover" : "");
+        boolean isContradictory =
+                options.containsAll(List.of("save", "nosave")) || (options.contains("abort") && options.size() > 1);
+        require(!isContradictory && options.stream().allMatch(option -> option.matches(known)), "ERR syntax error");
+        return options;
+    }
+
+    /** Pauses writes, and waits until the replicas have the last one: one of them will take over. */
+    CompletableFuture<Integer> drain(CompletionStage<?> until) {
+        node.pauseWrites(until);
+        return replicas.awaitAll(TIMEOUT);
+    }
+
+    /** Saves and ends in one task of the loop, so that no write comes between. */
+    private void finish(Set<String> options) {
+        boolean isForced = options.contains("force");
+        if (options.contains("safe") && !isForced && !core.state().slots().isEmpty()) {
+            log.log(Level.WARNING, "SHUTDOWN SAFE is refused: this primary has slots");
+        } else if (options.contains("nosave") || save.getAsBoolean() || isForced) {
+            if (options.contains("failover")) {
+                replicas.nameSuccessor();
+            }
+            node.kill();
+        }
+    }
+}
