@@ -123,7 +123,11 @@ final class ShardsReplyWriter {
         }
         out.bulkString("ip").bulkString(SlotsReplyWriter.ip(node));
         out.bulkString("endpoint");
-        SlotsReplyWriter.endpoint(node, preferred, out);
+        if (preferred == PreferredEndpoint.UNKNOWN_ENDPOINT) {
+            out.bulkString(""); // Servers send null only in CLUSTER SLOTS.
+        } else {
+            SlotsReplyWriter.endpoint(node, preferred, out);
+        }
         if (withHostname) {
             out.bulkString("hostname").bulkString(Objects.requireNonNullElse(hostname, ""));
         }

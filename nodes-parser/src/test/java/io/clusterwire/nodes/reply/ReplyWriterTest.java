@@ -437,4 +437,17 @@ class ReplyWriterTest {
         return Captures.value(written(3, out -> ReplyWriter.writeShards(view, version, PreferredEndpoint.IP, out)))
                 .toString();
     }
+
+    @Test
+    void shouldWriteAnUnknownEndpointOfAShardAsAnEmptyString() {
+        ClusterView view =
+                NodesTextReader.NODES.parse("a".repeat(40) + " 10.0.0.1:7000@17000 master - 0 0 1 connected 0\n");
+
+        byte[] reply = written(
+                3,
+                out -> ReplyWriter.writeShards(
+                        view, ServerVersion.valkey(9, 1, 0), PreferredEndpoint.UNKNOWN_ENDPOINT, out));
+
+        assertThat(reply).asString().contains("endpoint\r\n$0\r\n\r\n");
+    }
 }
