@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -20,6 +21,29 @@ import org.jspecify.annotations.Nullable;
 final class AgreementCheck {
     /** Most views that one finding names as lacking a member: a cluster has about as many nodes at most. */
     private static final int MOST_VIEWS = 1000;
+
+    /** The views that list a node. Most nodes are the same in all, and need no further comparison. */
+    private static final class Member {
+        final ClusterNode first;
+        final List<ViewFacts> views = new ArrayList<>();
+        int completeViews;
+        boolean differs;
+
+        Member(ClusterNode first) {
+            this.first = first;
+        }
+
+        void add(ViewFacts view, ClusterNode node) {
+            boolean repeated = !views.isEmpty() && views.get(views.size() - 1).equals(view);
+            views.add(view);
+            completeViews += isComplete(view) && !repeated ? 1 : 0;
+            differs |= node.role() != first.role()
+                    || node.configEpoch() != first.configEpoch()
+                    || node.hasFlag(ClusterNode.FAIL) != first.hasFlag(ClusterNode.FAIL)
+                    || !Objects.equals(node.host(), first.host())
+                    || ViewFacts.port(node) != ViewFacts.port(first);
+        }
+    }
 
     private final List<ViewFacts> views;
     private final boolean epochsMatter;
@@ -32,26 +56,30 @@ final class AgreementCheck {
     }
 
     void run() {
-        Map<NodeId, List<ViewFacts>> members = new HashMap<>();
+        Map<NodeId, Member> members = new HashMap<>();
         for (ViewFacts view : views) {
             for (ClusterNode node : view.view.nodes()) {
                 if (!node.hasFlag(ClusterNode.HANDSHAKE)) {
-                    members.computeIfAbsent(node.id(), id -> new ArrayList<>()).add(view);
+                    members.computeIfAbsent(node.id(), id -> new Member(node)).add(view, node);
                 }
             }
         }
-        List<ViewFacts> complete = views.stream()
-                .filter(view -> ViewFacts.listsMembers(view.format()) && !view.lacksLines)
-                .toList();
-        new TreeMap<>(members).forEach((id, listing) -> {
+        List<ViewFacts> complete =
+                views.stream().filter(AgreementCheck::isComplete).toList();
+        members.values().removeIf(member -> !member.differs && member.completeViews == complete.size());
+        new TreeMap<>(members).forEach((id, member) -> {
             Map<ViewFacts, ClusterNode> reports = new LinkedHashMap<>();
-            listing.forEach(view -> reports.put(view, view.view.node(id).orElseThrow()));
+            member.views.forEach(view -> reports.put(view, view.view.node(id).orElseThrow()));
             checkRole(reports);
             checkEpoch(reports);
             checkHealth(reports);
             checkAddress(reports);
             checkMembership(reports, complete);
         });
+    }
+
+    private static boolean isComplete(ViewFacts view) {
+        return ViewFacts.listsMembers(view.format()) && !view.lacksLines;
     }
 
     private void checkRole(Map<ViewFacts, ClusterNode> reports) {

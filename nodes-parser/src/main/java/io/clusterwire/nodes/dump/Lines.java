@@ -35,29 +35,43 @@ final class Lines {
     static Lines read(InputLines input) throws IOException {
         Lines lines = new Lines();
         for (byte[] raw = input.next(); raw != null; raw = input.next()) {
-            byte[] text = PlainText.of(raw);
-            LinePrefix prefix = new LinePrefix(text);
-            int start = 0;
-            do {
-                int end = Words.indexOf(text, start, text.length, PlainText.SOFT_LINE_END);
-                prefix.skip(start, end);
-                String words = new String(text, prefix.end(), end - prefix.end(), ISO_8859_1);
-                Line line = lines.line(words, prefix, input.number(), start > 0 || end < text.length);
-                line.writtenOut = end < text.length;
+            if (NodeLine.isRegular(raw, 0, raw.length)) {
+                // Nearly all lines of a large input; none of the passes below would change them.
+                Line line = lines.regular(new String(raw, ISO_8859_1), input.number());
                 line.carriageReturn = input.hasCarriageReturn();
-                lines.add(line, prefix);
-                start = end + 1;
-            } while (start <= text.length);
+                lines.add(line, new LinePrefix(raw));
+            } else {
+                lines.addAll(PlainText.of(raw), input);
+            }
         }
         return lines;
     }
 
+    /** Adds a line of the input, or the lines that are written out in it. */
+    private void addAll(byte[] text, InputLines input) {
+        LinePrefix prefix = new LinePrefix(text);
+        int start = 0;
+        do {
+            int end = Words.indexOf(text, start, text.length, PlainText.SOFT_LINE_END);
+            prefix.skip(start, end);
+            String words = new String(text, prefix.end(), end - prefix.end(), ISO_8859_1);
+            Line line = NodeLine.isRegular(text, prefix.end(), end)
+                    ? regular(words, input.number())
+                    : line(words, prefix, input.number(), start > 0 || end < text.length);
+            line.writtenOut = end < text.length;
+            line.carriageReturn = input.hasCarriageReturn();
+            add(line, prefix);
+            start = end + 1;
+        } while (start <= text.length);
+    }
+
+    private Line regular(String text, int number) {
+        Line line = new Line(text, LineKind.NODE, number, invocation);
+        line.regular = true;
+        return line;
+    }
+
     private Line line(String words, LinePrefix prefix, int number, boolean writtenOut) {
-        if (NodeLine.isRegular(words)) {
-            Line line = new Line(words, LineKind.NODE, number, invocation);
-            line.regular = true;
-            return line;
-        }
         boolean continued = previous.kind == LineKind.COMMAND
                 && previous.text.endsWith(" \\")
                 && previous.text.length() < LONGEST_COMMAND;

@@ -3,6 +3,7 @@ package io.clusterwire.nodes.dump;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.internal.NodeIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -30,6 +31,15 @@ final class NodeLine {
     private static final Pattern TRACE = Pattern.compile(
             "(?:master|slave|^),(?:fail|noaddr)|:[0-9]++@[0-9]|[0-9]-[<>]-|^[0-9a-f]{40}[^:].*(?:fail|connected)");
 
+    /** The bytes in the fields of a regular line. */
+    private static final boolean[] IN_FIELD = new boolean[256];
+
+    static {
+        for (char c = 0; c < IN_FIELD.length; c++) {
+            IN_FIELD[c] = isWord(c) || ",-.:=?@".indexOf(c) >= 0;
+        }
+    }
+
     private final String text;
     private int at;
 
@@ -44,28 +54,23 @@ final class NodeLine {
     }
 
     /** Whether a line has a whole id, seven more fields and slots, with single blanks between them and no signs of markup. */
-    static boolean isRegular(String text) {
-        if (!beginsWithId(text) || text.endsWith(" ")) {
+    static boolean isRegular(byte[] line, int from, int to) {
+        int at = from + ID_LENGTH;
+        if (at >= to || line[at] != ' ' || line[to - 1] == ' ' || !NodeIds.isWellFormed(line, from, at)) {
             return false;
         }
-        byte[] bytes = text.getBytes(ISO_8859_1);
-        int field = 1;
-        int start = ID_LENGTH + 1;
-        for (int i = start; i <= bytes.length; i++) {
-            int c = i < bytes.length ? bytes[i] : ' ';
-            if (c == ' ') {
-                if (i == start || (field == LINK_STATE && !isLinkState(text.substring(start, i)))) {
-                    return false;
-                }
-                field++;
-                start = i + 1;
-            } else if (field > LINK_STATE
-                    ? c != '-' && (c < '0' || c > '9')
-                    : c < ',' || c > 'z' || c == '<' || c == '_' || c == '`') {
+        int start = at;
+        for (int field = 1; field <= LINK_STATE; field++) {
+            start = ++at;
+            while (at < to && IN_FIELD[line[at] & 0xff]) {
+                at++;
+            }
+            if (at == start || (at < to && line[at] != ' ')) {
                 return false;
             }
         }
-        return field > LINK_STATE;
+        return isLinkState(new String(line, start, at - start, ISO_8859_1))
+                && (at == to || SlotText.isSlots(new String(line, at, to - at, ISO_8859_1)));
     }
 
     static boolean isLinkState(String word) {
