@@ -17,9 +17,7 @@ import io.clusterwire.nodes.plan.SlotPlan;
 import io.clusterwire.slot.NodeId;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -132,11 +130,11 @@ final class NodesPlanCommand implements Callable<Integer> {
             throw CliException.usage(String.valueOf(e.getMessage()));
         }
         print(plan, view, diagnosis.cli());
-        warn(check.check(withZones(plan.applyTo(view), dumps)), diagnosis.report());
+        warn(check.check(plan.applyTo(view)), diagnosis.report());
         return dumps.isFlawed() ? ExitStatus.FINDINGS : ExitStatus.OK;
     }
 
-    /** Only the two nodes of a move show it, and the plan may be made from the view of a third. */
+    /** The output of {@code --cluster check} shows open slots only in its warnings. */
     private static Optional<String> openSlot(CheckReport report) {
         return report.findings()
                 .filter(finding -> finding.code().startsWith(Finding.OPEN_SLOT)
@@ -144,21 +142,6 @@ final class NodesPlanCommand implements Callable<Integer> {
                 .findFirst()
                 .map(finding ->
                         EscapedText.harmless(finding.message()) + " Finish that first, see clusterwire nodes check");
-    }
-
-    /** The view with the zones that any view shows. */
-    private static ClusterView withZones(ClusterView view, DumpViews dumps) {
-        Map<NodeId, Map<String, String>> fields = new HashMap<>();
-        dumps.dumps().values().stream()
-                .flatMap(dump -> dump.view().stream())
-                .flatMap(each -> each.nodes().stream())
-                .filter(node -> node.aux().containsKey("availability-zone"))
-                .forEach(node -> fields.put(node.id(), node.aux()));
-        return view.withNodes(view.nodes().stream()
-                .map(node -> node.toBuilder()
-                        .aux(fields.getOrDefault(node.id(), node.aux()))
-                        .build())
-                .toList());
     }
 
     /** Reports the failures that the planned cluster would not survive. */

@@ -6,6 +6,7 @@ import io.clusterwire.cli.console.Terminal;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterNodeBuilder;
 import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.NodeRole;
 import io.clusterwire.nodes.dump.Dump;
 import io.clusterwire.nodes.dump.Observation;
 import io.clusterwire.slot.NodeId;
@@ -131,7 +132,12 @@ public final class ViewChoice {
     private ClusterNode completed(ClusterNode node, @Nullable String zone) {
         ClusterNodeBuilder builder = node.toBuilder();
         Candidate own = candidates.get(node.id());
-        if (own != null && !node.isMyself() && !own.observation.isOutdated()) {
+        if (node.role() == NodeRole.REPLICA && candidates.containsKey(node.primaryId())) {
+            builder.migrating(List.of()).importing(List.of()); // Only the marks of its primary are moves.
+        } else if (node.role() == NodeRole.PRIMARY
+                && own != null
+                && !node.isMyself()
+                && !own.observation.isOutdated()) {
             own.view
                     .myself()
                     .ifPresent(myself -> builder.migrating(myself.migrating()).importing(myself.importing()));

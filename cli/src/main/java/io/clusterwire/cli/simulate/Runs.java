@@ -20,10 +20,11 @@ import java.util.stream.IntStream;
 
 /** Executes the runs in parallel, as many as processors and memory allow, and shows their progress on a terminal. */
 final class Runs {
-    /** Approximate number of bytes that a node needs for each node that it knows. */
-    private static final long BYTES_PER_PAIR = 1200;
+    /** The bytes that a node keeps for each node that it knows: 530 to 580 in a cluster of 1000 without faults. */
+    private static final long BYTES_PER_PAIR = 600;
+    /** Runs are parallel only with so many times that memory for each, for garbage and mass failures. */
+    private static final int RESERVE = 5;
 
-    private static final long BYTES_PER_NODE = 100_000;
     private static final int MAX_NODES = 16_384;
     private static final int PROGRESS_MILLIS = 250;
 
@@ -35,16 +36,17 @@ final class Runs {
 
     /** Throws a {@link CliException} if not even one cluster of this size fits into a heap of so many bytes. */
     Runs(int runs, int size, long heap) {
-        long needed = (BYTES_PER_PAIR * size + BYTES_PER_NODE) * size;
+        long needed = BYTES_PER_PAIR * size * size;
         if (needed > heap || size > MAX_NODES) {
-            throw CliException.unreadable("too little memory for " + size + " nodes: they need about " + (needed >> 20)
-                    + " MiB, the heap has " + (heap >> 20) + " MiB (simulate fewer nodes, " + MAX_NODES
-                    + " at most, or give java more with -Xmx)");
+            throw CliException.unreadable(
+                    "too little memory for " + size + " nodes: they need at least " + (needed >> 20)
+                            + " MiB, the heap has " + (heap >> 20) + " MiB (simulate fewer nodes, " + MAX_NODES
+                            + " at most, or give java more with -Xmx)");
         }
         this.runs = runs;
         this.size = size;
         threads = (int) Math.max(
-                1, Math.min(Math.min(runs, Runtime.getRuntime().availableProcessors()), heap / 2 / needed));
+                1, Math.min(Math.min(runs, Runtime.getRuntime().availableProcessors()), heap / RESERVE / needed));
         elapsed = new AtomicLongArray(runs);
     }
 

@@ -125,6 +125,16 @@ class DumpInputsTest {
     }
 
     @Test
+    void shouldPlanDespiteAMarkThatOnlyAReplicaHas() throws IOException {
+        String marked = view(4).replaceFirst("myself.*", "$0 [5->-" + "2".repeat(40) + "]");
+
+        assertThat(run("nodes plan DUMP --rebalance", marked + "\n" + view(1)).status())
+                .isZero();
+        assertThat(run("nodes plan DUMP --rebalance", view(1) + "\n" + marked).status())
+                .isZero();
+    }
+
+    @Test
     void shouldRefuseToPlanForTwoClusters() throws IOException {
         CliRun run = run("nodes plan DUMP --rebalance", view(1) + STRAY.replace("connected", "connected 0-16383"));
 
