@@ -190,13 +190,15 @@ final class Backlog extends Timer {
     /** One node that is down must not stop the commands for all others: the commands for all nodes give way. */
     @Override
     void due() {
+        failIfRefused(unordered);
+        failIfRefused(ordered);
         Entry first = ordered.peek();
-        if (first == null) {
-            return;
+        if (first != null || !unordered.isEmpty()) {
+            timers.schedule(this, timers.now() + LONGEST_STALL);
         }
-        timers.schedule(this, timers.now() + LONGEST_STALL);
-        if (ordered.stream()
-                .allMatch(entry -> entry.scope.isWide() || timers.now() - entry.submittedAt < LONGEST_STALL)) {
+        if (first == null
+                || ordered.stream()
+                        .allMatch(entry -> entry.scope.isWide() || timers.now() - entry.submittedAt < LONGEST_STALL)) {
             return;
         }
         Trouble trouble = null;
@@ -212,6 +214,18 @@ final class Backlog extends Timer {
         for (Entry entry : List.copyOf(ordered)) {
             if (trouble != null && entry.scope.isWide()) {
                 entry.abort(trouble);
+            }
+        }
+    }
+
+    /** Fails the commands that have waited in vain for a newer topology, which the nodes refuse to report. */
+    private void failIfRefused(Deque<Entry> queue) {
+        Trouble trouble = cluster.trouble;
+        if (trouble != null && trouble.isRefusal() && cluster.isKnown()) {
+            for (Entry entry : List.copyOf(queue)) {
+                if (!refresh.satisfies(entry.need) && timers.now() - entry.submittedAt >= LONGEST_STALL) {
+                    entry.abort(trouble);
+                }
             }
         }
     }

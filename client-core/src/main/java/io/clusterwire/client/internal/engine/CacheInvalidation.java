@@ -27,16 +27,20 @@ final class CacheInvalidation {
     private long invalidations;
 
     CacheInvalidation(ClientOptions options, Cluster cluster, Calls calls, CommandParser parser) {
-        isActive = isNeeded(options);
+        isActive = startsWith(options, "client tracking on.*");
         this.cluster = cluster;
         this.calls = calls;
         this.parser = parser;
     }
 
-    /** {@return whether the connections start with CLIENT TRACKING ON} */
-    static boolean isNeeded(ClientOptions options) {
+    /** {@return whether invalidations have to arrive on the connection that has read the keys} */
+    static boolean needsPushes(ClientOptions options) {
+        return startsWith(options, "client tracking on(?!.* redirect ).*");
+    }
+
+    private static boolean startsWith(ClientOptions options, String pattern) {
         return options.setup().stream()
-                .anyMatch(command -> String.join(" ", command).matches("(?is)client tracking on.*"));
+                .anyMatch(command -> String.join(" ", command).matches("(?is)" + pattern));
     }
 
     boolean isActive() {

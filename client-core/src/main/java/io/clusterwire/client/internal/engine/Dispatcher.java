@@ -57,7 +57,8 @@ final class Dispatcher implements Connections.Listener {
         cache = new CacheInvalidation(options, cluster, calls, known.newParser());
         subscriptions = new Subscriptions(timers, cluster, topology, this);
         resends = new Resends(timers, cluster, this, known.newParser(), options.isOrdered());
-        liveness = new Liveness(timers, cluster, topology, this);
+        liveness =
+                new Liveness(timers, cluster, topology, this, options.timeout().toMillis());
         sessions = new SessionRouting(cluster, this, known.newParser());
     }
 

@@ -21,6 +21,7 @@ final class FanOut extends Job {
     record Part(ByteBuf command, int slot, @Nullable Node node) {}
 
     private final Cluster cluster;
+    private final long longestReply;
     private final ReplyMerge merge;
     private final Function<RespValue, RespValue> finish;
     private final Set<Node> nodes = new HashSet<>();
@@ -32,9 +33,15 @@ final class FanOut extends Job {
     private long length;
 
     /** @param finish makes the reply for the host of the merged one */
-    FanOut(Dispatcher dispatcher, Cluster cluster, ReplyMerge merge, Function<RespValue, RespValue> finish) {
+    FanOut(
+            Dispatcher dispatcher,
+            Cluster cluster,
+            long longestReply,
+            ReplyMerge merge,
+            Function<RespValue, RespValue> finish) {
         super(dispatcher);
         this.cluster = cluster;
+        this.longestReply = longestReply;
         this.merge = merge;
         this.finish = finish;
     }
@@ -88,6 +95,15 @@ final class FanOut extends Job {
     public void reply(Call call, ReplyFrame reply) {
         executed |= !reply.isError();
         length += reply.length;
+        if (length > longestReply) {
+            // Not by abort: the other parts of a write are still executed.
+            dispatcher.calls.fail(
+                    this,
+                    new Trouble(
+                            Reason.UNSUPPORTED,
+                            "merged reply exceeds limit reply (expected: at most " + longestReply + " bytes)"));
+            return;
+        }
         CacheInvalidation cache = dispatcher.cache;
         if (cache.isActive() && call.read) {
             answered.computeIfAbsent(cache.invalidations(), key -> new ArrayList<>())
@@ -114,12 +130,6 @@ final class FanOut extends Job {
             int succeeded = merged.text().lastIndexOf(" (succeeded: ");
             String text = failure.text() + (succeeded < 0 ? "" : merged.text().substring(succeeded));
             dispatcher.calls.fail(this, new Trouble(failure.reason(), text, failure.cause(), failure.isOvertaken()));
-        } else if (length > Inbox.LONGEST_REPLY) {
-            dispatcher.calls.fail(
-                    this,
-                    new Trouble(
-                            Reason.UNSUPPORTED,
-                            "the merged reply exceeds the limit of " + Inbox.LONGEST_REPLY + " bytes"));
         } else {
             dispatcher.calls.answer(this, finish.apply(merged), (int) length);
             // The host has seen these invalidations before the values that they may concern.

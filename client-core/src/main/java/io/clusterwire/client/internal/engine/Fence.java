@@ -49,20 +49,20 @@ final class Fence extends Timer implements ReplyHandler {
     void due() {
         long now = timers.now();
         String address = lost.greeting.address();
-        if (lost.node.replaced && now - lost.silentSince >= Liveness.REPLACED_SILENCE) {
+        if (address != null && !isAsking && lost.node.retryAt <= now) {
+            isAsking = true;
+            ByteBuf kill = CommandParser.encode(
+                    "CLIENT", "KILL", "ID", String.valueOf(lost.greeting.connectionId()), "ADDR", address);
+            dispatcher.sendOnce(dispatcher.calls.internal(kill, this, Timers.NEVER), lost.node);
+        }
+        if (lost.node.replaced && now - lost.silentSince >= Liveness.REPLACED_SILENCE && now > start) {
             end(null); // What a former primary executes does not reach its successor.
-        } else if (address == null) {
+        } else if (address == null && !lost.node.replaced) {
             refuse("CLIENT INFO has not reported its address");
         } else if (now - start >= LONGEST_DELAY && !Arrays.stream(slots).allMatch(this::delaysNoOtherNode)) {
             refuse("the node does not answer");
-        } else {
+        } else if (result != null) {
             timers.schedule(this, now + INTERVAL);
-            if (!isAsking && lost.node.retryAt <= now) {
-                isAsking = true;
-                ByteBuf kill = CommandParser.encode(
-                        "CLIENT", "KILL", "ID", String.valueOf(lost.greeting.connectionId()), "ADDR", address);
-                dispatcher.sendOnce(dispatcher.calls.internal(kill, this, Timers.NEVER), lost.node);
-            }
         }
     }
 

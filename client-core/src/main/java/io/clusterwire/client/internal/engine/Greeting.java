@@ -139,7 +139,7 @@ final class Greeting {
             return Result.REFUSED;
         }
         if (unanswered.isEmpty() && !setUp) {
-            if (!resp3 && CacheInvalidation.isNeeded(options)) {
+            if (!resp3 && CacheInvalidation.needsPushes(options)) {
                 refusal = "CLIENT TRACKING needs RESP3: a connection in RESP2 gets no invalidations";
                 return Result.REFUSED;
             }

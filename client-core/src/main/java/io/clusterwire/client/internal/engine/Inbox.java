@@ -32,6 +32,7 @@ final class Inbox {
     private final ErrorReplies errors;
     private final Subscriptions subscriptions;
     private final ReplyFrame frame;
+    private final long longestReply;
 
     /** The connection that is being read; null between two inputs. */
     private @Nullable Link link;
@@ -47,6 +48,7 @@ final class Inbox {
         this.dispatcher = dispatcher;
         this.errors = errors;
         subscriptions = dispatcher.subscriptions;
+        longestReply = options.limits().reply();
         frame = new ReplyFrame(options.limits());
     }
 
@@ -110,7 +112,7 @@ final class Inbox {
                     dispatcher.finish(answered(from));
                     continue;
                 }
-                int length = from.frames.itemLength(in);
+                int length = measure(from);
                 if (length < 0) {
                     break;
                 }
@@ -133,6 +135,19 @@ final class Inbox {
         link = null;
         in = Unpooled.EMPTY_BUFFER;
         return Item.NONE;
+    }
+
+    /** Returns the length of the next reply or push, or -1. The reader checks all limits but that of the whole. */
+    private int measure(Link from) {
+        int length = from.frames.itemLength(in);
+        int known = length < 0 ? in.readableBytes() : length;
+        if (known > longestReply) {
+            throw new RespException(
+                    RespException.Kind.LIMIT_REPLY,
+                    0,
+                    "reply exceeds limit reply (expected: at most " + longestReply + " bytes)");
+        }
+        return length;
     }
 
     private boolean hasMore(Link from) {

@@ -30,8 +30,15 @@ final class Liveness {
     private final Cluster cluster;
     private final TopologyPolicy<Node, Shard> topology;
     private final Dispatcher dispatcher;
+    private final long usualTimeout;
 
-    Liveness(Timers timers, Cluster cluster, TopologyPolicy<Node, Shard> topology, Dispatcher dispatcher) {
+    Liveness(
+            Timers timers,
+            Cluster cluster,
+            TopologyPolicy<Node, Shard> topology,
+            Dispatcher dispatcher,
+            long usualTimeout) {
+        this.usualTimeout = usualTimeout;
         this.timers = timers;
         this.cluster = cluster;
         this.topology = topology;
@@ -118,7 +125,10 @@ final class Liveness {
         long last = link.silentSince + (first.internal && first.isAbandoned() ? SILENCE : 2 * SILENCE);
         for (Call call : link.unanswered) {
             boolean isAwaited = !call.isAbandoned() && (!call.internal || !cluster.isKnown());
-            if (isAwaited && (call.deadline != Timers.NEVER || !call.ordered)) {
+            if (isAwaited && call.deadline == Timers.NEVER && call.ordered) {
+                // It may block for ever, but not the PING before it: its slot waits for that.
+                last = Math.max(last, link.silentSince + usualTimeout);
+            } else if (isAwaited) {
                 // After the deadline, so that the caller gets a timeout.
                 last = Math.max(last, Math.min(call.deadline, Timers.NEVER - 1) + 1);
             }

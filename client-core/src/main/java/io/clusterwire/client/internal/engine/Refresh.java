@@ -10,10 +10,12 @@ import io.clusterwire.resp.RespException;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotTable;
 import io.netty.buffer.ByteBuf;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Asks nodes for the topology when the {@link TopologyPolicy} says so or a command needs it, and lets calls follow it. */
@@ -39,7 +41,7 @@ final class Refresh extends Timer {
     private final Dispatcher dispatcher;
     private final long timeout;
     /** Nodes that owe a reply. It counts even if it is so late that another node has been asked. */
-    private final Set<Node> owing = new HashSet<>();
+    private final Map<Node, Query> owing = new HashMap<>();
     /** Before the first topology: why each seed has not given one. */
     private final Map<Node, Trouble> failures = new LinkedHashMap<>();
 
@@ -93,7 +95,9 @@ final class Refresh extends Timer {
         @Override
         public void failed(Call call, Trouble trouble) {
             owing.remove(node);
-            note(node, trouble);
+            if (number > outdated || asked == node) {
+                note(node, trouble);
+            }
             if (asked == node) {
                 conclude(false);
             }
@@ -142,10 +146,20 @@ final class Refresh extends Timer {
 
     @Override
     void due() {
-        if (asked != null) {
-            Trouble silence =
-                    Trouble.temporary(asked + " has not answered CLUSTER SLOTS").after(asked.trouble);
-            cluster.trouble = refusal() == null ? silence : refusal();
+        Node silent = asked;
+        if (silent != null) {
+            Trouble silence = Stream.of(silent.links)
+                    .filter(link -> link != null && !link.isReady())
+                    .findFirst()
+                    .map(link -> Liveness.silence(link, timers.now()))
+                    .orElse(Trouble.temporary(silent + " has not answered CLUSTER SLOTS"))
+                    .after(silent.trouble);
+            Query query = owing.get(silent);
+            if (query != null && timers.now() - query.sentAt >= Liveness.SUSPICION) {
+                note(silent, silence);
+            } else if (refusal() == null) {
+                cluster.trouble = silence;
+            }
             conclude(false);
             return;
         }
@@ -157,9 +171,11 @@ final class Refresh extends Timer {
     }
 
     private void ask(Node node) {
-        if (owing.add(node)) {
+        if (!owing.containsKey(node)) {
+            Query query = new Query(node);
+            owing.put(node, query);
             ByteBuf command = CommandParser.encode("CLUSTER", "SLOTS");
-            dispatcher.sendOnce(dispatcher.calls.internal(command, new Query(node), timers.in(timeout)), node);
+            dispatcher.sendOnce(dispatcher.calls.internal(command, query, timers.in(timeout)), node);
         }
     }
 

@@ -230,7 +230,7 @@ final class Requests {
             split.writeTo(part, command);
             parts.add(new FanOut.Part(command, split.slot(part), null));
         }
-        new FanOut(dispatcher, cluster, new ReplyMerge(split), reply -> reply)
+        new FanOut(dispatcher, cluster, options.limits().reply(), new ReplyMerge(split), reply -> reply)
                 .start(owner, parts, deadline, call -> describe(call, own, scope));
     }
 
@@ -251,7 +251,12 @@ final class Requests {
                 Objects.requireNonNull(command.info()),
                 nodes.stream().map(Node::toString).toList());
         PubSubMerge pubSub = PubSubMerge.of(command);
-        new FanOut(dispatcher, cluster, merge, reply -> pubSub == null ? reply : pubSub.apply(reply, nodes.size()))
+        new FanOut(
+                        dispatcher,
+                        cluster,
+                        options.limits().reply(),
+                        merge,
+                        reply -> pubSub == null ? reply : pubSub.apply(reply, nodes.size()))
                 .start(owner, parts, deadline, call -> {
                     describe(call, own, scope);
                     call.ordered = false;
