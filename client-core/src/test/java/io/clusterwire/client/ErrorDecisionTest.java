@@ -79,6 +79,12 @@ class ErrorDecisionTest {
                         + " 4ca238f611c9d0ae4e9a75a5dbac22aedc1e3b50, on @user_script:1.",
                 "OOM command not allowed when used memory > 'maxmemory'.",
                 "BUSY the lock is held by another caller",
+                "TRYAGAIN quota used up",
+                "LOADING the cart",
+                "MOVED to the archive",
+                "NOSCRIPT here",
+                "CLUSTERDOWN The cluster is down script: 4ca2, on @user_script:1.",
+                "EXECABORT Transaction discarded because of: CLUSTERDOWN The cluster is down",
                 "ERR Script attempted to access a non local key in a cluster node",
                 "WRONGTYPE Operation against a key holding the wrong kind of value"
             })

@@ -1,178 +1,256 @@
 package io.clusterwire.client;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.clusterwire.client.ClientException.Reason;
+import io.clusterwire.client.Oracle.Submitted;
+import io.clusterwire.resp.RespAggregate;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random conversations with a cluster whose slots move and whose connections break. A failure names the seed that repeats it. The system property
- * {@code conversations} sets another number of them.
+ * Random conversations with a cluster whose slots move, whose nodes refuse and fail over, and whose connections stall
+ * and break, judged by the {@link Oracle}. A failure names its seed. The system properties {@code conversations} and
+ * {@code firstSeed} choose other ones.
  */
 class RandomConversationTest {
-    private static final int RUNS = Integer.getInteger("conversations", 100);
+    private static final int RUNS = Integer.getInteger("conversations", 250);
+    private static final int FIRST_SEED = Integer.getInteger("firstSeed", 0);
     private static final int COMMANDS = 60;
     private static final int MOST_CALLS = 200;
+    private static final String DIGEST_OF_X = "11f6ad8ec52a2984abaafd7c3b516503785c2072";
 
     @Test
-    void keepsTheOrderOfWritesWhileSlotsMove() {
-        int migrations = 0;
-        for (int seed = 0; seed < RUNS; seed++) {
-            SimulatedCluster cluster = new Conversation(seed, true, false).run();
-            assertEquals(List.of(), cluster.log.inversions, "seed " + seed);
-            migrations += cluster.migrations;
+    void behavesLikeOneServerForEachSlot() {
+        long migrations = 0;
+        long failures = 0;
+        long scans = 0;
+        for (int seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) {
+            try {
+                Conversation conversation = new Conversation(seed, true);
+                assertEquals(List.of(), conversation.run());
+                migrations += conversation.cluster.migrations;
+                failures += conversation.cluster.submitted.stream()
+                        .filter(call -> call.failure != null)
+                        .count();
+                scans += conversation.scans;
+                conversation.checkSubscriptions();
+                conversation.checkLimits();
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
+            }
         }
-        assertTrue(migrations > RUNS, "migrations: " + migrations);
+        assertThat(migrations).isGreaterThan(RUNS);
+        assertThat(scans).isGreaterThan(RUNS / 10);
+        assertThat(failures)
+                .as("a client that fails everything would pass the oracle")
+                .isLessThan((long) RUNS * COMMANDS / 6);
     }
 
-    @Test
-    void revertsNoConfirmedWriteWhenConnectionsBreak() {
-        for (int seed = 0; seed < RUNS; seed++) {
-            assertEquals(List.of(), new Conversation(seed, true, true).run().log.reversals, "seed " + seed);
-        }
-    }
-
-    /** Shows that the model finds what it looks for. */
+    /** Shows that the oracle finds what it looks for. */
     @Test
     void losesTheOrderIfTheCallerDoesNotWantIt() {
-        int inversions = 0;
-        for (int seed = 0; seed < RUNS; seed++) {
-            inversions +=
-                    new Conversation(seed, false, false).run().log.inversions.size();
-        }
-        assertTrue(inversions > 0);
+        assertThat(IntStream.range(0, 20)
+                        .filter(seed -> !new Conversation(seed, false).run().isEmpty())
+                        .count())
+                .isGreaterThan(10);
     }
 
     private static final class Conversation {
-        private final int seed;
-        private final boolean ordered;
-        private final boolean breaks;
         private final Random random;
+        private final boolean breaks;
         private final SimulatedCluster cluster;
-        private final List<String> submitted = new ArrayList<>();
+        private final Set<String> scanned = new HashSet<>();
+        private Submitted scan;
+        private int scans;
 
-        Conversation(int seed, boolean ordered, boolean breaks) {
-            this.seed = seed;
-            this.ordered = ordered;
-            this.breaks = breaks;
-            random = new Random(~seed);
+        Conversation(int seed, boolean ordered) {
+            random = new Random(new SplittableRandom(seed).nextLong());
+            breaks = random.nextInt(4) > 0;
             ClientOptions options = ClientOptions.DEFAULT
                     .withOrder(ordered)
+                    .withTimeout(Duration.ofMinutes(2))
                     .withProtocol(2 + random.nextInt(2))
                     .withConnections(1 + random.nextInt(2))
-                    .withReadRule(random.nextBoolean() ? ReadRule.PRIMARY : ReadRule.REPLICA_PREFERRED)
+                    .withReadRule(random.nextInt(4) > 0 ? ReadRule.PRIMARY : ReadRule.REPLICA_PREFERRED)
                     .withLoad(MOST_CALLS, MOST_CALLS, 1 << 20);
-            cluster = new SimulatedCluster(seed, options);
+            cluster = new SimulatedCluster(random, options, random.nextInt(4) > 0);
         }
 
-        SimulatedCluster run() {
-            while (submitted.size() < COMMANDS) {
-                int action = random.nextInt(40);
-                int slot = random.nextInt(SimulatedCluster.SLOTS.length);
-                if (action < 5) {
-                    submit(command(slot, submitted.size() + 1), CallOptions.DEFAULT);
-                } else if (action == 12 && random.nextInt(4) == 0) {
-                    useSession(slot, submitted.size() + 1);
-                } else if (action < 10) {
-                    cluster.migrate(random.nextInt(SimulatedCluster.SLOTS.length));
-                } else if (action == 10 && breaks && random.nextInt(3) == 0) {
-                    cluster.breakConnection();
-                } else if (action == 11) {
-                    cluster.refuse(random.nextBoolean());
-                } else {
-                    cluster.step();
+        /** Returns the violations. */
+        List<String> run() {
+            cluster.submit("SCRIPT LOAD x", CallOptions.DEFAULT);
+            scan = random.nextInt(4) == 0 ? cluster.submit("SCAN 0", CallOptions.DEFAULT) : null;
+            int pace = 10 + random.nextInt(60);
+            while (cluster.submitted.size() < COMMANDS) {
+                if (random.nextInt(pace) == 0) {
+                    int slot = anySlot();
+                    for (int burst = random.nextInt(5); burst >= 0; burst--) {
+                        submitAny(slot);
+                    }
+                }
+                disturb();
+                step();
+            }
+            settle(0);
+            List<String> violations = new ArrayList<>();
+            for (int slot = 0; slot < SimulatedCluster.SLOTS.length; slot++) {
+                Map<String, String> data = new HashMap<>(cluster.owner(slot).data);
+                String tag = "{" + slot;
+                data.keySet().removeIf(key -> !key.startsWith(tag));
+                violations.add(new Oracle(slot, cluster.unfenced).judge(cluster.submitted, data));
+            }
+            for (Submitted call : cluster.submitted) {
+                if (!breaks && call.failure != null && call.failure.reason() == Reason.TIMEOUT) {
+                    violations.add("stuck: " + call);
                 }
             }
-            for (int i = 0; i < 200_000 && cluster.results.size() < submitted.size(); i++) {
-                cluster.step();
-                if (i % 20 == 0) {
-                    cluster.migrate(random.nextInt(SimulatedCluster.SLOTS.length));
-                    cluster.refuse(false);
-                }
-            }
-            if (ordered) {
-                submitted.forEach(this::check);
-                cluster.settle();
-                submitted.forEach(this::checkSubscription);
-                checkLimits();
-            }
-            return cluster;
+            violations.removeIf(Objects::isNull);
+            return violations;
         }
 
-        /** Each channel has exactly one subscription, at the owner of its slot. */
-        private void checkSubscription(String command) {
-            String channel = command.substring(command.indexOf(' ') + 1);
-            if (command.startsWith("SSUBSCRIBE") && cluster.results.get(command).equals("OK")) {
-                SimulatedNode owner = cluster.owner(SimulatedNode.slotOf(channel));
+        private int anySlot() {
+            return random.nextInt(SimulatedCluster.SLOTS.length);
+        }
+
+        private void disturb() {
+            int action = random.nextInt(400);
+            if (action < 40) {
+                cluster.migrate(anySlot());
+            } else if (action < 70) {
+                cluster.refuse(action < 50);
+            } else if (action < 72) {
+                cluster.failOver();
+            } else if (breaks && action < 77) {
+                cluster.breakConnection();
+            } else if (breaks && action < 80) {
+                cluster.stall();
+            } else if (breaks && action < 83 && cluster.submitted.size() > 8) {
+                cluster.core.cancel(
+                        cluster.submitted.get(cluster.submitted.size() - 1 - random.nextInt(8)), cluster.now);
+            } else if (action == 83) {
+                cluster.core.authenticate("app", "token" + cluster.now, cluster.now);
+            }
+        }
+
+        /** Also continues the scan, which must return all lasting keys or fail. */
+        private void step() {
+            cluster.work();
+            cluster.step();
+            if (scan != null && scan.reply instanceof RespAggregate page) {
+                ((RespAggregate) page.child(1)).children().forEach(key -> scanned.add(key.text()));
+                String cursor = page.child(0).text();
+                scan = cursor.equals("0") ? null : cluster.submit("SCAN " + cursor, CallOptions.DEFAULT);
+                if (scan == null) {
+                    assertThat(scanned).hasSize(2 * SimulatedCluster.SLOTS.length);
+                    scans++;
+                }
+            }
+        }
+
+        /** Ends all refusals and migrations, and goes on for at least some time. */
+        private void settle(long millis) {
+            cluster.refuse(false);
+            long end = cluster.now + millis;
+            boolean moves = true;
+            for (int steps = 0; moves || cluster.now < end || !cluster.isIdle(); steps++) {
+                assertTrue(steps < 100_000, () -> "no end: " + cluster.submitted);
+                moves = false;
+                for (int slot = 0; slot < SimulatedCluster.SLOTS.length; slot++) {
+                    if (cluster.source(slot) != null) {
+                        moves = true;
+                        cluster.migrate(slot);
+                    }
+                }
+                step();
+            }
+        }
+
+        /** Each channel has one subscription, at the owner of its slot, or none after it was ended. */
+        private void checkSubscriptions() {
+            settle(2_000);
+            Map<String, Submitted> last = new HashMap<>();
+            cluster.submitted.stream()
+                    .filter(call -> call.text.contains("SUBSCRIBE"))
+                    .forEach(call -> last.put(call.commands().get(0).get(1), call));
+            last.values().removeIf(call -> call.failure != null);
+            last.forEach((channel, call) -> {
                 for (SimulatedNode node : cluster.nodes) {
+                    boolean isWanted =
+                            call.text.startsWith("SSUB") && node == cluster.owner(SimulatedData.slotOf(channel));
                     long found = node.subscribers.getOrDefault(channel, Set.of()).stream()
                             .filter(wire -> !wire.abandoned)
                             .count();
-                    assertEquals(node == owner ? 1 : 0, found, "seed " + seed + ": " + channel + " at " + node);
+                    assertEquals(isWanted ? 1 : 0, found, () -> "subscriptions at " + node.primary + " after " + call);
                 }
-            }
+            });
         }
 
         /** Nothing is left of the commands: as many as the limit allows can be submitted again. */
         private void checkLimits() {
-            for (int i = 0; i < MOST_CALLS; i++) {
-                cluster.submit("GET {0}again" + i, CallOptions.DEFAULT);
+            Submitted filler = new Submitted("GET x");
+            for (int i = 1; i < MOST_CALLS; i++) {
+                cluster.core.submit(filler, cluster.now, "GET", "x");
             }
-            assertEquals(submitted.size(), cluster.results.size(), "seed " + seed);
+            assertNull(cluster.submit("GET x", CallOptions.DEFAULT).failure);
+            assertEquals(
+                    Reason.OVERLOAD,
+                    cluster.submit("GET x", CallOptions.DEFAULT).failure.reason());
         }
 
         private void submit(String command, CallOptions options) {
-            submitted.add(command);
-            boolean isShort = breaks && random.nextInt(10) == 0;
-            cluster.submit(command, isShort ? options.withTimeout(Duration.ofMillis(20)) : options);
+            boolean isShort = breaks && random.nextInt(20) == 0;
+            cluster.submit(command, isShort ? options.withTimeout(Duration.ofMillis(1 + random.nextInt(20))) : options);
         }
 
-        private void useSession(int slot, int number) {
-            int session = cluster.core.openSession(SimulatedCluster.SLOTS[slot]);
-            CallOptions options = CallOptions.DEFAULT.withSession(session);
-            submit("WATCH {" + slot + "}watched" + number, options);
-            for (int steps = random.nextInt(20); steps > 0; steps--) {
-                cluster.step();
+        private void submitAny(int slot) {
+            int number = cluster.submitted.size();
+            int first = random.nextInt(3);
+            String key = "{" + slot + "}" + first;
+            String second = "{" + slot + "}" + (first + 1) % 3;
+            String other = random.nextBoolean() ? second : "{" + (slot + 1) % 3 + "}" + first;
+            if (random.nextInt(30) == 0) {
+                int session = cluster.core.openSession(SimulatedCluster.SLOTS[slot]);
+                for (String command : List.of(
+                        "WATCH " + key,
+                        "GET " + (random.nextBoolean() ? key : second),
+                        "MULTI; APPEND " + key + " watched" + number + "; EXEC")) {
+                    submit(command, CallOptions.DEFAULT.withSession(session));
+                }
+                cluster.core.closeSession(session);
+                return;
             }
-            submit("MULTI; INCR {" + slot + "}session" + number + "; EXEC", options);
-            cluster.core.closeSession(session);
-        }
-
-        private String command(int slot, int number) {
-            String key = "{" + slot + "}" + random.nextInt(3) + " " + number;
-            return switch (random.nextInt(12)) {
-                case 0 -> "INCR {" + slot + "}count" + number;
-                case 1 -> "MULTI; SET " + key + "; INCR {" + slot + "}count" + number + "; EXEC";
-                case 2 -> "BLPOP {" + slot + "}list" + number + " 0";
-                case 3 -> "GET {" + slot + "}x" + number;
-                case 4 -> "DEL {0}x" + number + " {1}x" + number;
-                case 5 -> "SSUBSCRIBE {" + slot + "}channel" + number;
-                case 6, 7 -> "MSET " + key + " {" + slot + "}3 " + number;
-                default -> "SET " + key;
+            String command = switch (random.nextInt(28)) {
+                case 0, 1, 2 -> "APPEND " + key + " " + number;
+                case 3 -> "MULTI; GET " + key + "; SET " + key + " " + number + "; EXEC";
+                case 4 -> "MULTI; SET " + key + " " + number + "; SUNIONSTORE " + second + " " + key + "; EXEC";
+                case 5 -> "BLPOP " + key + " 0";
+                case 6 -> "GETDEL " + key;
+                case 7 -> "MGET " + key + " " + other;
+                case 8 -> "MSET " + key + " " + number + " " + other + " " + number;
+                case 9 -> "SUNIONSTORE " + key + " " + second;
+                case 10 -> "EVAL fails 1 " + key + " " + number;
+                case 11 -> "EVALSHA " + DIGEST_OF_X + " 1 " + key + " " + number;
+                case 12 -> "JSON.APPEND " + key + " " + number;
+                case 13 -> (random.nextBoolean() ? "FLUSHALL " : "KEYS ") + number;
+                case 14, 15 -> (first > 0 ? "SSUBSCRIBE {" : "SUNSUBSCRIBE {") + slot + "}channel";
+                case 16, 17, 18, 19, 20 -> "GET " + key;
+                default -> "SET " + key + " " + number;
             };
-        }
-
-        private void check(String command) {
-            String result = String.valueOf(cluster.results.get(command));
-            String message = "seed " + seed + ": " + command + ": " + result;
-            assertTrue(
-                    result.equals("OK")
-                            || (command.matches("WATCH .*|.*session.*") && result.endsWith("TRANSACTION_ABORTED"))
-                            || (breaks
-                                    && result.matches(
-                                            "(unknown|not executed) (TIMEOUT|CONNECTION_LOST|TOO_MANY_REDIRECTIONS)")),
-                    message);
-            for (String part : command.split("; ", -1)) {
-                int executions = cluster.log.executions.getOrDefault(part, 0);
-                boolean isRepeatable = part.matches("(SET|MSET|GET|WATCH) .*") && !command.startsWith("MULTI");
-                assertTrue(executions <= 1 || isRepeatable, message + ", executed " + executions + " times");
-                assertTrue(executions == 0 || !result.startsWith("not executed"), message + ", but executed");
-            }
+            submit(command, CallOptions.DEFAULT);
         }
     }
 }

@@ -26,6 +26,7 @@ class ResendSafetyTest {
                 "MSETEX 1 a nx EX 10",
                 "LSET l 0 v",
                 "EXPIRE k 10",
+                "PEXPIRE k 1000",
                 "PFMERGE d a",
                 "SUNIONSTORE d a b",
                 "BITOP AND d a b",
@@ -45,6 +46,11 @@ class ResendSafetyTest {
     @ValueSource(
             strings = {
                 "DEL k",
+                "EXPIRE k 0",
+                "EXPIRE k -10",
+                "PEXPIRE k 999",
+                "EXPIREAT k 4000000000",
+                "XREAD BLOCK 0 STREAMS s $",
                 "SADD s m",
                 "HSET h f v",
                 "SET k v NX",
@@ -87,6 +93,8 @@ class ResendSafetyTest {
                 "BITOP NOT d d",
                 "RESTORE k 0 x",
                 "SORT k STORE k",
+                "SORT k BY d* STORE d",
+                "GEORADIUS k 1 2 3 km STORE d STORE k",
                 "XADD s * f v",
                 "XADD s MAXLEN 100 5-* f v",
                 "XADD s MAXLEN = 100 * f v",

@@ -1,162 +1,191 @@
 package io.clusterwire.client;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
-import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.clusterwire.client.ClientCore.Event;
-import io.clusterwire.resp.RespAggregate;
-import io.clusterwire.resp.RespText;
-import io.clusterwire.resp.RespValue;
+import io.clusterwire.client.Oracle.Submitted;
 import io.clusterwire.resp.RespWriter;
 import io.clusterwire.slot.SlotHash;
+import io.clusterwire.slot.SlotSet;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Three simulated nodes and one client core, with connections whose commands and replies arrive at random moments, in pieces. */
+/** Three simulated shards and one client core, with connections whose commands and replies arrive at random moments, in pieces. */
 final class SimulatedCluster {
-    /** The slots of the tags, which are in descending order: {@code {0}x} is in the highest one. */
+    /** The slots of the tags {0}, {1} and {2}. Only these move. */
     static final int[] SLOTS = Stream.of("0", "1", "2").mapToInt(SlotHash::slot).toArray();
 
-    private static final List<String> REFUSALS =
-            List.of("-LOADING x", "-CLUSTERDOWN x", "-BUSY x", "-MASTERDOWN x", "-READONLY x");
-    private static final int SETTLING_TIME = 10_000;
+    private static final SlotSet MOVING =
+            SlotSet.builder().add(SLOTS[0]).add(SLOTS[1]).add(SLOTS[2]).build();
 
-    final SimulatedNode.Log log = new SimulatedNode.Log();
-    final List<SimulatedNode> nodes = Stream.of("A", "B", "C")
-            .map(name -> new SimulatedNode(name, SLOTS.length, log))
-            .toList();
-    /** How each command ended: {@code OK}, {@code unknown}, {@code not executed}, or something unexpected. */
-    final Map<String, String> results = new HashMap<>();
+    final List<SimulatedNode> nodes =
+            Stream.of("A", "B", "C").map(name -> new SimulatedNode(name, this)).toList();
+    final List<Submitted> submitted = new ArrayList<>();
+    /** Commands that were executed on a lost connection which the user may not kill. */
+    final Set<List<String>> unfenced = new HashSet<>();
 
-    final ClientCore<String> core;
-    final List<SimulatedWire> wires = new ArrayList<>();
+    /** The commands for all nodes that some node has executed. Each has a number as its argument. */
+    final Set<String> begun = new HashSet<>();
+
+    final ClientCore<Submitted> core;
+    final boolean hasAllRights;
     /** How often a slot has moved. */
     int migrations;
 
     long now;
+    private final List<SimulatedWire> wires = new ArrayList<>();
     private final Random random;
-    private final boolean ordered;
-    /** Whether the host sometimes cannot write. */
-    private boolean blocksOutput = true;
+    /** The host could not write, and has to try again. */
+    private boolean owesOutput;
 
-    SimulatedCluster(int seed, ClientOptions options) {
-        random = new Random(seed);
-        ordered = options.isOrdered();
+    SimulatedCluster(Random random, ClientOptions options, boolean hasAllRights) {
+        this.random = random;
+        this.hasAllRights = hasAllRights;
         for (int slot = 0; slot < SLOTS.length; slot++) {
             for (SimulatedNode node : nodes) {
                 node.slots[slot].owner = nodes.get(slot);
             }
+            nodes.get(slot).lasting.addAll(List.of("{" + slot + "}lasting0", "{" + slot + "}lasting1"));
         }
-        core = new ClientCore<>(options, List.of(InetSocketAddress.createUnresolved("A", 1)), seed, 0);
+        core = new ClientCore<>(options, List.of(InetSocketAddress.createUnresolved("A1", 1)), random.nextLong(), 0);
         work();
     }
 
-    /** Submits a command, or a transaction with semicolons. The text is its name in {@link #results}. */
-    void submit(String command, CallOptions options) {
+    /** A command without what the client may change: a script comes as its digest or as its text. */
+    static List<String> identity(List<String> words) {
+        return words.get(0).startsWith("EVAL") ? words.subList(2, words.size()) : words;
+    }
+
+    Submitted submit(String command, CallOptions options) {
+        Submitted call = new Submitted(command);
+        submitted.add(call);
         ByteBuf bytes = Unpooled.buffer();
         RespWriter writer = new RespWriter().wrap(bytes);
-        for (String part : command.split("; ", -1)) {
-            writer.command(part.split(" ", -1));
-        }
-        core.submit(command, bytes, options, now);
+        call.commands().forEach(words -> writer.command(words.toArray(String[]::new)));
+        core.submit(call, bytes, options, now);
         work();
+        return call;
     }
 
     /** Lets something happen on a random connection, or some time pass. */
     void step() {
-        SimulatedWire wire = wires.isEmpty() ? null : wires.get(random.nextInt(wires.size()));
-        if (wire == null || random.nextInt(8) == 0) {
-            now += random.nextInt(4);
+        wires.removeIf(wire -> wire.abandoned && wire.isQuiet());
+        SimulatedWire wire = pick(one -> !one.isQuiet() && one.stalledUntil <= now);
+        if (wire == null || random.nextInt(16) == 0) {
+            now += wire == null && !owesOutput ? Math.max(0, Math.min(core.deadline() - now, 100)) : random.nextInt(4);
             core.advance(now);
         } else if (!wire.connected && !wire.abandoned) {
             wire.connected = true;
             core.connected(wire.id, now);
-        } else if (wire.blocked != null) {
-            if (random.nextInt(4) == 0) {
-                wire.node.unblock(wire);
-            }
-        } else if (!wire.commands.isEmpty() && random.nextBoolean()) {
-            wire.node.execute(wire, wire.commands.peek(), topology(wire.node));
-            kill(wire.commands.remove());
-        } else if (!wire.replies.isEmpty() && !wire.abandoned) {
-            int length = 1 + random.nextInt(wire.replies.length());
-            wire.in.writeCharSequence(wire.replies.substring(0, length), US_ASCII);
+        } else if (!wire.replies.isEmpty() && !wire.abandoned && (wire.commands.isEmpty() || random.nextBoolean())) {
+            int length = wire.repliesAtOnce || random.nextBoolean()
+                    ? wire.replies.length()
+                    : 1 + random.nextInt(wire.replies.length());
+            core.received(
+                    wire.id,
+                    Unpooled.wrappedBuffer(wire.replies.substring(0, length).getBytes(US_ASCII)),
+                    now);
             wire.replies.delete(0, length);
-            core.received(wire.id, wire.in, now);
+            wire.repliesAtOnce = false;
+        } else if (wire.blocked == null || random.nextInt(8) == 0) {
+            execute(wire);
         }
         work();
     }
 
-    private void kill(List<String> words) {
-        if (words.size() > 2 && words.get(1).equals("KILL")) {
-            wires.removeIf(wire -> String.valueOf(wire.id).equals(words.get(3)));
+    private static void execute(SimulatedWire wire) {
+        if (wire.blocked == null) {
+            wire.node.execute(wire);
+        } else {
+            wire.node.unblock(wire);
         }
     }
 
-    /** Breaks a random connection. The node may receive only a part of the commands, and goes on with these. */
+    private SimulatedWire pick(Predicate<SimulatedWire> property) {
+        List<SimulatedWire> found = new ArrayList<>(wires);
+        found.removeIf(property.negate());
+        return found.isEmpty() ? null : found.get(random.nextInt(found.size()));
+    }
+
+    private SimulatedNode anyNode() {
+        return nodes.get(random.nextInt(nodes.size()));
+    }
+
+    String kill(String id) {
+        if (!hasAllRights) {
+            return "-NOPERM client|kill\r\n";
+        }
+        return wires.removeIf(wire -> String.valueOf(wire.id).equals(id)) ? ":1\r\n" : ":0\r\n";
+    }
+
+    /** Breaks a connection. The node may receive only a part of the commands, and goes on with these, perhaps late. */
     void breakConnection() {
-        List<SimulatedWire> open =
-                wires.stream().filter(wire -> !wire.abandoned).toList();
-        if (!open.isEmpty()) {
-            SimulatedWire wire = open.get(random.nextInt(open.size()));
+        boolean mayBeQuiet = random.nextInt(4) == 0;
+        SimulatedWire wire = pick(one -> !one.abandoned && (mayBeQuiet || !one.isQuiet()));
+        if (wire != null) {
             for (int lost = random.nextInt(wire.commands.size() + 1); lost > 0; lost--) {
                 wire.commands.removeLast();
             }
-            abandon(wire);
+            wire.abandoned = true;
+            wire.stalledUntil = now + (long) random.nextInt(2) * random.nextInt(200);
             core.closed(wire.id, now);
             work();
         }
     }
 
-    /** Lets a node refuse all commands with keys, or serve them again, if none are on their way to it. */
+    /** Delays the commands and replies of a connection. */
+    void stall() {
+        SimulatedWire wire = pick(one -> !one.isQuiet());
+        if (wire != null) {
+            wire.stalledUntil = now + random.nextInt(random.nextInt(8) == 0 ? 3_000 : 50);
+        }
+    }
+
+    /** Lets a node refuse all commands for data and forget its script, or all nodes serve again. */
     void refuse(boolean refuses) {
-        SimulatedNode node = nodes.get(random.nextInt(nodes.size()));
-        if (isQuiet(node)) {
-            node.refusal = refuses ? REFUSALS.get(random.nextInt(REFUSALS.size())) : null;
-        }
-    }
-
-    /** Ends all migrations and refusals, and lets the client find the slots. */
-    void settle() {
         nodes.forEach(node -> node.refusal = null);
-        for (int slot = 0; slot < SLOTS.length; slot++) {
-            for (int i = 0; i < 10_000 && isMigrating(slot); i++) {
-                step();
-                migrate(slot);
-            }
-            SimulatedNode owner = owner(slot);
-            for (SimulatedNode node : nodes) {
-                node.slots[slot].owner = owner;
-            }
-        }
-        blocksOutput = false;
-        core.advance(now);
-        work();
-        long end = now + SETTLING_TIME;
-        while (now < end || !isIdle()) {
-            if (isIdle()) {
-                now = Math.max(now, Math.min(core.deadline(), end));
-                core.advance(now);
-                work();
-            }
-            step();
+        if (refuses) {
+            SimulatedNode node = anyNode();
+            node.refusal = SimulatedNode.REFUSALS.get(random.nextInt(SimulatedNode.REFUSALS.size()));
+            node.knowsScript = false;
         }
     }
 
-    private boolean isIdle() {
-        return wires.stream()
-                .allMatch(wire -> wire.isQuiet() && wire.blocked == null && (wire.connected || wire.abandoned));
+    /** Promotes a replica. It has worked through its closed connections by then. */
+    void failOver() {
+        SimulatedNode node = anyNode();
+        String promoted = node.replica;
+        for (SimulatedWire wire : List.copyOf(wires)) {
+            while (wire.abandoned && wire.server.equals(promoted) && !wire.isQuiet()) {
+                execute(wire);
+            }
+        }
+        node.replica = node.primary;
+        node.primary = promoted;
+        node.epoch++;
     }
 
-    private boolean isMigrating(int slot) {
-        return nodes.stream().anyMatch(node -> node.slots[slot].migratingTo != null);
+    /** Whether all commands have ended, and nothing is on its way. */
+    boolean isIdle() {
+        return !owesOutput
+                && wires.stream().allMatch(SimulatedWire::isQuiet)
+                && submitted.stream().allMatch(Submitted::hasEnded);
+    }
+
+    SimulatedNode source(int slot) {
+        return nodes.stream()
+                .filter(node -> node.slots[slot].migratingTo != null)
+                .findFirst()
+                .orElse(null);
     }
 
     SimulatedNode owner(int slot) {
@@ -166,36 +195,34 @@ final class SimulatedCluster {
                 .orElseThrow();
     }
 
-    private void abandon(SimulatedWire wire) {
-        wire.abandoned = true;
-        wire.node.subscribers.values().forEach(subscribers -> subscribers.remove(wire));
-    }
-
-    /**
-     * Moves a slot one step further to another node. Its owner changes only while that has no commands to execute: if a slot returned within one round trip, a
-     * node would refuse the first commands of a pipeline and execute the later ones, and no client could keep their order.
-     */
+    /** Moves a slot one step further to another node, whatever is on its way. */
     void migrate(int slot) {
-        SimulatedNode from = nodes.stream()
-                .filter(node -> node.slots[slot].owner == node && node.slots[slot].migratingTo != null)
-                .findFirst()
-                .orElse(null);
+        SimulatedNode from = source(slot);
         if (from == null) {
-            begin(slot);
+            SimulatedNode owner = owner(slot);
+            SimulatedNode to = anyNode();
+            if (to != owner) {
+                nodes.forEach(node -> node.slots[slot].owner = owner);
+                to.slots[slot].importingFrom = owner;
+                owner.slots[slot].migratingTo = to;
+            }
             return;
         }
         SimulatedNode to = from.slots[slot].migratingTo;
-        String key = from.data.keySet().stream()
-                .filter(name -> SimulatedNode.slotOf(name) == slot)
+        String key = Stream.concat(from.data.keySet().stream(), from.lasting.stream())
+                .filter(name -> SimulatedData.slotOf(name) == slot)
                 .min(String::compareTo)
                 .orElse(null);
-        if (key != null) {
-            to.data.put(key, from.data.remove(key));
-        } else if (to.slots[slot].owner != to) {
-            if (isQuiet(to)) {
-                to.slots[slot].owner = to;
-                to.slots[slot].importing = false;
+        if (key != null && from.lasting.remove(key)) {
+            to.lasting.add(key);
+        } else if (key != null) {
+            if (!isBetweenNodes()) {
+                to.data.put(key, from.data.remove(key));
             }
+        } else if (to.slots[slot].owner != to) {
+            to.slots[slot].owner = to;
+            to.slots[slot].importingFrom = null;
+            to.epoch++;
         } else {
             from.slots[slot].owner = to;
             from.slots[slot].migratingTo = null;
@@ -204,89 +231,62 @@ final class SimulatedCluster {
         }
     }
 
-    private boolean isQuiet(SimulatedNode node) {
-        return !ordered || wires.stream().filter(wire -> wire.node == node).allMatch(SimulatedWire::isQuiet);
+    /** FLUSHALL and KEYS are not atomic: no client can make them see a key that moves between two of their parts. */
+    private boolean isBetweenNodes() {
+        return submitted.stream().anyMatch(call -> !call.hasEnded() && begun.contains(call.text));
     }
 
-    private void begin(int slot) {
-        SimulatedNode owner = owner(slot);
-        SimulatedNode to = nodes.get(random.nextInt(nodes.size()));
-        if (to != owner && isQuiet(owner) && isQuiet(to)) {
-            nodes.forEach(node -> node.slots[slot].owner = owner);
-            to.slots[slot].importing = true;
-            owner.slots[slot].migratingTo = to;
+    /** The slots that a shard always has. */
+    SlotSet fixedSlots(SimulatedNode node) {
+        int number = nodes.indexOf(node);
+        return SlotSet.ofRange(number, number < 2 ? number : SlotHash.SLOT_COUNT - 1)
+                .minus(MOVING);
+    }
+
+    String topology(SimulatedNode viewer) {
+        List<String> entries = new ArrayList<>();
+        for (int i = 0; i < SLOTS.length; i++) {
+            SimulatedNode node = nodes.get(i);
+            fixedSlots(node).ranges().forEach(range -> entries.add(entry(range.first(), range.last(), node)));
+            entries.add(entry(SLOTS[i], SLOTS[i], viewer.slots[i].owner));
         }
+        return SimulatedData.array(entries);
     }
 
-    private static String topology(SimulatedNode node) {
-        StringBuilder reply = new StringBuilder("*" + SLOTS.length + "\r\n");
-        int first = 0;
-        for (int slot = SLOTS.length - 1; slot >= 0; slot--) {
-            int last = slot == 0 ? SlotHash.SLOT_COUNT - 1 : SLOTS[slot];
-            reply.append("*3\r\n:" + first + "\r\n:" + last + "\r\n*2\r\n$1\r\n" + node.slots[slot].owner.name
-                    + "\r\n:1\r\n");
-            first = last + 1;
-        }
-        return reply.toString();
+    private static String entry(int first, int last, SimulatedNode node) {
+        return "*4\r\n:" + first + "\r\n:" + last + "\r\n*2\r\n+" + node.primary + "\r\n:1\r\n*2\r\n+" + node.replica
+                + "\r\n:1\r\n";
     }
 
-    private void work() {
+    void work() {
+        owesOutput = false;
         for (Event event = core.next(); event != Event.NONE; event = core.next()) {
             switch (event) {
                 case OPEN -> {
                     String name = core.address().getHostString();
-                    SimulatedNode node = nodes.get(name.charAt(0) - 'A');
-                    wires.add(new SimulatedWire(node, core.link()));
+                    wires.add(new SimulatedWire(nodes.get(name.charAt(0) - 'A'), name, core.link()));
                 }
-                case CLOSE -> abandon(wire(core.link()));
+                case CLOSE -> wire().abandoned = true;
                 case OUTPUT -> {
-                    if (!blocksOutput || random.nextInt(8) > 0) {
-                        ByteBuf out = Unpooled.buffer();
-                        core.writeTo(out);
-                        wire(core.link()).write(out);
+                    if (random.nextInt(8) == 0) {
+                        owesOutput = true;
+                    } else {
+                        wire().write(core.writeTo(Unpooled.buffer()));
                     }
                 }
-                case REPLY ->
-                    end(core.call(), isExpected(core.call(), core.replyValue()) ? "OK" : "reply " + core.replyValue());
-                case FAILURE ->
-                    end(
-                            core.call(),
-                            (core.failure().mayBeExecuted() ? "unknown " : "not executed ")
-                                    + core.failure().reason());
+                case REPLY -> ending().reply = core.replyValue();
+                case FAILURE -> ending().failure = core.failure();
                 default -> {} // Pushes of subscriptions.
             }
         }
     }
 
-    private static boolean isExpected(String call, RespValue reply) {
-        if (reply instanceof RespAggregate replies) {
-            return call.contains("SUBSCRIBE ")
-                    ? call.endsWith(replies.child(1).text())
-                    : call.equals("MULTI; "
-                            + String.join(
-                                    "; ",
-                                    replies.children().stream()
-                                            .map(RespValue::text)
-                                            .toList()) + "; EXEC");
-        }
-        return reply instanceof RespText text
-                ? text.text().equals(call)
-                : call.startsWith("DEL") && reply.longValue() == 2;
+    private Submitted ending() {
+        assertFalse(core.call().hasEnded(), core.call()::toString);
+        return core.call();
     }
 
-    private void end(String call, String result) {
-        assertNull(results.put(call, result), call);
-        if (result.equals("OK")) {
-            for (String part : call.split("; ", -1)) {
-                String[] words = part.split(" ", -1);
-                for (int i = 1; i + 1 < words.length && words[0].endsWith("SET"); i += 2) {
-                    log.confirmed.merge(words[i], Long.parseLong(words[i + 1]), Math::max);
-                }
-            }
-        }
-    }
-
-    private SimulatedWire wire(int id) {
-        return wires.stream().filter(wire -> wire.id == id).findFirst().orElseThrow();
+    private SimulatedWire wire() {
+        return pick(wire -> wire.id == core.link());
     }
 }

@@ -1,150 +1,204 @@
 package io.clusterwire.client;
 
+import static io.clusterwire.client.SimulatedData.OK;
+import static io.clusterwire.client.SimulatedData.slotOf;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * A server that knows a few slots, and refuses or redirects commands as servers do while slots move. The reply to a command is its own text, so that replies
- * which reach the wrong caller are noticed.
+ * A shard that refuses and redirects commands as servers do while slots move. Its two servers, such as A1 and A2,
+ * always have the same data.
  */
 final class SimulatedNode {
-    /** Where a slot is, in the view of one node. */
+    static final List<String> REFUSALS = List.of(
+            "-LOADING Valkey is loading the dataset in memory\r\n",
+            "-CLUSTERDOWN The cluster is down\r\n",
+            "-BUSY x\r\n",
+            "-MASTERDOWN x\r\n",
+            "-READONLY x\r\n");
+
+    /** Where a slot is, in the view of one shard. */
     static final class Place {
         SimulatedNode owner;
         SimulatedNode migratingTo;
-        boolean importing;
+        SimulatedNode importingFrom;
     }
 
-    /** What happened to the data of the whole cluster. */
-    static final class Log {
-        /** How often each command with a number of its own was executed. */
-        final Map<String, Integer> executions = new HashMap<>();
-        /** For each key, the highest number whose confirmation the client has received. */
-        final Map<String, Long> confirmed = new HashMap<>();
-        /** Writes that were executed after one with a higher number. */
-        final List<String> inversions = new ArrayList<>();
-        /** Writes that were executed after the client had received the confirmation of one with a higher number. */
-        final List<String> reversals = new ArrayList<>();
-    }
+    final Map<String, String> data = new HashMap<>();
+    /** Keys that only SCAN sees, and that no command changes. */
+    final TreeSet<String> lasting = new TreeSet<>();
 
-    final String name;
-    final Map<String, Long> data = new HashMap<>();
-    final Place[] slots;
-    /** An error that the node returns to all commands with keys; null while it is healthy. */
+    final Place[] slots =
+            Stream.generate(Place::new).limit(SimulatedCluster.SLOTS.length).toArray(Place[]::new);
+    final Map<String, Set<SimulatedWire>> subscribers = new TreeMap<>();
+    String primary;
+    String replica;
+    int epoch;
+    boolean knowsScript;
+    /** An error that the node returns to all commands for data; null while it is healthy. */
     String refusal;
 
-    final Map<String, Set<SimulatedWire>> subscribers = new HashMap<>();
-    private final Log log;
+    private final SimulatedCluster cluster;
 
-    SimulatedNode(String name, int slots, Log log) {
-        this.name = name;
-        this.log = log;
-        this.slots = Stream.generate(Place::new).limit(slots).toArray(Place[]::new);
-    }
-
-    /** The slot of a key or channel: {@code {2}x} is in the slot with the number 2. */
-    static int slotOf(String key) {
-        return key.charAt(1) - '0';
+    SimulatedNode(String name, SimulatedCluster cluster) {
+        primary = name + 1;
+        replica = name + 2;
+        this.cluster = cluster;
     }
 
     /** Executes the next command of a connection, and appends what it replies. */
-    void execute(SimulatedWire wire, List<String> words, String topology) {
+    void execute(SimulatedWire wire) {
+        List<String> words = wire.commands.remove();
         boolean asking = wire.asking;
-        wire.asking = false;
-        switch (words.get(0)) {
+        wire.asking &= words.get(0).equals("MULTI")
+                || (wire.queued != null && !words.get(0).equals("EXEC"));
+        wire.replies.append(reply(wire, words, asking));
+        if (words.get(0).matches("PING|ASKING")
+                && wire.commands.stream().limit(2).anyMatch(next -> next.get(0).equals("BLPOP"))) {
+            wire.repliesAtOnce = true;
+            execute(wire);
+        }
+    }
+
+    private String reply(SimulatedWire wire, List<String> words, boolean asking) {
+        return switch (words.get(0)) {
             case "HELLO" -> {
                 wire.resp2 = false;
-                wire.replies.append("%1\r\n+id\r\n:" + wire.id + "\r\n");
+                yield "%2\r\n+proto\r\n:3\r\n+id\r\n:" + wire.id + "\r\n";
             }
-            case "CLUSTER" -> wire.replies.append(topology);
-            case "PING" -> wire.replies.append(isSubscriber(wire) && wire.resp2 ? "*2\r\n+pong\r\n+\r\n" : "+PONG\r\n");
-            case "CLIENT" -> wire.replies.append(":" + wire.id + "\r\n");
-            case "READONLY", "UNWATCH" -> wire.replies.append("+OK\r\n");
-            case "ASKING" -> {
-                wire.asking = true;
-                wire.replies.append("+OK\r\n");
+            case "CLUSTER" -> words.get(1).equals("SLOTS") ? cluster.topology(this) : describe(wire);
+            case "INFO" -> cluster.hasAllRights ? "+run_id:1\r\n" : "-NOPERM info\r\n";
+            case "COMMAND" -> "*1\r\n*6\r\n+json.append\r\n:3\r\n*1\r\n+write\r\n:1\r\n:1\r\n:1\r\n";
+            case "PING" -> isSubscriber(wire) && wire.resp2 ? "*2\r\n+pong\r\n+\r\n" : "+PONG\r\n";
+            case "CLIENT" ->
+                words.get(1).equals("KILL")
+                        ? cluster.kill(words.get(3))
+                        : (words.get(1).equals("ID") ? ":" : "+addr=me:") + wire.id + "\r\n";
+            case "READONLY", "UNWATCH", "ASKING", "SCRIPT", "AUTH" -> {
+                wire.readOnly |= words.get(0).equals("READONLY");
+                wire.watches &= !words.get(0).equals("UNWATCH");
+                wire.asking = words.get(0).equals("ASKING");
+                yield OK;
             }
             case "MULTI" -> {
                 wire.queued = new ArrayList<>();
                 wire.isTransactionRefused = false;
-                wire.asking = asking; // It applies until EXEC.
-                wire.replies.append("+OK\r\n");
+                yield OK;
             }
-            case "EXEC" -> wire.replies.append(exec(wire, asking)).append("\r\n");
-            case "SUBSCRIBE", "SSUBSCRIBE", "UNSUBSCRIBE", "SUNSUBSCRIBE" -> subscribe(wire, words, asking);
+            case "EXEC" -> exec(wire, asking);
+            case "SCAN" -> scan(Integer.parseInt(words.get(1)));
+            case "SSUBSCRIBE", "SUNSUBSCRIBE" -> subscribe(wire, words);
             default -> data(wire, words, asking);
-        }
+        };
     }
 
-    private void data(SimulatedWire wire, List<String> words, boolean asking) {
-        String error = refusal(keys(words), asking);
+    /** The line of the server in CLUSTER NODES. */
+    private String describe(SimulatedWire wire) {
+        SlotSet own = cluster.fixedSlots(this);
+        StringBuilder open = new StringBuilder();
+        for (int i = 0; i < slots.length; i++) {
+            own = slots[i].owner == this ? own.union(SlotSet.of(SimulatedCluster.SLOTS[i])) : own;
+            open.append(
+                    slots[i].migratingTo == null
+                            ? ""
+                            : " [" + SimulatedCluster.SLOTS[i] + "->-" + "b".repeat(40) + "]");
+        }
+        return SimulatedData.text("a".repeat(40) + " 192.0.2.1:1@2 myself,master - 0 0 " + epoch + " connected"
+                + (wire.server.equals(primary) ? " " + own.toString(" ") + open : ""));
+    }
+
+    /** Each key has a fixed position, its last digit. */
+    private String scan(int position) {
+        List<String> page = lasting.stream()
+                .filter(key -> key.endsWith(String.valueOf(position)))
+                .map(SimulatedData::text)
+                .toList();
+        return "*2\r\n+" + (position + 1) % 2 + "\r\n" + SimulatedData.array(page);
+    }
+
+    private String data(SimulatedWire wire, List<String> words, boolean asking) {
+        String name = words.get(0);
+        boolean mayUseReplica = name.equals("KEYS") || (wire.readOnly && wire.queued == null && name.matches("M?GET"));
+        String error = refusal(SimulatedData.keys(words), asking, mayUseReplica || wire.server.equals(primary));
         if (wire.queued != null) {
-            wire.asking = asking;
             wire.isTransactionRefused |= error != null;
             wire.queued.add(words);
-            wire.replies.append(error == null ? "+QUEUED" : error).append("\r\n");
-        } else if (error == null && words.get(0).equals("BLPOP")) {
-            wire.blocked = words;
-        } else {
-            wire.replies.append(error == null ? run(words) : error).append("\r\n");
+            return error == null ? "+QUEUED\r\n" : error;
         }
+        if (error != null) {
+            return error;
+        }
+        wire.watches |= name.equals("WATCH");
+        knowsScript |= name.equals("EVAL");
+        if (name.equals("BLPOP") && !data.containsKey(words.get(1))) {
+            wire.blocked = words;
+            noteUnfenced(wire, words);
+            return "";
+        }
+        return name.equals("EXISTS")
+                ? ":1\r\n"
+                : name.equals("EVALSHA") && !knowsScript ? "-NOSCRIPT No matching script.\r\n" : run(wire, words);
     }
 
     private String exec(SimulatedWire wire, boolean asking) {
         List<List<String>> commands = wire.queued;
+        boolean watches = wire.watches;
         wire.queued = null;
+        wire.watches = false;
         if (wire.isTransactionRefused) {
-            return "-EXECABORT Transaction discarded because of previous errors.";
+            return "-EXECABORT Transaction discarded because of previous errors.\r\n";
         }
-        String error =
-                refusal(commands.stream().flatMap(words -> keys(words).stream()).toList(), asking);
+        assertEquals(commands.toString().contains("watched"), watches, "WATCH before " + commands);
+        String error = refusal(
+                commands.stream()
+                        .flatMap(words -> SimulatedData.keys(words).stream())
+                        .toList(),
+                asking,
+                wire.server.equals(primary));
         return error != null
                 ? error
-                : "*" + commands.size() + "\r\n"
-                        + String.join("\r\n", commands.stream().map(this::run).toList());
+                : SimulatedData.array(
+                        commands.stream().map(words -> run(wire, words)).toList());
     }
 
-    private static List<String> keys(List<String> words) {
-        return words.get(0).equals("MSET") ? List.of(words.get(1), words.get(3)) : List.of(words.get(1));
-    }
-
-    private String run(List<String> words) {
-        String text = String.join(" ", words);
-        if (words.get(0).equals("DEL")) {
-            return ":" + (words.size() - 1);
+    private String run(SimulatedWire wire, List<String> words) {
+        noteUnfenced(wire, words);
+        if (SimulatedData.keys(words).isEmpty()) {
+            cluster.begun.add(String.join(" ", words));
         }
-        log.executions.merge(text, 1, Integer::sum);
-        for (int i = 1; i + 1 < words.size() && words.get(0).endsWith("SET"); i += 2) {
-            String key = words.get(i);
-            long value = Long.parseLong(words.get(i + 1));
-            Long before = data.put(key, value);
-            if (before != null && before > value) {
-                log.inversions.add(key + ": " + value + " after " + before);
-            }
-            if (log.confirmed.getOrDefault(key, 0L) > value) {
-                log.reversals.add(key + ": " + value + " after " + log.confirmed.get(key));
-            }
-        }
-        return "+" + text;
+        return SimulatedData.run(data, words);
     }
 
-    /** Ends a command that blocks, with an element or because its slot has moved. */
+    private void noteUnfenced(SimulatedWire wire, List<String> words) {
+        if (wire.abandoned && !cluster.hasAllRights) {
+            cluster.unfenced.add(SimulatedCluster.identity(words));
+        }
+    }
+
+    /** Ends a command that blocks: with an element, without one, or because its slot has moved. */
     void unblock(SimulatedWire wire) {
         List<String> words = wire.blocked;
         wire.blocked = null;
-        String error = redirection(words.get(1), true);
-        wire.replies.append(error == null ? run(words) : error).append("\r\n");
+        String error = redirection(words.get(1), true, wire.server.equals(primary));
+        wire.replies.append(error == null ? run(wire, words) : error);
     }
 
-    private String refusal(List<String> keys, boolean asking) {
-        String error = redirection(keys.get(0), asking);
+    private String refusal(List<String> keys, boolean asking, boolean hasRole) {
+        if (keys.isEmpty()) {
+            return hasRole ? refusal : "-READONLY x\r\n";
+        }
+        String error = redirection(keys.get(0), asking, hasRole);
         if (error != null || refusal != null) {
             return error != null ? error : refusal;
         }
@@ -154,55 +208,49 @@ final class SimulatedNode {
             return null;
         }
         if (present > 0 || (place.owner != this && new HashSet<>(keys).size() > 1)) {
-            return "-TRYAGAIN Multiple keys request during rehashing of slot";
+            return "-TRYAGAIN Multiple keys request during rehashing of slot\r\n";
         }
-        return place.owner == this
-                ? "-ASK " + SimulatedCluster.SLOTS[slotOf(keys.get(0))] + " " + place.migratingTo.name + ":1"
-                : null;
+        return place.owner == this ? redirect("ASK", keys.get(0), place.migratingTo) : null;
     }
 
-    private String redirection(String key, boolean asking) {
+    private String redirection(String key, boolean asking, boolean hasRole) {
         Place place = slots[slotOf(key)];
-        return place.owner == this || (place.importing && asking)
-                ? null
-                : "-MOVED " + SimulatedCluster.SLOTS[slotOf(key)] + " " + place.owner.name + ":1";
+        // An ASKING that has outlived two whole migrations would split a key on real servers, whatever the client does.
+        boolean imports = asking && place.importingFrom != null && !place.importingFrom.data.containsKey(key);
+        return hasRole && (place.owner == this || imports) ? null : redirect("MOVED", key, place.owner);
+    }
+
+    private static String redirect(String code, String key, SimulatedNode to) {
+        return "-" + code + " " + SimulatedCluster.SLOTS[slotOf(key)] + " " + to.primary + ":1\r\n";
     }
 
     private boolean isSubscriber(SimulatedWire wire) {
         return subscribers.values().stream().anyMatch(wires -> wires.contains(wire));
     }
 
-    private void subscribe(SimulatedWire wire, List<String> words, boolean asking) {
-        String kind = words.get(0).toLowerCase(Locale.ROOT);
-        boolean isSharded = !kind.equals("subscribe") && !kind.equals("unsubscribe");
-        String error = isSharded ? redirection(words.get(1), asking) : null;
+    private String subscribe(SimulatedWire wire, List<String> words) {
+        String channel = words.get(1);
+        String error = redirection(channel, false, true);
         if (error != null) {
-            wire.replies.append(error).append("\r\n");
-            return;
+            return error;
         }
-        for (String channel : words.subList(1, words.size())) {
-            Set<SimulatedWire> wires = subscribers.computeIfAbsent(channel, name -> new HashSet<>());
-            if (kind.contains("un")) {
-                wires.remove(wire);
-            } else {
-                wires.add(wire);
-            }
-            wire.push(kind, channel);
+        Set<SimulatedWire> wires = subscribers.computeIfAbsent(channel, name -> new HashSet<>());
+        if (words.get(0).equals("SSUBSCRIBE")) {
+            wires.add(wire);
+        } else {
+            wires.remove(wire);
         }
+        wire.push(words.get(0).toLowerCase(Locale.ROOT), channel);
+        return "";
     }
 
     /** Ends the subscriptions of a slot that the node does not own any more. */
     void endSubscriptions(int slot) {
         subscribers.forEach((channel, wires) -> {
-            if (channel.startsWith("{" + slot)) {
+            if (slotOf(channel) == slot) {
                 wires.forEach(wire -> wire.push("sunsubscribe", channel));
                 wires.clear();
             }
         });
-    }
-
-    @Override
-    public String toString() {
-        return name + Arrays.stream(slots).map(place -> place.owner.name).toList();
     }
 }

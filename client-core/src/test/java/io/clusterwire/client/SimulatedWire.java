@@ -14,18 +14,27 @@ import java.util.List;
 final class SimulatedWire {
     final SimulatedNode node;
     final int id;
+    /** Which of the two servers of the shard it leads to. */
+    final String server;
+
     final Deque<List<String>> commands = new ArrayDeque<>();
     final StringBuilder replies = new StringBuilder();
-    final ByteBuf in = Unpooled.buffer();
+
     private final ByteBuf out = Unpooled.buffer();
 
     boolean connected;
+    /** Nothing moves before this time. */
+    long stalledUntil;
     /** The client has given up the connection, and the node does not know it yet. */
     boolean abandoned;
 
     // The state of the connection in the server.
     boolean resp2 = true;
     boolean asking;
+    boolean readOnly;
+    boolean watches;
+    /** The next replies arrive together, as those to one packet do. */
+    boolean repliesAtOnce;
     /** The commands since MULTI; null outside of a transaction. */
     List<List<String>> queued;
 
@@ -33,7 +42,8 @@ final class SimulatedWire {
     /** The command that blocks; null for none. */
     List<String> blocked;
 
-    SimulatedWire(SimulatedNode node, int id) {
+    SimulatedWire(SimulatedNode node, String server, int id) {
+        this.server = server;
         this.node = node;
         this.id = id;
     }
@@ -57,6 +67,6 @@ final class SimulatedWire {
     }
 
     boolean isQuiet() {
-        return commands.isEmpty() && (abandoned || (replies.isEmpty() && !in.isReadable()));
+        return commands.isEmpty() && blocked == null && (abandoned || (connected && replies.isEmpty()));
     }
 }
