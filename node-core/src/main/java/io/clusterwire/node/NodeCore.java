@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>{@code now} is always the time in milliseconds since 1970: nodes compare the times of replies. It may be set back.
- * The same seed and the same
- * calls lead to the same results. Not thread-safe; other threads may use the result of {@link NodeState#view}.
+ * The same seed and the same calls lead to the same results.
+ * Not thread-safe; other threads may use the result of {@link NodeState#view}.
  */
 public final class NodeCore {
     /** Events for the host. Later releases can add events: ignore unknown ones. */

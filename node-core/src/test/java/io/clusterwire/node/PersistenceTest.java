@@ -123,10 +123,10 @@ class PersistenceTest {
     void shouldRestoreOpenSlotsFlagsAndSecondPorts() {
         String self = "a".repeat(40);
         String other = "b".repeat(40);
-        String conf =
-                self + " 127.0.0.1:7000@17000 myself,master - 0 0 1 connected 0-5 [3->-" + other + "] [9-<-" + other
-                        + "]\n" + other + " 127.0.0.1:7001@17001,b.example.com,tls-port=7101,shard-id=" + other
-                        + " master,nofailover - 0 0 7 connected 6-16383\nvars currentEpoch 2 lastVoteEpoch 1\n";
+        String conf = self + " 127.0.0.1:7000@17000,,client-tcp-port=70000 myself,master - 0 0 1 connected 0-5 [3->-"
+                + other + "] [9-<-" + other
+                + "]\n" + other + " 127.0.0.1:7001@17001,b.example.com,tls-port=7101,shard-id=" + other
+                + " master,nofailover - 0 0 7 connected 6-16383\nvars currentEpoch 2 lastVoteEpoch 1\n";
         NodeCore core = NodeCore.restore(
                 NodeOptions.of(ServerVersion.valkey(9, 1, 0)), NodesTextReader.NODES_CONF.parse(conf), 1, 1);
 

@@ -57,13 +57,15 @@ public final class ViewLoader {
             if (!line.hasFlag(ClusterNode.HANDSHAKE)) {
                 KnownNode member = add(line, swapsPorts);
                 if (line.isMyself()) {
-                    require(self == null, "several nodes with the flag myself");
+                    if (self != null) {
+                        throw invalid("several nodes with the flag myself");
+                    }
                     self = member;
                 }
             }
         }
         if (self == null) {
-            throw new IllegalArgumentException("saved state: no node with the flag myself (expected: one)");
+            throw invalid("no node with the flag myself (expected: one)");
         }
         for (ClusterNode line : saved.nodes()) {
             KnownNode member = table.find(line.id());
@@ -101,7 +103,9 @@ public final class ViewLoader {
     }
 
     private KnownNode add(ClusterNode line, boolean swapsPorts) {
-        require(table.find(line.id()) == null, "two nodes with the id " + line.id());
+        if (table.find(line.id()) != null) {
+            throw invalid("two nodes with the id " + line.id());
+        }
         boolean isReplica = line.hasFlag(ClusterNode.SLAVE);
         boolean isLost = line.hasFlag(ClusterNode.NOADDR);
         boolean hasFailed = isLost || line.hasFlag(ClusterNode.FAIL);
@@ -117,7 +121,7 @@ public final class ViewLoader {
         }
         member.pongReceived(line.pongReceived() == 0 ? 0 : clock.now());
         member.shard(shard(line.aux().get(ViewBuilder.SHARD_ID), member.id()));
-        member.texts(texts(line));
+        member.texts(line.isMyself() ? settings.texts : texts(line));
         schedule.check(member.index, clock.now());
         return member;
     }
@@ -145,9 +149,7 @@ public final class ViewLoader {
         line.importing().forEach(open -> openSlots.setSource(open.slots().first(), table.find(open.node())));
     }
 
-    private static void require(boolean condition, String problem) {
-        if (!condition) {
-            throw new IllegalArgumentException("saved state: " + problem);
-        }
+    private static IllegalArgumentException invalid(String problem) {
+        return new IllegalArgumentException("saved state: " + problem);
     }
 }

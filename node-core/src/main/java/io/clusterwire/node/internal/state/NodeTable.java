@@ -42,8 +42,7 @@ public final class NodeTable {
 
     private boolean announces;
 
-    // The replica that the present input has promoted, and its old primary. Without shard ids, nothing else relates
-    // them.
+    // The replica that the present input has promoted, and its old primary. Without shard ids, only this relates them.
     private @Nullable KnownNode promoted;
     private @Nullable KnownNode predecessor;
 
