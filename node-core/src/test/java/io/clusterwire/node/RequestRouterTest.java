@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.resp.command.CommandCursor;
 import io.clusterwire.resp.command.CommandTable;
+import io.clusterwire.testing.Allocation;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,6 +25,16 @@ class RequestRouterTest {
                     .isNull();
         }
         return node;
+    }
+
+    @Test
+    void shouldNotAllocateForSlotsThatDoNotMove() {
+        RequestFixture node = new RequestFixture(0, "valkey 9.1.0");
+        for (String request : List.of("MGET b {b}1", "GET a")) {
+            CommandCursor command = new CommandCursor(CommandTable.builtIn()).read(words(request));
+            assertThat(Allocation.bytesPerCall(() -> node.router.refusal(command, node.client, false, false)))
+                    .isZero();
+        }
     }
 
     @ParameterizedTest

@@ -122,7 +122,7 @@ final class ClientConnection extends BoundedConnection {
     private void proceed() {
         try {
             handleInput();
-        } catch (RuntimeException | OutOfMemoryError e) {
+        } catch (Throwable e) {
             channel.pipeline().fireExceptionCaught(e);
         }
     }
@@ -137,7 +137,7 @@ final class ClientConnection extends BoundedConnection {
             if (out().writerIndex() == start && !isWaiting && !(isReplica && outer == null)) {
                 throw new IllegalStateException("no reply was written");
             }
-        } catch (RuntimeException | OutOfMemoryError e) {
+        } catch (Throwable e) {
             failed(request, e, start);
         } finally {
             running = outer;
@@ -146,6 +146,7 @@ final class ClientConnection extends BoundedConnection {
             port.member.written(request.writtenSlot);
         }
         if (outer == null && !messages.isEmpty()) {
+            charge((long) -ARGUMENT_OVERHEAD * messages.size());
             messages.forEach(this::push);
             messages.clear();
         }
@@ -220,7 +221,10 @@ final class ClientConnection extends BoundedConnection {
     /** Sends a published message. */
     void push(byte[]... parts) {
         if (running != null) {
-            messages.add(parts);
+            if (channel.isOpen()) {
+                messages.add(parts);
+                charge(ARGUMENT_OVERHEAD);
+            }
         } else if (unsent() > MAX_UNSENT_MESSAGES) {
             abort("it leaves more than " + MAX_UNSENT_MESSAGES + " bytes of messages unread");
         } else if (channel.isOpen()) {

@@ -81,7 +81,7 @@ final class Lifetime {
             if (isRunning()) {
                 task.run();
             }
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             failed(e instanceof UncheckedIOException && e.getCause() != null ? e.getCause() : e);
             endAndWait(true);
         }
@@ -112,7 +112,7 @@ final class Lifetime {
         for (Resource resource : resources) {
             try {
                 resource.end(save);
-            } catch (IOException | RuntimeException | Error e) {
+            } catch (Throwable e) {
                 failed(e);
             }
         }

@@ -85,7 +85,7 @@ public final class NettyNode implements AutoCloseable {
         try {
             lifetime.run(() -> begin(cluster));
             return this;
-        } catch (RuntimeException e) {
+        } catch (Throwable e) {
             lifetime.endAndWait(false);
             if (e instanceof UncheckedIOException failure) {
                 throw failure.getCause();

@@ -30,7 +30,7 @@ class TestStore implements TransactionalStore {
             case "silent" -> {}
             case "broken" -> {
                 request.reply().array(2).integer(1);
-                throw new IllegalStateException("broken on purpose");
+                throw new AssertionError("broken on purpose");
             }
             default -> request.replyUnknown();
         }

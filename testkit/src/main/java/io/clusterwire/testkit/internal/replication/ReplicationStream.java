@@ -11,7 +11,7 @@ import java.util.List;
 
 /**
  * The changes of the data as a stream of commands. A primary records its own, a replica those of its primary. Each replica continues at its own offset, which is the
- * number of bytes before it. The last megabyte is kept, and up to 256 MB if a replica still needs them.
+ * number of bytes before it. The last megabyte is kept, and up to 256 MB or a quarter of the heap if a replica still needs them.
  *
  * <p>An id names the history that the offset counts. A new primary starts a new history, and accepts the old id up to the offset at which it took over: so the
  * other replicas continue without a new copy of the data. Not thread-safe.
@@ -21,7 +21,8 @@ public final class ReplicationStream implements Effects {
     private static final String NO_HISTORY = "?";
     private static final int CHUNK = 1 << 16;
     private static final int KEPT = 1 << 20;
-    private static final int MAX_KEPT = 256 << 20;
+    private static final long MAX_KEPT =
+            Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 4);
 
     private final SecureRandom random = new SecureRandom();
     private final List<ReplicaFeed> feeds = new ArrayList<>();
