@@ -3,6 +3,7 @@ package io.clusterwire.examples.client;
 import io.clusterwire.client.ClientOptions;
 import io.clusterwire.netty.client.ClientBuilder;
 import io.clusterwire.netty.client.ClusterClient;
+import io.clusterwire.resp.RespLimits;
 import io.clusterwire.resp.RespValue;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.EventLoopGroup;
@@ -22,7 +23,10 @@ public final class NettyClient implements AutoCloseable {
     /** Connects to the cluster of some seed nodes. */
     @SuppressWarnings("deprecation") // The replacement of NioEventLoopGroup is not in Netty 4.1.
     public NettyClient(ClientOptions options, List<InetSocketAddress> seeds) {
-        ClientBuilder builder = ClusterClient.builder(seeds).options(options).onPush(push -> {});
+        // Only the limits of the options apply, not the share of the heap that is the default of ClusterClient.
+        RespLimits limits = options.limits().withReply(Math.min(options.limits().reply(), Integer.MAX_VALUE));
+        ClientBuilder builder =
+                ClusterClient.builder(seeds).options(options.withLimits(limits)).onPush(push -> {});
         group = new NioEventLoopGroup(1);
         builder.transport(new Bootstrap().group(group).channel(NioSocketChannel.class));
         client = builder.connect();

@@ -34,7 +34,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Nobody waits for the end of the last connection.
 public final class ClusterProxy implements Closeable {
-    /** The longest request, and the longest reply of a node. Each is copied several times on its way. */
+    /** The longest request, and the longest reply. Each is copied several times on its way. */
     private static final int MAX_BYTES =
             (int) Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 16);
 

@@ -2,6 +2,7 @@ package io.clusterwire.netty.client;
 
 import io.clusterwire.client.ClientOptions;
 import io.clusterwire.resp.Push;
+import io.clusterwire.resp.RespLimits;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -40,6 +41,7 @@ public final class ClientBuilder {
 
     /**
      * Sets timeouts, limits and the other options of the core. Credentials and a database in the addresses replace those given here.
+     * Unless {@link RespLimits#withReply} sets a limit, a reply may have an eighth of the maximum heap.
      *
      * @param newOptions the default is {@link ClientOptions#DEFAULT}
      * @return this builder
@@ -178,13 +180,25 @@ public final class ClientBuilder {
         Host host;
         try {
             host = new Host(
-                    seeds.applyTo(options), seeds.nodes(), transport, lookups, pushes == null ? warnOnce() : pushes);
+                    withReplyLimit(seeds.applyTo(options)),
+                    seeds.nodes(),
+                    transport,
+                    lookups,
+                    pushes == null ? warnOnce() : pushes);
         } catch (RuntimeException e) {
             transport.close();
             throw e;
         }
         host.start();
         return new ClusterClient(host, seeds.nodes(), options.timeout());
+    }
+
+    /** One reply must not use up the heap, which would end the client. It needs up to three times its length. */
+    private static ClientOptions withReplyLimit(ClientOptions options) {
+        RespLimits limits = options.limits();
+        return limits.reply() == RespLimits.DEFAULT.reply()
+                ? options.withLimits(limits.withReply(Runtime.getRuntime().maxMemory() / 8))
+                : options;
     }
 
     private @Nullable Tls tlsSettings() {
@@ -197,7 +211,10 @@ public final class ClientBuilder {
         }
         try {
             return new Tls(
-                    sslContext == null ? SslContextBuilder.forClient().build() : sslContext, serverName, verifyNames);
+                    sslContext == null ? SslContextBuilder.forClient().build() : sslContext,
+                    serverName,
+                    verifyNames,
+                    options.timeout());
         } catch (SSLException e) {
             throw new UncheckedIOException(e);
         }

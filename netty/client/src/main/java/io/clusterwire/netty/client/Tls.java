@@ -6,6 +6,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLException;
@@ -17,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param serverName the name of all nodes; null for the host of each
  */
-record Tls(SslContext context, @Nullable String serverName, boolean verifyNames) {
-    /** A server without TLS does not reply to a handshake. This ends it before the core gives up the link without a cause. */
-    private static final long HANDSHAKE_MILLIS = 8_000;
+record Tls(SslContext context, @Nullable String serverName, boolean verifyNames, Duration callTimeout) {
+    private static final long SHORTEST_HANDSHAKE = 2_000;
+    private static final long LONGEST_HANDSHAKE = 8_000;
 
     SslHandler newHandler(Channel channel, InetSocketAddress node) {
         // Certificates and SNI have no final dot.
@@ -33,7 +34,9 @@ record Tls(SslContext context, @Nullable String serverName, boolean verifyNames)
             parameters.setServerNames(List.of(new SNIHostName(name)));
         }
         handler.engine().setSSLParameters(parameters);
-        handler.setHandshakeTimeoutMillis(HANDSHAKE_MILLIS);
+        // A server without TLS does not reply. Ending the attempt gives the waiting calls a cause.
+        handler.setHandshakeTimeoutMillis(
+                Math.max(SHORTEST_HANDSHAKE, Math.min(LONGEST_HANDSHAKE, callTimeout.toMillis() / 2)));
         // Commands must not leave after the core has given up their link. 0 would mean no limit.
         handler.setCloseNotifyFlushTimeoutMillis(1);
         return handler;

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterwire.client.CallOptions;
 import io.clusterwire.client.ClientException;
 import io.clusterwire.client.ClientException.Reason;
+import io.clusterwire.client.ClientOptions;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.testing.Certificates;
 import io.netty.bootstrap.Bootstrap;
@@ -17,10 +18,12 @@ import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.netty.util.NetUtil;
 import java.io.File;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -94,6 +97,18 @@ class ConnectingTest {
     void shouldSuggestTlsForAPortThatNeedsIt() throws Exception {
         startTls();
         assertThat(firstFailureWithCause(node.client().connect())).hasMessageContaining("rediss://");
+    }
+
+    @Test
+    void shouldNameAHandshakeThatGetsNoReply() throws Exception {
+        try (ServerSocket silent = new ServerSocket(0, 0, NetUtil.LOCALHOST4);
+                ClusterClient client = ClusterClient.builder("rediss://127.0.0.1:" + silent.getLocalPort())
+                        .options(ClientOptions.DEFAULT.withTimeout(Duration.ofSeconds(1)))
+                        .connect()) {
+            assertThat(firstFailureWithCause(client))
+                    .hasRootCauseInstanceOf(SslHandshakeTimeoutException.class)
+                    .hasMessageContaining("check that the port has TLS");
+        }
     }
 
     @Test
