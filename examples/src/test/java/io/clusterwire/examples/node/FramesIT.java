@@ -15,14 +15,13 @@ import io.clusterwire.slot.NodeId;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -44,11 +43,14 @@ class FramesIT {
             | NodeFlags.LIGHT_HDR_MODULE
             | NodeFlags.MY_PRIMARY_FAIL;
 
-    private static EmbeddedCluster cluster;
-    private static FrameTap tap;
+    private EmbeddedCluster cluster;
+    private FrameTap tap;
+    private long startSecond;
 
-    @BeforeAll
-    static void start() throws IOException {
+    /** A cluster for each test: for a minute after a member was forgotten, the pings of servers have one more extension. */
+    @BeforeEach
+    void start() throws IOException {
+        startSecond = System.currentTimeMillis() / 1000;
         cluster = EmbeddedCluster.start(3, 1, Members.SETTINGS);
         ServerNode tapped = cluster.node(0);
         tap = new FrameTap(tapped.busPort());
@@ -65,17 +67,17 @@ class FramesIT {
         }
     }
 
-    @AfterAll
-    static void stop() {
+    @AfterEach
+    void stop() {
         tap.close();
         cluster.close();
     }
 
-    private static boolean hasHostnames() throws IOException {
+    private boolean hasHostnames() throws IOException {
         return cluster.node(0).version().isAtLeast(7, 0, 0);
     }
 
-    private static NodeOptions settings() throws IOException {
+    private NodeOptions settings() throws IOException {
         NodeOptions settings = Members.like(cluster);
         return hasHostnames() ? settings.announce(ExtensionType.HOSTNAME, "n12345.example") : settings;
     }
@@ -86,7 +88,6 @@ class FramesIT {
         try (NodeHost member = Members.met(cluster, settings())) {
             Await.until("the member to find the cluster working", Members.LIMIT, member::isServing);
             comparePings(member, peer, union(OF_EACH_NODE, PASSIVE));
-            leave(member);
         }
     }
 
@@ -100,11 +101,10 @@ class FramesIT {
             comparePings(member, peer, Set.of("sender", "port", "cport", "offset"));
             assertThat(flags(lastPing(member.id()).header()))
                     .isEqualTo(flags(lastPing(peer.id()).header()));
-            leave(member);
         }
     }
 
-    private static void comparePings(NodeHost member, ServerNode peer, Set<String> explained) throws IOException {
+    private void comparePings(NodeHost member, ServerNode peer, Set<String> explained) throws IOException {
         int wanted = 3; // of so few nodes
         Await.until(
                 "full pings of both, and entries about everybody",
@@ -133,18 +133,18 @@ class FramesIT {
         assertThat(tap.bad()).isEmpty();
     }
 
-    private static boolean hasFullPing(NodeId sender, int wanted) {
+    private boolean hasFullPing(NodeId sender, int wanted) {
         return tap.heardFrom(BusMessageType.PING, sender)
                 .anyMatch(ping -> ping.gossip().size() == wanted);
     }
 
-    private static FrameTap.Heard lastPing(NodeId sender) {
+    private FrameTap.Heard lastPing(NodeId sender) {
         return tap.heardFrom(BusMessageType.PING, sender)
                 .reduce((before, last) -> last)
                 .orElseThrow();
     }
 
-    private static Set<String> subjects(NodeId sender) {
+    private Set<String> subjects(NodeId sender) {
         return tap.heardFrom(BusMessageType.PING, sender)
                 .flatMap(ping -> ping.gossip().stream())
                 .map(entry -> entry.get("nodename"))
@@ -155,16 +155,17 @@ class FramesIT {
      * What the member says of each node is what some server says of it, but for the times, which are plausible. The capabilities of a node are known after its
      * second frame.
      */
-    private static void compareGossip(NodeId sender) {
+    private void compareGossip(NodeId sender) {
         Set<Map<String, String>> told = toldByServers(PASSING_FLAGS);
-        long now = System.currentTimeMillis() / 1000;
+
         tap.heardFrom(BusMessageType.PING, sender)
                 .flatMap(ping -> ping.gossip().stream())
                 .forEach(entry -> {
+                    long now = System.currentTimeMillis() / 1000;
                     assertThat(lasting(entry, PASSING_FLAGS)).isIn(told);
                     assertThat(Long.parseLong(entry.get("pong_received"))).isBetween(0L, now + 1);
                     assertThat(Long.parseLong(entry.get("ping_sent")))
-                            .matches(time -> time == 0 || (time > now - 60 && time <= now));
+                            .matches(time -> time == 0 || (time >= startSecond && time <= now));
                 });
         Await.until("gossip with the flags that servers send", Members.LIMIT, () -> {
             Set<Map<String, String>> complete = toldByServers(0);
@@ -172,7 +173,7 @@ class FramesIT {
         });
     }
 
-    private static Set<Map<String, String>> toldByServers(int ignoredFlags) {
+    private Set<Map<String, String>> toldByServers(int ignoredFlags) {
         return tap.heard(
                         BusMessageType.PING,
                         ping -> cluster.nodes().stream()
@@ -183,14 +184,14 @@ class FramesIT {
     }
 
     /** An entry without times and without some flags. */
-    private static Map<String, String> lasting(Map<String, String> entry, int ignoredFlags) {
+    private Map<String, String> lasting(Map<String, String> entry, int ignoredFlags) {
         Map<String, String> fields = new TreeMap<>(entry);
         fields.keySet().removeIf(name -> name.contains("_"));
         fields.put("flags", "" + (flags(entry) & ~ignoredFlags));
         return fields;
     }
 
-    private static int flags(Map<String, String> fields) {
+    private int flags(Map<String, String> fields) {
         return Integer.parseInt(fields.get("flags"));
     }
 
@@ -211,8 +212,6 @@ class FramesIT {
             assertThat(pong.gossip()).isEmpty();
             assertThat(freshPong.gossip()).isEmpty();
             Members.awaitAgreement(cluster, member);
-            leave(member);
-            forget(freshId);
         }
         try (EmbeddedCluster fresh = EmbeddedCluster.unformed(1, Members.SETTINGS);
                 NodeHost member = Members.start(Members.like(cluster), null)) {
@@ -223,12 +222,10 @@ class FramesIT {
                     .containsAll(differences(
                             first(tap, BusMessageType.MEET, member.id()), first(tap, BusMessageType.MEET, freshId)));
             Members.awaitAgreement(cluster, member);
-            leave(member);
-            forget(freshId);
         }
     }
 
-    private static FrameTap.Heard first(FrameTap where, int type, NodeId sender) {
+    private FrameTap.Heard first(FrameTap where, int type, NodeId sender) {
         Await.until(
                 "a frame of " + sender,
                 Members.LIMIT,
@@ -249,11 +246,10 @@ class FramesIT {
             Set<String> differences = differences(
                     first(tap, BusMessageType.PUBLISH, member.id()), first(tap, BusMessageType.PUBLISH, peer.id()));
             assertThat(union(OF_EACH_NODE, PASSIVE)).containsAll(differences);
-            leave(member);
         }
     }
 
-    private static Set<String> differences(FrameTap.Heard one, FrameTap.Heard other) {
+    private Set<String> differences(FrameTap.Heard one, FrameTap.Heard other) {
         Set<String> names = new LinkedHashSet<>(one.header().keySet());
         names.addAll(other.header().keySet());
         return names.stream()
@@ -263,29 +259,13 @@ class FramesIT {
     }
 
     /** Primaries that have replicas, or slots among such, let replicas of others move to them: a flag that a passive member never has. */
-    private static String comparable(String name, String value) {
+    private String comparable(String name, String value) {
         return name.equals("flags") ? "" + (Integer.parseInt(value) & ~NodeFlags.MIGRATE_TO) : String.valueOf(value);
     }
 
-    private static Set<String> union(Set<String> one, Set<String> other) {
+    private Set<String> union(Set<String> one, Set<String> other) {
         Set<String> all = new TreeSet<>(one);
         all.addAll(other);
         return all;
-    }
-
-    private static void leave(NodeHost member) throws IOException {
-        NodeId id = member.id();
-        member.close();
-        forget(id);
-    }
-
-    private static void forget(NodeId id) throws IOException {
-        for (ServerNode server : List.copyOf(cluster.nodes())) {
-            try {
-                server.text("CLUSTER", "FORGET", id.toString());
-            } catch (IOException e) {
-                assertThat(e).hasMessageContaining("Unknown node"); // told by another already
-            }
-        }
     }
 }
