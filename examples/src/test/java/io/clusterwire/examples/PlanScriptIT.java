@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,6 +47,27 @@ class PlanScriptIT {
             operator.assertWhole("no-replica");
             assertThat(operator.node(2).view().myself().orElseThrow().slots().toString(","))
                     .isEqualTo("0,5461,10922-16383");
+        }
+    }
+
+    @Test
+    void aPrimaryThatGivesAwayItsLastSlotKeepsNoMark() throws Exception {
+        try (Operator operator = new Operator(folder, 1, 0, false)) {
+            operator.write(Stream.of("{" + HashTag.forSlot(0) + "}"));
+            operator.cluster
+                    .addNode()
+                    .text(
+                            "CLUSTER",
+                            "MEET",
+                            operator.node(0).host(),
+                            "" + operator.node(0).port());
+            for (int to : new int[] {1, 0}) {
+                operator.assertWhole("no-replica");
+                operator.runInterrupted("KEY_BY_KEY=1\n"
+                        + operator.nodes("plan --slots 1 --format commands --to "
+                                + operator.node(to).id()));
+            }
+            operator.assertWhole();
         }
     }
 }

@@ -173,11 +173,19 @@ class RepairIT {
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
     void spreadShardsAndVotesSurviveTheLossOfAHost() throws Exception {
-        try (Operator operator = new Operator(folder, 3, 1, false, "bind", "127.0.0.1 127.0.0.2 127.0.0.3")) {
+        try (Operator operator = new Operator(
+                folder, 3, 1, false, "bind", "127.0.0.1 127.0.0.2 127.0.0.3", "cluster-node-timeout", "5000")) {
             int[] hosts = {1, 2, 2, 1, 3, 3};
             for (int i = 0; i < hosts.length; i++) {
                 operator.node(i).text("CONFIG", "SET", "cluster-announce-ip", "127.0.0." + hosts[i]);
             }
+            Await.until(
+                    "the new addresses",
+                    Operator.LIMIT,
+                    () -> operator.node(0).view().nodes().stream()
+                                    .filter(node -> "127.0.0.1".equals(node.host()))
+                                    .count()
+                            == 2);
             assertThat(operator.awaitReport("REPLICATE.*FAILOVER"))
                     .contains("shard-on-one-host", "quorum-on-one-host", "no second copy");
             operator.repair(OUTAGE);

@@ -45,6 +45,7 @@ final class CheckText {
     private static final int SHOWN_OF_A_CODE = 4;
 
     private static final int SHOWN_COMMANDS = 12;
+    private static final int LONGEST_COMMAND = 4000;
     private static final int SHOWN_NAMES = 6;
 
     private final CheckReport report;
@@ -110,7 +111,7 @@ final class CheckText {
     }
 
     private static List<Object> key(Finding finding) {
-        return List.of(finding.severity(), finding.code(), finding.nodes(), finding.slots(), finding.message());
+        return List.of(finding.severity(), finding.code(), finding.slots(), finding.message());
     }
 
     /** The first line. */
@@ -172,7 +173,11 @@ final class CheckText {
         }
         terminal.out().line("");
         String before = "";
-        for (RepairStep step : steps.subList(0, Math.min(SHOWN_COMMANDS, steps.size()))) {
+        List<RepairStep> shown = steps.stream()
+                .limit(SHOWN_COMMANDS)
+                .takeWhile(step -> step.command().length() <= LONGEST_COMMAND)
+                .toList();
+        for (RepairStep step : shown) {
             String risk = step.risk() == RepairStep.Risk.NONE ? "" : step.risk() + ". ";
             if (!before.equals(risk + step.note())) {
                 paragraph.print("    # ", risk + step.note());
@@ -180,8 +185,8 @@ final class CheckText {
             before = risk + step.note();
             terminal.out().line("    " + style.paint(Tone.STRONG, EscapedText.harmless(step.command())));
         }
-        if (steps.size() > SHOWN_COMMANDS) {
-            paragraph.print("    # ", (steps.size() - SHOWN_COMMANDS) + " more commands: see --repair");
+        if (steps.size() > shown.size()) {
+            paragraph.print("    # ", (steps.size() - shown.size()) + " more commands: see --repair");
         }
     }
 

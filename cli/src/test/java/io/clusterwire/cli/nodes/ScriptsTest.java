@@ -174,6 +174,28 @@ class ScriptsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        connected 0-9           | connected 0-9 [3-<-<b>]                                   | 1 CLUSTER SETSLOT 3 STABLE
+        <d> 127                 | <f> 127.0.0.6:6@16 slave <d> 0 0 2 connected;<d> 127      | 6 CLUSTER REPLICATE <b>
+        """)
+    void shouldRepairStatesOfOlderServers(String of, String with, String command) throws Exception {
+        String view = HEALTHY.replace(of, with.replace(';', '\n'));
+
+        run(repair(view), view, "", "--allow=outage");
+
+        assertThat(changes()).containsExactly(ids(command));
+    }
+
+    @Test
+    void shouldLeaveNoEpochWithWhichAStrayNodeCouldCollide() throws Exception {
+        String view = HEALTHY.replace("0 0 3", "0 0 0");
+
+        run(repair(view + STRAY), view, "*BUMPEPOCH) echo BUMPED 3;;", "--allow=data-loss");
+
+        assertThat(changes()).containsExactly("3 CLUSTER BUMPEPOCH", "5 CLUSTER MEET 127.0.0.2 2 12");
+    }
+
     @Test
     void shouldKeepTextOfTheInputText() throws Exception {
         String odd = "$(touch${IFS}gone)';touch'gone;\\033%s";

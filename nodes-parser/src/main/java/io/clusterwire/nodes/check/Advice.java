@@ -3,7 +3,7 @@ package io.clusterwire.nodes.check;
 /** What an operator should do about each kind of finding. The commands are in {@link Finding#repair()}. */
 final class Advice {
     static final String MARK_AT_REPLICA =
-            "Replicas refuse CLUSTER SETSLOT. If the primary has no such mark, there is no move to finish: if this replica is promoted, check again.";
+            "If the primary has no such mark, there is no move to finish. Replicas refuse CLUSTER SETSLOT; from Valkey 8.0 on, SETSLOT with STABLE at the primary removes the mark. Otherwise check again when the replica is promoted.";
 
     private Advice() {}
 

@@ -158,7 +158,7 @@ final class AgreementCheck {
     private static @Nullable String comparableAddress(ViewFacts view, ClusterNode node) {
         String host = node.host();
         int port = ViewFacts.port(node);
-        boolean own = view.isQueried(node);
+        boolean own = view.isQueried(node) && !view.moved;
         if (host == null || node.hasFlag(ClusterNode.NOADDR)) {
             return null;
         }

@@ -119,12 +119,12 @@ public final class ClusterCheck {
         observations.values().forEach(each -> included.add(each.dump().context().info()));
         observations.forEach((name, each) -> {
             if (!(each.dump().content() instanceof Dump.Info info && included.contains(info.info()))) {
-                views.add(new ViewFacts(name, each, words));
+                views.add(new ViewFacts(name, each, words, null));
             }
         });
         List<CheckReport> reports = new ArrayList<>();
         List<Diagnosis.Action> actions = new ArrayList<>();
-        for (ViewGroup group : ViewGroup.of(views)) {
+        for (ViewGroup group : ViewGroup.of(MovedNodes.corrected(views))) {
             GroupCheck check = new GroupCheck(group, epochsMatter, zones);
             reports.add(check.report(views.size() > 1));
             actions.addAll(check.actions());

@@ -38,6 +38,7 @@ final class PlacementRepair {
         boolean calm = findings.stream()
                 .allMatch(finding -> finding.severity() == Severity.INFO
                         || repairs(finding)
+                        || finding.details().containsKey(SlotCheck.AT_REPLICA)
                         || (finding.severity() == Severity.WARNING && HARMLESS.contains(finding.code())));
         if (!calm
                 || findings.stream().noneMatch(PlacementRepair::repairs)

@@ -37,6 +37,9 @@ final class ViewFacts {
     /** Whether a line or a slot could not be read, or the server omitted slots. */
     final boolean lacksParts;
 
+    /** Whether the queried node has the address at which it replied, instead of the one that it listed. */
+    final boolean moved;
+
     final Quorum quorum;
 
     /** The nodes that have a primary, sorted by its id: a map for each of a thousand views would be too large. */
@@ -44,12 +47,16 @@ final class ViewFacts {
 
     private final SlotSet covered;
 
-    ViewFacts(String name, Observation observation, String cli) {
+    /** The facts of a listing; {@code movedSelf} replaces the line of the queried node. */
+    ViewFacts(String name, Observation observation, String cli, @Nullable ClusterNode movedSelf) {
         this.name = name;
         this.observation = observation;
         this.cli = cli;
         this.dump = observation.dump();
-        this.view = dump.view().orElseGet(() -> ClusterView.of(TopologyFormat.CLIENT, List.of()));
+        this.moved = movedSelf != null;
+        this.view = dump.view()
+                .map(listed -> movedSelf == null ? listed : listed.withNode(movedSelf))
+                .orElseGet(() -> ClusterView.of(TopologyFormat.CLIENT, List.of()));
 
         boolean unknownPrimary = false;
         boolean shortened = false;

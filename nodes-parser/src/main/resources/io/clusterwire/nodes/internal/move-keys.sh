@@ -67,6 +67,28 @@ finish_slot() {
     fi
 }
 
+# is_unmarked REPLICA PRIMARY SLOTS: whether a synchronised replica has no mark for the slots; if it has, its primary removes it.
+is_unmarked() {
+    call "$1" INFO replication && [ "$(value master_link_status)" = up ] || return 1
+    look "$1"
+    stale=$(slots_of "$3" in "$(marked "$me")")
+    look "$2"
+    for slot in $(each_slot "$(slots_of "$stale" outside "$(marked "$me")")"); do
+        send "$2" CLUSTER SETSLOT "$slot" STABLE
+    done
+    [ -z "$stale" ]
+}
+
+# settle SOURCE TARGET SLOTS: ends a move. A Valkey source that became a replica can have copied the mark of its last slot.
+settle() {
+    await_known "$2" "$3"
+    look "$1"
+    [ "$(field 4 "$me")" = "${2%%@*}" ] || return 0
+    for copy in $(members "$(say "$view" | awk -v a="${1%%@*}" -v b="${2%%@*}" '$4 "" == a || $4 "" == b')" 'fail|fail[?]'); do
+        within 15 is_unmarked "$copy" "$2" "$3" || say "  replica ${copy#*@} is still copying, or keeps a mark: check again later"
+    done
+}
+
 # finish_move SOURCE TARGET SLOTS: finishes the move of those slots that one of the nodes has marked.
 finish_move() {
     look "$1"
@@ -80,5 +102,5 @@ finish_move() {
     for slot in $(each_slot "$open"); do
         finish_slot "$1" "$2" "$slot"
     done
-    await_known "$2" "$open"
+    settle "$1" "$2" "$open"
 }

@@ -61,7 +61,7 @@ move() {
             done
         fi
     fi
-    await_known "$target" "$planned"
+    settle "$source" "$target" "$planned"
     say "  done"
 }
 

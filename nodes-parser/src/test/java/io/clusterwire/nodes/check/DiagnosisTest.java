@@ -150,6 +150,23 @@ class DiagnosisTest {
         assertThat(actions(diagnose(at(5, failed) + empty))).containsExactly("promote c FORCE - 7 5");
     }
 
+    @Test
+    void shouldLetNodesMeetThatAllListTheirFormerAddresses() throws IOException {
+        String first = "10.0.9.1:7001> CLUSTER NODES\n" + line(1, "myself,master", 0, "0-99")
+                + line(2, "master,fail?", 0, "100-16383");
+        String second = "10.0.9.2:7002> CLUSTER NODES\n" + line(1, "master,fail?", 0, "0-99")
+                + line(2, "myself,master", 0, "100-16383");
+        String text = first + second
+                + "Could not connect to node at 10.0.0.1:7001: refused\nCould not connect to node at 10.0.0.2:7002: refused\n";
+
+        assertThat(diagnose(text).actions())
+                .extracting(Diagnosis.Action::summary)
+                .containsExactly("Let 10.0.9.2:7002 meet 10.0.9.1:7001.", "Let 10.0.9.1:7001 meet 10.0.9.2:7002.");
+        assertThat(diagnose(text.replace(",fail?", "")).actions())
+                .as("queried through address translation")
+                .isEmpty();
+    }
+
     /** Every way to put three primaries and their replicas on three hosts, two on each. */
     @Test
     void shouldSpreadEveryPlacementOfSixNodesInAFewSteps() throws IOException {

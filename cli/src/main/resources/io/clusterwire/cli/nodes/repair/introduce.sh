@@ -3,13 +3,21 @@ knows() {
     look "$1"
     shift
     for other in "$@"; do
-        [ "$(field 8 "$(line_of "$other")")" = connected ] || return 1
+        listed=$(line_of "$other")
+        [ "$(field 8 "$listed")" = connected ] && ! flagged 'fail|fail[?]' "$listed" || return 1
     done
+}
+
+# has_met NODE OTHER: as knows; and the other one lists no former address for itself, which only a MEET corrects.
+has_met() {
+    look "$2"
+    [ "$(members "$me" -)" = "$2" ] && knows "$1" "$2"
 }
 
 # introduce NODE OTHER: lets the node meet the other one.
 introduce() {
-    knows "$1" "$2" && return
+    has_met "$1" "$2" && return
+    look "$1"
     look "$2"
     bus_port=$(field 2 "$me" | sed -n 's/^[^@]*@\([0-9]*\).*/\1/p')
     met=${2#*@}

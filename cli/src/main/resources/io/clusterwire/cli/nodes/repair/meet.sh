@@ -1,6 +1,7 @@
 # meet NODE MISSING: lets a node meet a member of its cluster that it lacks.
 meet() {
-    knows "$1" "$2" && return
+    has_met "$1" "$2" && return
+    look "$1"
     taken=$(owned "$(say "$view" | awk -v id="${2%%@*}" '$1 "" != id')")
     [ -z "$taken" ] || require_no_other_cluster "$2" "$1"
     look "$2"
