@@ -170,7 +170,7 @@ public final class NodeCore {
             }
             if (verdict == BusVerdict.ACCEPT) {
                 parts.handler.handle(connection, scratch.frame);
-                parts.cycle.finish();
+                parts.cycle.finishFrame(scratch.type());
             } else if (BusVerdict.action(verdict) == BusVerdict.CLOSE_LINK) {
                 parts.links.close(connection, "malformed frame (" + BusVerdict.toString(verdict) + ")");
             }
@@ -190,7 +190,7 @@ public final class NodeCore {
         Link connection = parts.links.get(link);
         if (connection != null && !connection.isClosing()) {
             parts.handler.handle(connection, message.frame);
-            parts.cycle.finish();
+            parts.cycle.finishFrame(message.type());
         }
     }
 

@@ -102,8 +102,10 @@ final class SafetyRules {
             checkWinner(node, state.configEpoch());
             checkData(node);
         }
-        forced[i] &= Objects.equals(primaries[i], state.primary());
-        primaries[i] = state.primary();
+        if (!Objects.equals(primaries[i], state.primary())) {
+            forced[i] = false;
+            primaries[i] = state.primary();
+        }
     }
 
     private void checkData(SimulatedNode node) {

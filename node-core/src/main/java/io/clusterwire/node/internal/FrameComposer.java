@@ -99,6 +99,7 @@ public final class FrameComposer {
         out.configEpoch = owner.configEpoch();
         out.replicationOffset = progress.offset();
         out.sender = self.id();
+        out.senderIndex = self.index;
         out.primary = owner == self ? null : owner.id();
         out.slots = owner.slots();
         out.address = settings.address;

@@ -23,6 +23,7 @@ import io.clusterwire.node.internal.wire.Frame;
 import io.clusterwire.node.internal.wire.FrameCounts;
 import io.clusterwire.node.internal.wire.Outbox;
 import java.util.ArrayDeque;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Handles received frames in the order of the servers. */
@@ -124,7 +125,7 @@ public final class FrameHandler {
         if (link.member() != null && !link.member().isInHandshake()) {
             return link.member();
         }
-        KnownNode named = table.find(frame.sender);
+        KnownNode named = table.find(frame.sender, frame.senderIndex);
         if (named != null && named != table.self() && link.inbound && !named.isInHandshake()) {
             links.bind(link, named);
         }
@@ -159,7 +160,7 @@ public final class FrameHandler {
             return;
         }
         sender.change(NodeFlags.MEET, 0);
-        if (peer != null && !peer.id().equals(frame.sender)) {
+        if (peer != null && !Objects.equals(peer.id(), frame.sender)) {
             handshakes.replaced(peer);
             return;
         }
@@ -182,7 +183,9 @@ public final class FrameHandler {
         if (!peerRoles.observe(sender, frame)) {
             return;
         }
-        role.observeShard(sender, frame.shard);
+        if (frame.shard != null && !Objects.equals(frame.shard, sender.shard())) {
+            role.adoptShard(sender, frame.shard);
+        }
         if (sender.isPrimary()) {
             if (claims.observe(sender, frame, wasReplica)) {
                 role.replicate(sender);
@@ -245,6 +248,6 @@ public final class FrameHandler {
 
     /** Returns the next message for the subscribers, null if there is none. */
     public @Nullable Frame takePublished() {
-        return published.poll();
+        return published.isEmpty() ? null : published.remove();
     }
 }

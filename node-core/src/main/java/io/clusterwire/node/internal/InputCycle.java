@@ -19,6 +19,10 @@ public final class InputCycle {
     private final Heartbeat heartbeat;
     private final OwnRole role;
 
+    // The outcome of the last finish.
+    private int finishedVersion;
+    private boolean needsEveryTick;
+
     public InputCycle(
             Clock clock,
             CheckSchedule schedule,
@@ -51,6 +55,13 @@ public final class InputCycle {
         }
     }
 
+    /** Finishes after a frame. Most frames are pings without news, on which nothing depends. */
+    public void finishFrame(int type) {
+        if (needsEveryTick || finishedVersion != table.version() || !BusMessageType.isPing(type)) {
+            finish();
+        }
+    }
+
     public void finish() {
         do {
             if (serving.isStale()) {
@@ -59,6 +70,8 @@ public final class InputCycle {
             role.step();
         } while (serving.isStale());
         table.endSuccession();
+        finishedVersion = table.version();
+        needsEveryTick = serving.isWaiting() || role.isWaiting();
         if (table.takeAnnouncement()) {
             outbox.broadcast(BusMessageType.PONG, null);
         }
@@ -66,6 +79,6 @@ public final class InputCycle {
 
     /** Returns the time of day of the next tick that has something to do. */
     public long deadline() {
-        return clock.toTimeOfDay(schedule.deadline(serving.isWaiting() || role.isWaiting()));
+        return clock.toTimeOfDay(schedule.deadline(needsEveryTick));
     }
 }

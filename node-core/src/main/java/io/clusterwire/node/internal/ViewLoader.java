@@ -120,7 +120,8 @@ public final class ViewLoader {
             member.fail(clock.now());
         }
         member.pongReceived(line.pongReceived() == 0 ? 0 : clock.now());
-        member.shard(shard(line.aux().get(ViewBuilder.SHARD_ID), member.id()));
+        member.shard(
+                shard(line.aux().get(ViewBuilder.SHARD_ID), Objects.requireNonNullElse(line.primaryId(), line.id())));
         member.texts(line.isMyself() ? settings.texts : texts(line));
         schedule.check(member.index, clock.now());
         return member;
@@ -130,7 +131,12 @@ public final class ViewLoader {
         if (text == null) {
             return null;
         }
-        return id.toString().equals(text) ? id : NodeId.parse(text);
+        // Simulated shards are named after their primary: all cores then share one object.
+        boolean isSame = id.length() == text.length();
+        for (int i = 0; isSame && i < text.length(); i++) {
+            isSame = id.byteAt(i) == text.charAt(i);
+        }
+        return isSame ? id : NodeId.parse(text);
     }
 
     private static Announcements texts(ClusterNode line) {

@@ -10,7 +10,6 @@ import io.clusterwire.node.internal.state.ReplicationProgress;
 import io.clusterwire.node.internal.state.SlotOwners;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Changes the role of this core. Elections, manual failovers and replica migration return their outcomes to it. */
@@ -89,11 +88,8 @@ public final class OwnRole {
         }
     }
 
-    /** Adopts the shard id of a node. A replica is always in the shard of its primary. */
-    public void observeShard(KnownNode sender, @Nullable NodeId shard) {
-        if (shard == null || Objects.equals(shard, sender.shard())) {
-            return;
-        }
+    /** Adopts a new shard id of a node. A replica is always in the shard of its primary. */
+    public void adoptShard(KnownNode sender, NodeId shard) {
         if (sender == table.self().primary()) {
             if (sender.shard() != null) {
                 leaveHistory();

@@ -20,20 +20,28 @@ public final class Link {
     /** Whether the host has been asked to open the connection. */
     private boolean opened;
 
-    /** Null while the connection is in use. */
-    private @Nullable String closeReason;
+    private @Nullable Details details;
     /** Whether the peer reads ping extensions. */
     private boolean extensions;
     /** Whether a PONG has arrived on this connection. */
     private boolean answered;
 
     /** Waiting frames: bit n is set for message type n. */
-    private int queued;
+    private char queued;
 
-    /** The epoch in which the waiting vote was given. */
-    private long voteEpoch;
-    /** The owner that a waiting UPDATE describes. */
-    private @Nullable KnownNode updateAbout;
+    /** What few connections need. A simulation of 1000 nodes has two million connections. */
+    private static final class Details {
+        /** Null while the connection is in use. */
+        @Nullable
+        String closeReason;
+
+        /** The epoch in which the waiting vote was given. */
+        long voteEpoch;
+
+        /** The owner that a waiting UPDATE describes. */
+        @Nullable
+        KnownNode updateAbout;
+    }
 
     Link(int number, boolean inbound, String remoteHost, String localHost, long now) {
         this.number = number;
@@ -50,11 +58,11 @@ public final class Link {
     }
 
     public @Nullable String closeReason() {
-        return closeReason;
+        return details == null ? null : details.closeReason;
     }
 
     public @Nullable KnownNode updateAbout() {
-        return updateAbout;
+        return details().updateAbout;
     }
 
     void member(@Nullable KnownNode peer) {
@@ -78,11 +86,11 @@ public final class Link {
     }
 
     public boolean isClosing() {
-        return closeReason != null;
+        return closeReason() != null;
     }
 
     void close(String reason) {
-        closeReason = reason;
+        details().closeReason = reason;
         queued = 0;
     }
 
@@ -103,19 +111,19 @@ public final class Link {
     }
 
     public void updateAbout(KnownNode owner) {
-        updateAbout = owner;
+        details().updateAbout = owner;
     }
 
     public long voteEpoch() {
-        return voteEpoch;
+        return details().voteEpoch;
     }
 
     public void voteEpoch(long epoch) {
-        voteEpoch = epoch;
+        details().voteEpoch = epoch;
     }
 
     public void cancel(int type) {
-        queued &= ~(1 << type);
+        queued = (char) (queued & ~(1 << type));
     }
 
     public boolean hasQueued() {
@@ -123,13 +131,20 @@ public final class Link {
     }
 
     public void enqueue(int type) {
-        queued |= 1 << type;
+        queued = (char) (queued | (1 << type));
     }
 
     /** Removes the waiting frame with the lowest type, and returns the type; -1 if none waits. */
     public int dequeue() {
         int type = queued == 0 ? -1 : Integer.numberOfTrailingZeros(queued);
-        queued &= queued - 1;
+        queued = (char) (queued & (queued - 1));
         return type;
+    }
+
+    private Details details() {
+        if (details == null) {
+            details = new Details();
+        }
+        return details;
     }
 }

@@ -159,6 +159,12 @@ public final class NodeTable {
         return member == null ? -1 : member.index;
     }
 
+    /** Finds a node by its id, with a hint as for {@link #indexOf}. */
+    public @Nullable KnownNode find(NodeId id, int hint) {
+        int index = indexOf(id, hint);
+        return index < 0 ? null : byIndex[index];
+    }
+
     /** Finds a node by the id in a received frame. */
     public @Nullable KnownNode find(BusBytes id) {
         int mask = byId.length - 1;

@@ -25,6 +25,9 @@ public final class Frame {
     public long configEpoch;
     public long replicationOffset;
     public NodeId sender = NodeTable.NOBODY;
+
+    /** Position of the sender in its own table: the receiver searches there first. */
+    public int senderIndex;
     /** Null if the sender is a primary. */
     public @Nullable NodeId primary;
 
