@@ -4,6 +4,7 @@ import io.clusterwire.bus.NodeFlags;
 import io.clusterwire.node.internal.Assembly;
 import io.clusterwire.node.internal.InputCycle;
 import io.clusterwire.node.internal.failover.OwnRole;
+import io.clusterwire.node.internal.host.Clock;
 import io.clusterwire.node.internal.host.Randomness;
 import io.clusterwire.node.internal.host.SaveRequests;
 import io.clusterwire.node.internal.membership.Handshakes;
@@ -45,6 +46,7 @@ public final class NodeCommands {
     private final Removals removals;
     private final Handshakes handshakes;
     private final OwnRole role;
+    private final Clock clock;
     private final InputCycle cycle;
 
     NodeCommands(Assembly parts) {
@@ -58,6 +60,7 @@ public final class NodeCommands {
         removals = parts.removals;
         handshakes = parts.handshakes;
         role = parts.role;
+        clock = parts.clock;
         cycle = parts.cycle;
     }
 
@@ -75,7 +78,7 @@ public final class NodeCommands {
         if (!inRange || host.isEmpty() || host.length() > Address.MAX_IP_LENGTH || !Address.isPlain(host)) {
             return "Invalid node address specified: " + host + ":" + port;
         }
-        cycle.begin(now);
+        clock.advanceTo(now);
         handshakes.start(new Address(Address.canonical(host), port, 0, busPort), NodeFlags.MEET);
         return done();
     }
@@ -88,7 +91,7 @@ public final class NodeCommands {
      * @return null, or the refusal
      */
     public @Nullable String forget(NodeId id, long now) {
-        cycle.begin(now);
+        clock.advanceTo(now);
         KnownNode member = table.find(id);
         if (member == null) {
             return forgotten.contains(id) ? null : unknown(id);
@@ -111,7 +114,7 @@ public final class NodeCommands {
      * @return null, or the refusal
      */
     public @Nullable String replicate(@Nullable NodeId primary, long now) {
-        cycle.begin(now);
+        clock.advanceTo(now);
         if (primary == null) {
             if (table.self().isReplica()) {
                 role.leaveShard(settings.rules.newShard(random));
@@ -145,7 +148,7 @@ public final class NodeCommands {
      * @return null, or the refusal
      */
     public @Nullable String failover(Failover mode, long now) {
-        cycle.begin(now);
+        clock.advanceTo(now);
         KnownNode primary = table.self().primary();
         if (table.self().isPrimary()) {
             return "You should send CLUSTER FAILOVER to a replica";
@@ -173,7 +176,7 @@ public final class NodeCommands {
      * @return null, or the refusal
      */
     public @Nullable String reset(boolean hard, long now) {
-        cycle.begin(now);
+        clock.advanceTo(now);
         if (table.self().isPrimary() && owners.hasKeys()) {
             return "CLUSTER RESET can't be called with master nodes containing keys";
         }
@@ -193,7 +196,7 @@ public final class NodeCommands {
      * @return the reply: {@code BUMPED} or {@code STILL}, and the epoch
      */
     public String bumpEpoch(long now) {
-        cycle.begin(now);
+        clock.advanceTo(now);
         String word = epochs.bump() ? "BUMPED " : "STILL ";
         cycle.finish();
         return word + Long.toUnsignedString(table.self().configEpoch());
@@ -207,7 +210,7 @@ public final class NodeCommands {
      * @return null, or the refusal
      */
     public @Nullable String setConfigEpoch(long epoch, long now) {
-        cycle.begin(now);
+        clock.advanceTo(now);
         if (epoch < 0) {
             return "Invalid config epoch specified: " + epoch;
         }
@@ -227,7 +230,7 @@ public final class NodeCommands {
      * @param now the time
      */
     public void saveConfig(long now) {
-        cycle.begin(now);
+        clock.advanceTo(now);
         saves.saveDurably();
     }
 

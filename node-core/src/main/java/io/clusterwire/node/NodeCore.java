@@ -2,6 +2,7 @@ package io.clusterwire.node;
 
 import io.clusterwire.bus.BusVerdict;
 import io.clusterwire.node.internal.Assembly;
+import io.clusterwire.node.internal.host.Clock;
 import io.clusterwire.node.internal.state.Address;
 import io.clusterwire.node.internal.state.KnownNode;
 import io.clusterwire.node.internal.state.Link;
@@ -72,6 +73,7 @@ public final class NodeCore {
     }
 
     final Assembly parts;
+    private final Clock clock;
     private final NodeCommands commands;
     private final SlotCommands slotCommands;
     private final SlotCommands slotCommandChecks;
@@ -89,13 +91,14 @@ public final class NodeCore {
     private NodeCore(NodeOptions options, @Nullable ClusterView saved, long seed, long now) {
         this.options = options;
         parts = new Assembly(options.settings, saved, seed, now);
+        clock = parts.clock;
         commands = new NodeCommands(parts);
         slotCommands = new SlotCommands(parts, SlotCommands.Source.OPERATOR);
         slotCommandChecks = new SlotCommands(parts, SlotCommands.Source.CHECK);
         replicatedSlotCommands = new SlotCommands(parts, SlotCommands.Source.PRIMARY);
         state = new NodeState(parts);
         ReleaseRules rules = parts.settings.rules;
-        reader = new FrameReader(parts.table, rules.family);
+        reader = new FrameReader(parts.table);
         writer = new FrameWriter(rules);
         parts.cycle.finish();
     }
@@ -135,7 +138,7 @@ public final class NodeCore {
      * @return the number of the connection
      */
     public int accepted(String remoteHost, String localHost, long now) {
-        parts.cycle.begin(now);
+        clock.advanceTo(now);
         return parts.links.accept(Address.canonical(remoteHost), Address.canonical(localHost)).number;
     }
 
@@ -146,7 +149,7 @@ public final class NodeCore {
      * @param now the time
      */
     public void connected(int link, long now) {
-        parts.cycle.begin(now);
+        clock.advanceTo(now);
         Link connection = parts.links.get(link);
         if (connection != null && !connection.isClosing()) {
             parts.heartbeat.connected(connection);
@@ -161,7 +164,7 @@ public final class NodeCore {
      * @param now the time
      */
     public void received(int link, ByteBuf in, long now) {
-        parts.cycle.begin(now);
+        clock.advanceTo(now);
         Link connection = parts.links.get(link);
         while (connection != null && !connection.isClosing()) {
             int verdict = reader.next(in, scratch.frame);
@@ -173,6 +176,8 @@ public final class NodeCore {
                 parts.cycle.finishFrame(scratch.type());
             } else if (BusVerdict.action(verdict) == BusVerdict.CLOSE_LINK) {
                 parts.links.close(connection, "malformed frame (" + BusVerdict.toString(verdict) + ")");
+            } else {
+                parts.events.notice("frame on connection " + link + " ignored (" + BusVerdict.toString(verdict) + ")");
             }
         }
         in.skipBytes(in.readableBytes());
@@ -186,7 +191,7 @@ public final class NodeCore {
      * @param now the time
      */
     public void received(int link, BusMessage message, long now) {
-        parts.cycle.begin(now);
+        clock.advanceTo(now);
         Link connection = parts.links.get(link);
         if (connection != null && !connection.isClosing()) {
             parts.handler.handle(connection, message.frame);
@@ -201,7 +206,7 @@ public final class NodeCore {
      * @param now the time
      */
     public void closed(int link, long now) {
-        parts.cycle.begin(now);
+        clock.advanceTo(now);
         Link connection = parts.links.get(link);
         if (connection != null) {
             parts.links.closed(connection);
@@ -214,7 +219,7 @@ public final class NodeCore {
      * @param now the time
      */
     public void saved(long now) {
-        parts.cycle.begin(now);
+        clock.advanceTo(now);
         parts.saves.saved();
     }
 
@@ -228,7 +233,7 @@ public final class NodeCore {
      * @param now the time
      */
     public void replicated(long offset, long dataTime, long now) {
-        parts.cycle.begin(now);
+        clock.advanceTo(now);
         parts.progress.report(offset, dataTime, false);
         parts.cycle.finish();
     }
@@ -243,7 +248,7 @@ public final class NodeCore {
      * @param now the time
      */
     public void replicated(@Nullable NodeId source, long offset, long dataTime, long now) {
-        parts.cycle.begin(now);
+        clock.advanceTo(now);
         if (Objects.equals(source, state.primary())) {
             parts.progress.report(offset, dataTime, true);
         }
@@ -258,7 +263,7 @@ public final class NodeCore {
      * @param now the time
      */
     public void copyUnusable(long now) {
-        parts.cycle.begin(now);
+        clock.advanceTo(now);
         if (parts.table.self().isReplica()) {
             parts.progress.invalidate("the host has declared its copy unusable");
         }
@@ -282,7 +287,7 @@ public final class NodeCore {
      * @param now the time
      */
     public void loaded(long now) {
-        parts.cycle.begin(now);
+        clock.advanceTo(now);
         parts.owners.adoptFilled();
         parts.serving.restart();
         parts.cycle.finish();
@@ -307,7 +312,7 @@ public final class NodeCore {
      * @param now the time
      */
     public void reconfigure(NodeOptions options, long now) {
-        parts.cycle.begin(now);
+        clock.advanceTo(now);
         parts.settings.reconfigure(options.settings);
         this.options = new NodeOptions(new Settings(parts.settings));
         parts.table.configure(parts.settings);
@@ -320,7 +325,7 @@ public final class NodeCore {
      * @param now the time
      */
     public void advance(long now) {
-        parts.cycle.begin(now);
+        clock.advanceTo(now);
         parts.cycle.tick();
         parts.cycle.finish();
     }
@@ -466,7 +471,7 @@ public final class NodeCore {
 
     /** {@return until when clients must not write; 0 if they may} */
     public long pausedUntil() {
-        return parts.clock.toTimeOfDay(parts.events.pausedUntil());
+        return clock.toTimeOfDay(parts.events.pausedUntil());
     }
 
     /** {@return the published message to deliver} */

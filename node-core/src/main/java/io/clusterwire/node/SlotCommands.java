@@ -3,6 +3,7 @@ package io.clusterwire.node;
 import io.clusterwire.node.internal.Assembly;
 import io.clusterwire.node.internal.InputCycle;
 import io.clusterwire.node.internal.failover.OwnRole;
+import io.clusterwire.node.internal.host.Clock;
 import io.clusterwire.node.internal.state.Epochs;
 import io.clusterwire.node.internal.state.KnownNode;
 import io.clusterwire.node.internal.state.NodeTable;
@@ -34,6 +35,7 @@ public final class SlotCommands {
     private final OpenSlots openSlots;
     private final SlotOwners owners;
     private final OwnRole role;
+    private final Clock clock;
     private final InputCycle cycle;
     private final Source source;
 
@@ -44,6 +46,7 @@ public final class SlotCommands {
         openSlots = parts.openSlots;
         owners = parts.owners;
         role = parts.role;
+        clock = parts.clock;
         cycle = parts.cycle;
         this.source = source;
     }
@@ -56,7 +59,7 @@ public final class SlotCommands {
      * @return null, or the refusal
      */
     public @Nullable String add(SlotSet slots, long now) {
-        cycle.begin(now);
+        clock.advanceTo(now);
         for (int slot = slots.nextSet(0); slot < SlotHash.SLOT_COUNT; slot = slots.nextSet(slot + 1)) {
             if (owners.owner(slot) != null) {
                 return "Slot " + slot + " is already busy";
@@ -76,7 +79,7 @@ public final class SlotCommands {
      * @return null, or the refusal
      */
     public @Nullable String delete(SlotSet slots, long now) {
-        cycle.begin(now);
+        clock.advanceTo(now);
         for (int slot = slots.nextSet(0); slot < SlotHash.SLOT_COUNT; slot = slots.nextSet(slot + 1)) {
             if (owners.owner(slot) == null) {
                 return "Slot " + slot + " is already unassigned";
@@ -92,7 +95,7 @@ public final class SlotCommands {
      * @return null, or the refusal
      */
     public @Nullable String flush(long now) {
-        cycle.begin(now);
+        clock.advanceTo(now);
         if (owners.hasKeys()) {
             return "DB must be empty to perform CLUSTER FLUSHSLOTS.";
         }
@@ -108,7 +111,7 @@ public final class SlotCommands {
      * @return null, or the refusal
      */
     public @Nullable String setMigrating(int slot, NodeId target, long now) {
-        cycle.begin(now);
+        clock.advanceTo(now);
         return open(slot, target, true, "I'm not the owner of hash slot ");
     }
 
@@ -121,7 +124,7 @@ public final class SlotCommands {
      * @return null, or the refusal
      */
     public @Nullable String setImporting(int slot, NodeId source, long now) {
-        cycle.begin(now);
+        clock.advanceTo(now);
         return open(slot, source, false, "I'm already the owner of hash slot ");
     }
 
@@ -133,7 +136,7 @@ public final class SlotCommands {
      * @return null, or the refusal
      */
     public @Nullable String setStable(int slot, long now) {
-        cycle.begin(now);
+        clock.advanceTo(now);
         String refusal = refusal(slot);
         if (refusal != null) {
             return refusal;
@@ -153,7 +156,7 @@ public final class SlotCommands {
      * @return null, or the refusal
      */
     public @Nullable String setOwner(int slot, NodeId owner, long now) {
-        cycle.begin(now);
+        clock.advanceTo(now);
         String refusal = refusal(slot);
         if (refusal != null) {
             return refusal;

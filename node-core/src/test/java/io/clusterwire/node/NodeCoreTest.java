@@ -4,10 +4,14 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.clusterwire.bus.BusFrameWriter;
+import io.clusterwire.bus.BusLayout;
 import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.ExtensionType;
+import io.clusterwire.bus.HeaderTemplate;
 import io.clusterwire.bus.MessageFlags;
 import io.clusterwire.bus.NodeFlags;
+import io.clusterwire.bus.PingWriter;
 import io.clusterwire.node.NodeCommands.Failover;
 import io.clusterwire.node.NodeCore.Event;
 import io.clusterwire.node.internal.state.Address;
@@ -354,5 +358,25 @@ class NodeCoreTest extends TestNode {
             forget(i);
         }
         assertThat(core.state().view().nodes()).hasSize(1);
+    }
+
+    /** Extension 4 is the internal secret of Redis, and the client address of Valkey. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldReadThePingsOfTheOtherFamily(boolean fromRedis) {
+        start(0, options(fromRedis ? "valkey-9.1.0" : "redis-8.0.0", 3000));
+        ByteBuf bytes = Unpooled.buffer();
+        PingWriter ping = new BusFrameWriter()
+                .ping(bytes, new HeaderTemplate(BusLayout.V1_7_0).sender(UNKNOWN), BusMessageType.PING);
+        (fromRedis
+                        ? ping.id(ExtensionType.INTERNAL_SECRET, UNKNOWN)
+                        : ping.text(ExtensionType.CLIENT_IPV4, "192.0.2.1"))
+                .end();
+        int link = core.accepted("10.0.0.9", "10.0.0.1", now);
+        core.received(link, bytes, now);
+        assertThat(events()).containsExactly("PONG");
+
+        core.received(link, bytes.readerIndex(0).setShort(8, 99), now);
+        assertThat(notices()).containsExactly("frame on connection " + link + " ignored (drop:version)");
     }
 }

@@ -104,7 +104,11 @@ final class Network {
         Connection far = new Connection(to, -1);
         near.peer = far;
         far.peer = near;
-        to.handle(() -> to.accept(far, near.owner));
+        if (to.isPaused()) {
+            to.handle(() -> to.accept(far, near.owner));
+        } else {
+            to.accept(far, near.owner); // causes no events
+        }
         near.owner.handle(() -> {
             if (!near.isClosed) {
                 near.owner.core().connected(near.link, near.owner.time());

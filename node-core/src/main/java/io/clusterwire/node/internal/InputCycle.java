@@ -9,7 +9,7 @@ import io.clusterwire.node.internal.state.NodeTable;
 import io.clusterwire.node.internal.state.ServingState;
 import io.clusterwire.node.internal.wire.Outbox;
 
-/** What happens around each input: the time advances, the parts change the state, and what depends on it is updated. */
+/** Runs the ticks, and after each input updates what depends on the state that it has changed. */
 public final class InputCycle {
     private final Clock clock;
     private final CheckSchedule schedule;
@@ -38,10 +38,6 @@ public final class InputCycle {
         this.outbox = outbox;
         this.heartbeat = heartbeat;
         this.role = role;
-    }
-
-    public void begin(long timeOfDay) {
-        clock.advanceTo(timeOfDay);
     }
 
     /** Runs a tick, if one is due. */

@@ -40,7 +40,7 @@ public final class Links {
     }
 
     private Link add(boolean inbound, String remoteHost, String localHost) {
-        int number = used.nextClearBit(firstFree);
+        int number = get(firstFree) == null ? firstFree : used.nextClearBit(firstFree);
         firstFree = number + 1;
         used.set(number);
         Link link = new Link(number, inbound, remoteHost, localHost, clock.now());

@@ -9,7 +9,6 @@ import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.BusReceiver;
 import io.clusterwire.bus.BusVerdict;
 import io.clusterwire.bus.ExtensionType;
-import io.clusterwire.bus.Family;
 import io.clusterwire.bus.GossipEntry;
 import io.clusterwire.bus.PingExtension;
 import io.clusterwire.bus.PingExtension.Form;
@@ -32,10 +31,10 @@ public final class FrameReader {
     private final BusFrame frame = new BusFrame();
     private final BusFrameSplitter splitter;
 
-    public FrameReader(NodeTable members, Family family) {
+    public FrameReader(NodeTable members) {
         this.members = members;
-        splitter = new BusFrameSplitter(
-                BusReceiver.STRICT.withLayout(BusLayout.V1_7_0).withFamily(family));
+        // Extensions have the meaning that the family of the sender gives them, which the codec detects.
+        splitter = new BusFrameSplitter(BusReceiver.STRICT.withLayout(BusLayout.V1_7_0));
     }
 
     /**
