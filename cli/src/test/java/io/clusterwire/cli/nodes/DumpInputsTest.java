@@ -155,6 +155,16 @@ class DumpInputsTest {
     }
 
     @Test
+    void shouldNotTakeRemarksForDamage() throws IOException {
+        assertThat(run("nodes check DUMP", view(1) + "Yesterday it showed master,fail for a while.\n")
+                        .out())
+                .startsWith("ok");
+        assertThat(run("nodes check DUMP", "cluster_state:ok <-- fine\ncluster_slots_ok:16384\n")
+                        .out())
+                .startsWith("ok");
+    }
+
+    @Test
     void shouldNotTakeThePortBeforeAListingForASlot() throws IOException {
         assertThat(run("nodes check DUMP", "7000\n" + view(1) + "7000\n" + view(2))
                         .out())

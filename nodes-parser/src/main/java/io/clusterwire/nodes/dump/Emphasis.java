@@ -6,6 +6,9 @@ import java.util.regex.Pattern;
 final class Emphasis {
     private static final Pattern PAIR = Pattern.compile(
             "(?<![0-9A-Za-z.*])(\\*{1,3}+|~~)(?![.\\s])([^*~]++)(?<![.\\s])\\1(?![*.])|(?<![\\w.-])(__?+)(?!\\s)([^_]++)\\3(?![\\w.])");
+    /** Bold that Markdown would not render, around flags or a part of them. */
+    private static final Pattern FLAGS = Pattern.compile("\\*\\* ?([a-z,?]++) ?\\*\\*");
+
     private static final Pattern TAG =
             Pattern.compile("</?(?:b|i|u|em|strong|mark|del|span|font|code)(?: [^<>]{0,200}+)?>|`");
     private static final Pattern BLANK = Pattern.compile("<br ?/?>|&nbsp;");
@@ -26,6 +29,7 @@ final class Emphasis {
         String plain = TAG.matcher(text).replaceAll("");
         plain = BLANK.matcher(plain).replaceAll(" ");
         plain = PAIR.matcher(plain).replaceAll("$2$4");
+        plain = FLAGS.matcher(plain).replaceAll("$1");
         plain = kind == LineKind.NODE ? DASH.matcher(plain).replaceAll("-") : plain;
         return plain.replace("&gt;", ">").replace("&lt;", "<");
     }

@@ -13,12 +13,14 @@ final class InfoListing {
     /** The key of a line that may have something before it. */
     private static final Pattern KEY = Pattern.compile("(?:total_)?cluster_[a-z_]");
 
+    private static final Pattern REMARK = Pattern.compile("<[-=]");
+
     private InfoListing() {}
 
     static ClusterInfo read(Listing listing, Problems problems) {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < listing.size(); i++) {
-            String line = listing.line(i).text;
+            String line = REMARK.split(listing.line(i).text, 2)[0];
             Matcher key = KEY.matcher(line);
             text.append(line, listing.line(i).kind == LineKind.INFO && key.find() ? key.start() : 0, line.length())
                     .append('\n');

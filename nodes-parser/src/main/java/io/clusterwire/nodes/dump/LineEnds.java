@@ -1,5 +1,6 @@
 package io.clusterwire.nodes.dump;
 
+import io.clusterwire.nodes.ClusterNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -25,6 +26,7 @@ final class LineEnds {
             Pattern.compile(" (?=[MS]: |slots:|replicates |[0-9]{1,5} additional|>>> |\\[(?:OK|ERR|WARNING)\\] )");
 
     private final List<Line> result = new ArrayList<>();
+    private final UnreadRun unread = new UnreadRun();
     /** Whether the last node had a label, such as the number of its line, before it. */
     private boolean labelled;
     /** Whether the last line ends inside the brackets of an open slot. */
@@ -42,11 +44,20 @@ final class LineEnds {
                 ends.add(line);
             } else if (line.kind == LineKind.NODE) {
                 ends.nodes(line);
-            } else {
+            } else if (line.kind != LineKind.BLANK || !ends.isInsideSlots(lines, i)) {
                 ends.other(line, i + 1 < lines.size() && lines.get(i + 1).kind == LineKind.NODE);
             }
         }
         return ends.result;
+    }
+
+    /** Whether an empty line is inside wrapped slots, as in a text that has one after every line. */
+    private boolean isInsideSlots(List<Line> lines, int blank) {
+        return blank + 2 < lines.size()
+                && lines.get(blank + 2).kind == LineKind.BLANK
+                && continuesSlots(lines.get(blank + 1).text)
+                && !isPort(lines.get(blank + 1).text)
+                && (blank < 2 || lines.get(blank - 2).kind == LineKind.BLANK);
     }
 
     private void nodes(Line line) {
@@ -68,7 +79,9 @@ final class LineEnds {
         Matcher after = AFTER_NODES.matcher(text);
         int end = after.find(id + 1) ? after.start() : text.length();
         Matcher close = CLOSE.matcher(text).region(id, end);
-        boolean closed = close.find() && !NodeLine.mayBePart(text.substring(close.start(), end));
+        boolean closed = close.find()
+                && text.lastIndexOf(ClusterNode.CONNECTED, close.start()) > id
+                && !NodeLine.mayBePart(text.substring(close.start(), end));
         add(line.with(text.substring(id, closed ? close.start() : end), LineKind.NODE));
         if (end < text.length()) {
             other(line.with(text.substring(end)), false);
@@ -125,7 +138,8 @@ final class LineEnds {
         return isAfterNode() && SlotText.isRest(unquoted(text).strip(), inOpenSlot);
     }
 
-    private void add(Line line) {
+    private void add(Line given) {
+        Line line = unread.add(given) ? given.with(given.text, LineKind.NODE_PART) : given;
         String text = line.kind.isUnquoted() ? unquoted(line.text) : line.text;
         int bracket = line.regular ? 0 : text.lastIndexOf('[') - text.lastIndexOf(']');
         inOpenSlot = bracket > 0 || (bracket == 0 && inOpenSlot && line.kind == LineKind.NODE_REST);

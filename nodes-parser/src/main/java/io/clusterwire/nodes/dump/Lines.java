@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Cleans the lines of an input, and sorts them into sections by what other programs put before them: see {@link LinePrefix}. */
@@ -18,6 +19,7 @@ final class Lines {
     private static final int MAX_NOTED = 10_000;
 
     private static final int LONGEST_COMMAND = 2048;
+    private static final Pattern BEGUN_NODE = Pattern.compile("[0-9a-f]{8,40}+(?: \\S*+)?");
 
     private final Map<String, Section> sections = new LinkedHashMap<>();
     /** The address that {@code --cluster call} printed last, by container. */
@@ -29,6 +31,8 @@ final class Lines {
     private @Nullable Section last;
     private @Nullable Line first;
     private int kept;
+    /** Whether the last line belongs to a node that began after a prefix; wrapping does not repeat the prefix. */
+    private boolean inNode;
 
     private Lines() {}
 
@@ -108,6 +112,11 @@ final class Lines {
         } else if (line.kind == LineKind.COMMAND) {
             headings.remove(prefix.name());
         }
+        inNode = named
+                ? line.kind == LineKind.NODE
+                        || (line.kind == LineKind.TEXT
+                                && BEGUN_NODE.matcher(line.text).matches())
+                : inNode && mayContinueNode(line);
         Section section = last;
         if (section == null || named || !continues(section, line)) {
             section = section(headings.getOrDefault(prefix.name(), prefix.name()));
@@ -122,11 +131,16 @@ final class Lines {
 
     /** Whether a line without a prefix belongs to the section of the line before it. */
     private boolean continues(Section section, Line line) {
-        boolean wrapped =
-                previous.kind == LineKind.NODE && (line.kind == LineKind.TEXT || line.kind == LineKind.NODE_PART);
         return previous.writtenOut
-                || wrapped
+                || inNode
                 || (section.isNamedOnce() && line.kind != LineKind.BLANK && line.kind != LineKind.COMMAND);
+    }
+
+    private static boolean mayContinueNode(Line line) {
+        return line.text.equals("]")
+                || line.kind == LineKind.TEXT
+                || line.kind == LineKind.NODE_PART
+                || (line.kind == LineKind.NODE && !NodeLine.beginsWithId(line.text));
     }
 
     private boolean isSurplus(Line line) {

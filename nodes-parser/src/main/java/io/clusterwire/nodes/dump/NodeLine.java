@@ -28,8 +28,9 @@ final class NodeLine {
 
     private static final List<String> PART_MARKERS =
             List.of("connected", "master", "slave", "myself", "fail", "->-", "-<-");
-    private static final Pattern TRACE = Pattern.compile(
-            "(?:master|slave|^),(?:fail|noaddr)|:[0-9]++@[0-9]|[0-9]-[<>]-|^[0-9a-f]{40}[^:].*(?:fail|connected)");
+    private static final Pattern TRACE =
+            Pattern.compile("(?:master|slave|^),(?:fail|noaddr)(?!\\??[.,]? [A-Za-z]{1,20}+[ .,])"
+                    + "|:[0-9]++@[0-9]|[0-9]-[<>]-|\\[[0-9]{1,5}+-?[<>]?$|^[0-9a-f]{40}[^:].*(?:fail|connected)");
 
     /** The bytes in the fields of a regular line. */
     private static final boolean[] IN_FIELD = new boolean[256];

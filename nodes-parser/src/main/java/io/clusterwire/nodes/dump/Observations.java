@@ -5,6 +5,7 @@ import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.Endpoint;
 import io.clusterwire.nodes.NodeRole;
+import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.dump.NodeReply.Subject;
 import io.clusterwire.nodes.internal.AuxFields;
 import io.clusterwire.nodes.internal.Numbers;
@@ -135,11 +136,14 @@ final class Observations {
     }
 
     private void joinInfo(Entry entry, ClusterInfo info) {
+        // Unreadable lines of nodes next to CLUSTER INFO concern the view.
+        List<Problem> unread =
+                entry.dump.problems().stream().filter(UnreadText::isLosing).toList();
         candidates(entry)
                 .filter(view -> view.isNodes() && view.dump.context().info() == null)
                 .findFirst()
                 .ifPresent(view -> view.dump =
-                        view.dump.with(info).with(entry.dump.context().troubles(), List.of()));
+                        view.dump.with(info).with(entry.dump.context().troubles(), unread));
     }
 
     /** The entries that may be of the same node, the most likely first. */

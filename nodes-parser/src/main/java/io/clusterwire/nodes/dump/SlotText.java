@@ -67,7 +67,7 @@ final class SlotText {
 
     /** What is between the last word of a line and the first of the next. */
     static Break between(String last, String first) {
-        if ((last.startsWith("[") && !last.endsWith("]")) || NodeLine.isLinkState(last + first)) {
+        if (last.lastIndexOf('[') > last.lastIndexOf(']') || NodeLine.isLinkState(last + first)) {
             return Break.NOTHING;
         }
         int[] before = range(last);

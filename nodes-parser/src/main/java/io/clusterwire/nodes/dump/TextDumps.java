@@ -46,7 +46,9 @@ final class TextDumps {
         if (noted) {
             return all;
         }
+        // The DBSIZE of a single node says nothing about a cluster.
         if (left.troubles().isEmpty()
+                && all.size() < 2
                 && all.stream().allMatch(each -> each.replication().isEmpty())) {
             throw failure == null ? new TopologyException(nothing(lines.first())) : failure;
         }

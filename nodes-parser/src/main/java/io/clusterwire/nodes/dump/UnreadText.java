@@ -25,6 +25,10 @@ final class UnreadText {
 
     private UnreadText() {}
 
+    static boolean isLosing(Problem problem) {
+        return LOSING.contains(problem.code());
+    }
+
     static boolean lacksParts(Dump dump) {
         return has(dump, LOSING) || isIn(dump);
     }
@@ -45,7 +49,7 @@ final class UnreadText {
             case Problem.UNKNOWN_LINE ->
                 content instanceof Dump.Shards && !problem.expected().equals(Headings.LINE_OF_LISTING);
             case Problem.UNKNOWN_FLAG -> !FLAG.matcher(problem.detail()).matches();
-            default -> LOSING.contains(problem.code()) && !problem.place().equals(NodeTable.HEADING);
+            default -> isLosing(problem) && !problem.place().equals(NodeTable.HEADING);
         };
     }
 

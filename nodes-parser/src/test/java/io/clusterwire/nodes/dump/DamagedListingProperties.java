@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Listings as mail, chat and web pages damage them. Each case follows from its seed. */
@@ -37,6 +38,9 @@ class DamagedListingProperties {
         WRAPPED_AND_TRIMMED,
         WRAPPED_BETWEEN_WORDS,
         WRAPPED_ONCE,
+        WRAPPED_AFTER_A_PREFIX,
+        WRAPPED_WITH_EMPTY_LINES,
+        LOOSE_BOLD,
         FILLED,
         LOST_ID,
         LOST_BEGINNING,
@@ -60,6 +64,10 @@ class DamagedListingProperties {
                     WRAPPED_AT_A_COLUMN.apply(text, random).replaceAll(" *\n *", "\n");
                 case WRAPPED_BETWEEN_WORDS -> text.replaceAll("(.{" + width + ",}?) ", "$1\n");
                 case WRAPPED_ONCE -> once(text, ".(?=.)", "$0\n", random);
+                case WRAPPED_AFTER_A_PREFIX -> WRAPPED_AT_A_COLUMN.apply(text.replaceAll(".+", "redis-1 | $0"), random);
+                case WRAPPED_WITH_EMPTY_LINES ->
+                    WRAPPED_AT_A_COLUMN.apply(text, random).replace("\n", "\n\n");
+                case LOOSE_BOLD -> once(text, ",fail\\??", "**$0 **", random);
                 case FILLED -> WRAPPED_BETWEEN_WORDS.apply(text.replace('\n', ' '), random);
                 case LOST_ID -> once(text, "(?m)^\\w{40} ", "", random);
                 case LOST_BEGINNING -> once(text, "(?m)^\\w{40} \\S+ ", "", random);
@@ -98,6 +106,22 @@ class DamagedListingProperties {
 
             assertThat(state(text)).as(text).isNotEqualTo(State.OK);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"' master -' | ' master,\"fail\"~-'", "12000 | 12000 *[77~->-0123456789abcdef]*"})
+    void shouldNotDropMarkedWordsAtALineEnd(String healthy, String damaged) {
+        assertThat(state(listing(new Random(1), false).replace(healthy, damaged.replace('~', '\n'))))
+                .isNotEqualTo(State.OK);
+    }
+
+    @Test
+    void shouldFindADamagedNodeThatNoSingleLineShows() {
+        String rest = "slave 58cc9080a758e5a2f8\n568c37dace22d73ac901ea 0\n1760000000137 2 disconn\nected\n";
+
+        assertThat(state(listing(new Random(1), false) + rest)).isEqualTo(State.UNKNOWN);
     }
 
     @Test

@@ -79,6 +79,22 @@ class ObservationTest {
     }
 
     @Test
+    void shouldReadTheKeysOfAllNodesWithoutAListing() throws IOException {
+        assertThat(observe(">>> Calling dbsize\n10.0.0.1:7000: 5\n10.0.0.2:7000: 0\n"))
+                .extracting(each -> each.keys().orElseThrow())
+                .containsExactly(5L, 0L);
+    }
+
+    @Test
+    void shouldNotLoseAnUnreadableNodeAfterClusterInfo() throws IOException {
+        assertThat(observe(AT_PRIMARY + "cluster_state:ok\n\nmaster,fail - 0 0 2 disconnected\n")
+                        .get(0)
+                        .dump()
+                        .hasUnreadText())
+                .isTrue();
+    }
+
+    @Test
     void shouldReportANodeThatRefusesACall() throws IOException {
         List<Observation> all =
                 observe(">>> Calling cluster nodes\n10.0.0.1:7000: " + AT_PRIMARY + "\n10.0.0.2:7000: NOPERM no\n");
