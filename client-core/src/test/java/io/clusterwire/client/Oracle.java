@@ -2,7 +2,11 @@ package io.clusterwire.client;
 
 import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespValue;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,7 +20,8 @@ import java.util.stream.Stream;
  * never ran, and one that "may have been" ran at most once.
  *
  * <p>Two kinds of commands may take effect after their place: BLPOP if it found no element there, and a write with
- * an unknown outcome that arrived on a lost connection which the user had no right to kill.
+ * an unknown outcome that arrived on a lost connection which the user had no right to kill. They act like another client,
+ * which can observe that commands without a conflict, such as two reads, have changed places.
  */
 final class Oracle {
     /** A command, or a transaction with semicolons, and what its caller got. */
@@ -50,13 +55,32 @@ final class Oracle {
      *
      * @param reply null if it is unknown
      */
-    private record Step(Submitted whole, List<List<String>> commands, String reply) {}
+    private record Step(Submitted whole, List<List<String>> commands, String reply) {
+        /** Each node has its own part, and each part may be late. */
+        boolean isFlush() {
+            return whole.text.startsWith("FLUSHALL");
+        }
 
-    private record State(Map<String, String> data, Set<Step> late) {}
+        boolean conflicts(Step other) {
+            return commands.stream()
+                    .anyMatch(one -> other.commands.stream().anyMatch(two -> changes(one, two) || changes(two, one)));
+        }
+
+        private static boolean changes(List<String> writer, List<String> user) {
+            List<String> written =
+                    SimulatedData.keys(writer.get(0).equals("SUNIONSTORE") ? writer.subList(0, 2) : writer);
+            List<String> used = SimulatedData.keys(user);
+            return !Set.of("GET", "MGET", "KEYS", "WATCH").contains(writer.get(0))
+                    && (written.isEmpty() || used.isEmpty() || !Collections.disjoint(written, used));
+        }
+    }
+
+    /** The steps that have not had their place yet, and those that may still take effect after it. */
+    private record State(Map<String, String> data, BitSet waiting, BitSet late) {}
 
     private final int slot;
     private final Set<List<String>> unfenced;
-    private Set<State> states = Set.of(new State(Map.of(), Set.of()));
+    private final List<Step> steps = new ArrayList<>();
 
     /** @param unfenced see {@link SimulatedCluster#unfenced} */
     Oracle(int slot, Set<List<String>> unfenced) {
@@ -75,16 +99,12 @@ final class Oracle {
             seen.add(one);
             boolean isRefusal = one.reply != null && SimulatedNode.REFUSALS.contains(encode(one.reply));
             if (one.failure == null ? !isRefusal : one.failure.mayBeExecuted()) {
-                take(step);
-            }
-            if (states.isEmpty()) {
-                return "impossible last reply in slot " + slot + ": " + seen;
+                steps.add(step);
             }
         }
-        boolean isPossible = states.stream()
-                .anyMatch(state ->
-                        state.data.equals(finalData) && state.late.stream().allMatch(step -> step.reply == null));
-        return isPossible ? null : "impossible data " + finalData + " after " + seen;
+        return isPossible(finalData, false) || isPossible(finalData, true)
+                ? null
+                : "no server gives these replies and " + finalData + ": " + seen;
     }
 
     private Step project(Submitted one) {
@@ -129,52 +149,77 @@ final class Oracle {
                         : SimulatedData.text(reply.isNull() ? null : reply.text());
     }
 
-    private void take(Step step) {
-        List<String> first = step.commands.get(0);
-        Set<State> next = new HashSet<>();
-        for (State state : states) {
-            execute(state, step, next);
-            if (step.reply == null) {
-                add(state, next);
+    /** Searches all histories. Unless a step is late, those with commuted steps have the same results. */
+    private boolean isPossible(Map<String, String> finalData, boolean commutes) {
+        BitSet all = new BitSet();
+        all.set(0, steps.size());
+        Set<State> visited = new HashSet<>();
+        Deque<State> open = new ArrayDeque<>(List.of(new State(Map.of(), all, new BitSet())));
+        while (!open.isEmpty()) {
+            State state = open.pop();
+            if (state.waiting.isEmpty()
+                    && state.data.equals(finalData)
+                    && state.late.stream().allMatch(i -> steps.get(i).reply == null)) {
+                return true;
             }
-            boolean blocks = first.get(0).equals("BLPOP")
-                    && !state.data.containsKey(first.get(1))
-                    && !SimulatedData.NULL.equals(step.reply);
-            if (blocks || (step.reply == null && unfenced.contains(SimulatedCluster.identity(first)))) {
-                Set<Step> late = new HashSet<>(state.late);
-                late.add(step);
-                add(new State(state.data, late), next);
+            if (visited.add(state)) {
+                state.late.stream()
+                        .forEach(i -> execute(
+                                new State(
+                                        state.data,
+                                        state.waiting,
+                                        steps.get(i).isFlush() ? state.late : flip(state.late, i)),
+                                steps.get(i),
+                                open));
+                state.waiting.stream()
+                        .limit(commutes ? steps.size() : 1)
+                        .filter(i -> state.waiting.stream()
+                                .noneMatch(j -> j < i && steps.get(j).conflicts(steps.get(i))))
+                        .forEach(i -> place(new State(state.data, flip(state.waiting, i), state.late), i, open));
             }
         }
-        states = next;
+        return false;
     }
 
-    private static void execute(State state, Step step, Set<State> results) {
-        if (step.reply == null && step.whole.text.startsWith("FLUSHALL")) {
+    private static BitSet flip(BitSet bits, int index) {
+        BitSet changed = (BitSet) bits.clone();
+        changed.flip(index);
+        return changed;
+    }
+
+    private void place(State state, int number, Deque<State> results) {
+        Step step = steps.get(number);
+        List<String> first = step.commands.get(0);
+        boolean blocks = first.get(0).equals("BLPOP")
+                && !state.data.containsKey(first.get(1))
+                && !SimulatedData.NULL.equals(step.reply);
+        if (blocks || (step.reply == null && unfenced.contains(SimulatedCluster.identity(first)))) {
+            results.push(new State(state.data, state.waiting, flip(state.late, number)));
+        }
+        if (step.reply == null) {
+            results.push(state);
+        }
+        execute(state, step, results);
+    }
+
+    private static void execute(State state, Step step, Deque<State> results) {
+        if (step.reply == null && step.isFlush()) {
             // The slot may be on two nodes, and each executes the command for itself.
             for (String key : state.data.keySet()) {
-                State less = new State(new HashMap<>(state.data), state.late);
+                State less = new State(new HashMap<>(state.data), state.waiting, state.late);
                 less.data.remove(key);
-                add(less, results);
+                results.push(less);
                 execute(less, step, results);
             }
             return;
         }
-        State after = new State(new HashMap<>(state.data), new HashSet<>(state.late));
-        after.late.remove(step);
+        Map<String, String> data = new HashMap<>(state.data);
         List<String> replies = new ArrayList<>();
-        step.commands.forEach(words -> replies.add(SimulatedData.run(after.data, words)));
+        step.commands.forEach(words -> replies.add(SimulatedData.run(data, words)));
         if (step.reply == null
                 || step.reply.equals(
                         step.whole.text.startsWith("MULTI") ? SimulatedData.array(replies) : replies.get(0))) {
-            add(after, results);
-        }
-    }
-
-    /** Adds a state, and all that late commands can make of it. */
-    private static void add(State state, Set<State> results) {
-        if (results.add(state)) {
-            state.late.forEach(step -> execute(state, step, results));
+            results.push(new State(data, state.waiting, state.late));
         }
     }
 }

@@ -38,7 +38,8 @@ class RandomConversationTest {
         long migrations = 0;
         long failures = 0;
         long scans = 0;
-        for (int seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) {
+        List<AssertionError> errors = new ArrayList<>();
+        for (int seed = FIRST_SEED; seed < FIRST_SEED + RUNS && errors.size() < 5; seed++) {
             try {
                 Conversation conversation = new Conversation(seed, true);
                 assertEquals(List.of(), conversation.run());
@@ -50,8 +51,11 @@ class RandomConversationTest {
                 conversation.checkSubscriptions();
                 conversation.checkLimits();
             } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
+                errors.add(new AssertionError("seed " + seed + ": " + e.getMessage(), e));
             }
+        }
+        if (!errors.isEmpty()) {
+            throw new AssertionError(errors.toString(), errors.get(0).getCause());
         }
         assertThat(migrations).isGreaterThan(RUNS);
         assertThat(scans).isGreaterThan(RUNS / 10);
