@@ -172,12 +172,12 @@ final class Backlog extends Timer {
 
     /** Starts a command whose turn has come. Returns whether there was one. */
     boolean run() {
-        return run(unordered) || run(ordered);
+        return (!unordered.isEmpty() && run(unordered)) || (!ordered.isEmpty() && run(ordered));
     }
 
     private boolean run(Deque<Entry> queue) {
-        Entry first = queue.peek();
-        if (first == null || !first.prepare()) {
+        Entry first = queue.element();
+        if (!first.prepare()) {
             return first != queue.peek();
         }
         queue.remove();

@@ -22,11 +22,10 @@ final class Links {
     /** The host could not write to these. They are offered again after the next input. */
     private final Queue<Link> blocked = new ArrayDeque<>();
 
-    /** The last event, and the link that it is about. */
-    private Event event = Event.NONE;
-
+    /** The link that the last event is about. */
     private @Nullable Link current;
-    private boolean written;
+    /** That event is OUTPUT, and the host has not written. */
+    private boolean owesWrite;
 
     /** {@return the link with a number; null if there is none any more} */
     @Nullable
@@ -50,16 +49,16 @@ final class Links {
         if (last == null) {
             return;
         }
-        if (event == Event.OUTPUT && !written) {
+        if (owesWrite) {
             blocked.add(last);
         }
         current = null;
-        written = false;
+        owesWrite = false;
     }
 
     /** {@return the link of the last event, which the host writes to now} */
     Link write() {
-        written = true;
+        owesWrite = false;
         return current();
     }
 
@@ -112,23 +111,24 @@ final class Links {
     /** {@return what the host has to do next with {@link #current()}: OPEN, CLOSE, OUTPUT or NONE} */
     Event next() {
         leaveEvent();
-        event = Event.CLOSE;
-        current = toClose.poll();
-        if (current == null) {
-            event = Event.OPEN;
+        if (!toClose.isEmpty()) {
+            current = toClose.poll();
+            return Event.CLOSE;
+        }
+        if (!toOpen.isEmpty()) {
             current = toOpen.poll();
+            return Event.OPEN;
         }
-        if (current == null) {
-            event = Event.OUTPUT;
-            current = nextToWrite();
+        Link next = nextToWrite();
+        if (next != null) {
+            current = next;
+            owesWrite = true;
+            return Event.OUTPUT;
         }
-        if (current == null) {
-            event = Event.NONE;
-            for (Link link = blocked.poll(); link != null; link = blocked.poll()) {
-                offer(link);
-            }
+        while (!blocked.isEmpty()) {
+            offer(blocked.remove());
         }
-        return event;
+        return Event.NONE;
     }
 
     /** Skips links whose calls have been given up since: a host never gets empty output. */
