@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +39,7 @@ class RandomConversationTest {
         long migrations = 0;
         long failures = 0;
         long scans = 0;
-        List<AssertionError> errors = new ArrayList<>();
+        TreeMap<Integer, Throwable> errors = new TreeMap<>();
         for (int seed = FIRST_SEED; seed < FIRST_SEED + RUNS && errors.size() < 5; seed++) {
             try {
                 Conversation conversation = new Conversation(seed, true);
@@ -51,11 +52,12 @@ class RandomConversationTest {
                 conversation.checkSubscriptions();
                 conversation.checkLimits();
             } catch (AssertionError | RuntimeException e) {
-                errors.add(new AssertionError("seed " + seed + ": " + e.getMessage(), e));
+                errors.put(seed, e);
             }
         }
         if (!errors.isEmpty()) {
-            throw new AssertionError(errors.toString(), errors.get(0).getCause());
+            throw new AssertionError(
+                    "seeds " + errors.keySet(), errors.firstEntry().getValue());
         }
         assertThat(migrations).isGreaterThan(RUNS);
         assertThat(scans).isGreaterThan(RUNS / 10);

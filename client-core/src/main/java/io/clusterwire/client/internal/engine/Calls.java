@@ -124,6 +124,10 @@ final class Calls {
         call.copy(command, 0, command.readableBytes());
     }
 
+    long lastSequence() {
+        return sequence;
+    }
+
     void enterScope(Call call, Scope scope) {
         call.scope = scope;
         count(scope, 1);

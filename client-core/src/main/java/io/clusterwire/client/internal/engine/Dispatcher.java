@@ -178,6 +178,9 @@ final class Dispatcher implements Connections.Listener {
 
     /** Later commands need not wait for this one any more. */
     void leaveOrder(Call call) {
+        if (call.blocking) {
+            resends.blocked(call);
+        }
         if (call.ordered) {
             order.leave(call);
         }
@@ -186,6 +189,9 @@ final class Dispatcher implements Connections.Listener {
 
     /** Takes back a call that has its reply, or was given up, and is in no queue of a connection. */
     void finish(Call call) {
+        if (call.blocking) {
+            resends.unblocked(call);
+        }
         if (call.ordered) {
             order.leave(call);
         }

@@ -3,11 +3,23 @@ package io.clusterwire.client.internal.engine;
 import io.clusterwire.client.ResendRule;
 import io.clusterwire.client.internal.command.CommandParser;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Decides what becomes of the calls of a lost connection. Only this class repeats what may have been executed. */
 final class Resends {
+    /** The blocked commands of a slot that take elements, such as BZPOPMIN. */
+    private static final class Consumers {
+        final Set<Call> blocked = new HashSet<>();
+        /** The sequence number of the newest call when the last of them ended. */
+        long until;
+    }
+
+    private final Map<Integer, Consumers> consumers = new HashMap<>();
     private final Timers timers;
     private final Cluster cluster;
     private final Dispatcher dispatcher;
@@ -56,7 +68,32 @@ final class Resends {
     /** The first condition. A write also needs a {@link Fence}, and {@link SlotOrder} stops what is overtaken. */
     private boolean isRepeatable(Call call) {
         return call.use == Link.Use.SUBSCRIPTIONS
-                || parser.resendRule(call.command()).compareTo(call.resendRule) <= 0;
+                || call.resendRule == ResendRule.ALWAYS
+                || (parser.resendRule(call.command()).compareTo(call.resendRule) <= 0 && !mayBeConsumed(call));
+    }
+
+    /** A blocked command may have taken what the first execution wrote. A second one would put it back. */
+    private boolean mayBeConsumed(Call call) {
+        Consumers found = consumers.get(call.slot);
+        return !call.read && found != null && (!found.blocked.isEmpty() || found.until >= call.sequence);
+    }
+
+    /** A blocking command waits in a server while later ones go on. */
+    void blocked(Call call) {
+        if (!call.read) {
+            consumers
+                    .computeIfAbsent(call.slot, slot -> new Consumers())
+                    .blocked
+                    .add(call);
+        }
+    }
+
+    /** A blocking command has ended. */
+    void unblocked(Call call) {
+        Consumers found = consumers.get(call.slot);
+        if (found != null && found.blocked.remove(call)) {
+            found.until = dispatcher.calls.lastSequence();
+        }
     }
 
     /** The write keeps its place, also if its caller has a failure: later commands must not run before it. */
