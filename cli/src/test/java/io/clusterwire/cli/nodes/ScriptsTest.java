@@ -197,6 +197,17 @@ class ScriptsTest {
     }
 
     @Test
+    void shouldGoOnIfANodeTakesAMarkedSlotByItself() throws Exception {
+        String dump = HEALTHY.replace("0-9", "1-9").replace("10-19", "0 10-19") + "\n"
+                + HEALTHY.replace("myself,", "").replace("@12 ", "@12 myself,");
+        String replies = "2*EVAL*) ;; *IMPORTING*) echo ERR already the owner;; *SETSLOT*) echo ERR end;;";
+
+        run(repair(dump), HEALTHY.replace("0-9", "1-9"), replies, "--allow=data-loss");
+
+        assertThat(changes()).endsWith(ids("1 CLUSTER SETSLOT 0 NODE <a>"));
+    }
+
+    @Test
     void shouldKeepTextOfTheInputText() throws Exception {
         String odd = "$(touch${IFS}gone)';touch'gone;\\033%s";
         String view = HEALTHY.replace("127.0.0.2", odd);

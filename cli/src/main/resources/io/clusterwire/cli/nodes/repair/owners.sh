@@ -50,7 +50,11 @@ assign() {
 # take NODE OTHER SLOTS: the mark makes the node take a new epoch, which all nodes accept.
 take() {
     for slot in $(each_slot "$3"); do
-        send "$1" CLUSTER SETSLOT "$slot" IMPORTING "${2%%@*}"
+        offer "$1" CLUSTER SETSLOT "$slot" IMPORTING "${2%%@*}"
+        case $reply in
+            OK | *'already the owner'*) ;; # With the mark of an interrupted run, Valkey takes the slot by itself.
+            *) stop "$called refused CLUSTER SETSLOT: $reply" ;;
+        esac
         send "$1" CLUSTER SETSLOT "$slot" NODE "${1%%@*}"
     done
     await_known "$1" "$3"

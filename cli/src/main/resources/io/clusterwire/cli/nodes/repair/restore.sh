@@ -1,7 +1,7 @@
 # restore STRAY MEMBER OLD-ID SLOTS: gives a primary that lost its nodes.conf, and has no replica, its former slots.
 restore() {
     require_no_other_cluster "$1" "$2"
-    if [ -z "$others" ]; then
+    if [ "$view" = "$me" ]; then # Otherwise an interrupted run has sent the MEET.
         survey "$2" "$3"
         require_down "$3"
         changed=$(slots_of "$4" outside "$(owned "$(line_of "$3")")")$(slots_of "$4" in "$(owned "$own")")
