@@ -14,6 +14,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -99,6 +101,8 @@ class ClusterToolIT {
         command.add("--cluster-yes");
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         process.getOutputStream().close();
+        // The tool waits without a limit for nodes that do not agree.
+        CompletableFuture.delayedExecutor(3, TimeUnit.MINUTES).execute(process.toHandle()::destroy);
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertThat(process.waitFor()).as("%s%n%s", command, output).isZero();
     }

@@ -6,6 +6,7 @@ import io.clusterwire.bus.BusLayout;
 import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.BusReceiver;
 import io.clusterwire.bus.BusVerdict;
+import io.clusterwire.bus.ExtensionType;
 import io.clusterwire.bus.GossipEntry;
 import io.clusterwire.bus.PingExtension;
 import io.netty.bootstrap.Bootstrap;
@@ -52,6 +53,9 @@ final class FrameTap implements AutoCloseable {
 
     private static final int RESERVED_FROM = 2216;
     private static final int RESERVED_TO = 2246;
+
+    /** The extension with the internal secret of Redis 8 is not recorded: the node core is documented not to send it. */
+    private static final int SECRET_LENGTH = 48;
 
     private final List<Heard> heard = new CopyOnWriteArrayList<>();
     private final List<String> bad = new CopyOnWriteArrayList<>();
@@ -191,8 +195,12 @@ final class FrameTap implements AutoCloseable {
         if (!BusMessageType.isPing(frame.messageType())) {
             fields.put("count", "" + frame.count());
         }
-        fields.put("extensions", "" + frame.extensionCount());
-        fields.put("length without gossip", "" + (frame.length() - 104 * frame.gossipCount()));
+        int secrets = BusMessageType.isPing(frame.messageType())
+                ? frame.extensionCount() - extensions(frame).size()
+                : 0;
+        fields.put("extensions", "" + (frame.extensionCount() - secrets));
+        fields.put(
+                "length without gossip", "" + (frame.length() - 104 * frame.gossipCount() - SECRET_LENGTH * secrets));
         return fields;
     }
 
@@ -227,6 +235,7 @@ final class FrameTap implements AutoCloseable {
         while (extension.next()) {
             extensions.add(extension.type() + ":" + extension.length());
         }
+        extensions.remove(ExtensionType.INTERNAL_SECRET + ":" + SECRET_LENGTH);
         return extensions;
     }
 

@@ -197,7 +197,7 @@ class FramesIT {
 
     /** A member and a server that is new are met and meet, in front of the same nodes: the first frames of both. */
     @Test
-    void firstFrames() throws IOException {
+    void firstPong() throws IOException {
         ServerNode host = cluster.node(0);
         try (EmbeddedCluster fresh = EmbeddedCluster.unformed(1, Members.SETTINGS);
                 NodeHost member = Members.start(Members.like(cluster), null);
@@ -208,11 +208,22 @@ class FramesIT {
             host.text("CLUSTER", "MEET", "127.0.0.1", "" + fresh.node(0).port(), "" + freshTap.port());
             FrameTap.Heard pong = first(memberTap, BusMessageType.PONG, member.id());
             FrameTap.Heard freshPong = first(freshTap, BusMessageType.PONG, freshId);
-            assertThat(OF_EACH_NODE).containsAll(differences(pong, freshPong));
+            Set<String> explained = OF_EACH_NODE;
+            if (host.version().isAtLeast(7, 2, 0) && freshPong.extensions().isEmpty()) {
+                // All cores follow Valkey's correction: a node that reads extensions gets them before it is known.
+                assertThat(pong.extensions()).containsExactly(ExtensionType.SHARD_ID + ":48");
+                explained = union(explained, Set.of("extensions", "length without gossip"));
+            }
+            assertThat(explained).containsAll(differences(pong, freshPong));
             assertThat(pong.gossip()).isEmpty();
             assertThat(freshPong.gossip()).isEmpty();
             Members.awaitAgreement(cluster, member);
         }
+    }
+
+    @Test
+    void firstMeet() throws IOException {
+        ServerNode host = cluster.node(0);
         try (EmbeddedCluster fresh = EmbeddedCluster.unformed(1, Members.SETTINGS);
                 NodeHost member = Members.start(Members.like(cluster), null)) {
             NodeId freshId = fresh.node(0).id();

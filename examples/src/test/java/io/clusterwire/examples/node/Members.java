@@ -57,15 +57,25 @@ final class Members {
 
     /** Waits until the node knows the same members, roles, slots and epochs as every living server, and serves. */
     static void awaitAgreement(EmbeddedCluster cluster, NodeHost node) {
-        Await.until("agreement with " + node.address(), LIMIT, () -> {
-            Map<NodeId, String> own = essence(node.view());
-            for (ServerNode server : cluster.nodes()) {
-                if (server.isAlive() && !essence(server.view()).equals(own)) {
-                    return false;
+        Map<NodeId, String> differing = new TreeMap<>();
+        try {
+            Await.until("agreement with " + node.address(), LIMIT, () -> {
+                Map<NodeId, String> own = essence(node.view());
+                for (ServerNode server : cluster.nodes()) {
+                    if (server.isAlive() && !essence(server.view()).equals(own)) {
+                        differing.clear();
+                        differing.putAll(essence(server.view()));
+                        return false;
+                    }
                 }
-            }
-            return node.isServing();
-        });
+                return node.isServing();
+            });
+        } catch (IllegalStateException e) {
+            throw new IllegalStateException(
+                    e.getMessage() + "\nnode: " + essence(node.view()) + "\nserver: " + differing + "\n"
+                            + node.node.log().lines(),
+                    e);
+        }
     }
 
     /** What all members must report alike: who there is, in which role, with which slots and epoch, and who has failed. */
