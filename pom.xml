@@ -711,7 +711,7 @@ Import-Package: org.jspecify.*;resolution:=optional, io.netty.*;resolution:=opti
               <windowtitle>Clusterwire ${project.version}</windowtitle>
               <overview>${project.basedir}/config/javadoc/overview.html</overview>
               <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
-              <skippedModules>clusterwire-test-support,clusterwire-cli,clusterwire-examples,clusterwire-benchmarks</skippedModules>
+              <skippedModules>clusterwire-testkit,clusterwire-test-support,clusterwire-cli,clusterwire-examples,clusterwire-benchmarks</skippedModules>
               <groups>
                 <group>
                   <title>Foundation</title>

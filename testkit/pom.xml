@@ -10,11 +10,11 @@
 
   <artifactId>clusterwire-testkit</artifactId>
   <name>Clusterwire testkit</name>
-  <description>A Redis or Valkey cluster in a JUnit test, with faults on demand.</description>
+  <description>The Java node that the examples and the live tests run; not published.</description>
 
   <properties>
-    <library.rules.skip>false</library.rules.skip>
-    <library.dependencies.skip>true</library.dependencies.skip>
+    <revapi.skip>true</revapi.skip>
+    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>
@@ -32,15 +32,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-source-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <artifactId>maven-javadoc-plugin</artifactId>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -70,8 +70,7 @@ class JarIT {
         Run nobody = run("", "client", "127.0.0.1:1", "PING");
         assertThat(nobody.status()).isEqualTo(1);
         assertThat(nobody.out()).isEmpty();
-        assertThat(nobody.err())
-                .matches("clusterwire-examples: PING: (no reply in PT5S|the nodes of the cluster are unknown)\n");
+        assertThat(nobody.err()).matches("clusterwire-examples: PING: no reply .*\n");
         assertThat(run("", "client", "no port").status()).isEqualTo(64);
         assertThat(run("").status()).isEqualTo(64);
         assertThat(run("", "client", "127.0.0.1:1", "--protocol=4", "PING").err())
