@@ -195,7 +195,7 @@ class FramesIT {
         return Integer.parseInt(fields.get("flags"));
     }
 
-    /** A member and a server that is new are met and meet, in front of the same nodes: the first frames of both. */
+    /** A member and a new server are met by the same node. */
     @Test
     void firstPong() throws IOException {
         ServerNode host = cluster.node(0);

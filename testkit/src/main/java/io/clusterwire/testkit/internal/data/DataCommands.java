@@ -22,8 +22,8 @@ import java.util.Map;
  */
 public final class DataCommands {
     /** Appended to the error for something that only real servers execute. */
-    public static final String LACKING = "(The Java node lacks this command: run the test kit on its other back end,"
-            + " real servers: valkey-server or redis-server.)";
+    public static final String LACKING =
+            "(The Java node lacks this command: use real servers, valkey-server or redis-server.)";
 
     /** Runs one command. */
     interface Handler {

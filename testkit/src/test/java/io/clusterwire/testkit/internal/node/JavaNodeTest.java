@@ -222,7 +222,7 @@ class JavaNodeTest {
     }
 
     @Test
-    void shouldNameTheOtherBackEndForRealCommandsOnly() throws IOException {
+    void shouldNameRealServersForRealCommandsOnly() throws IOException {
         PlainClient client = form(1, 0);
         for (String command : List.of(
                 "HSET b f v",
