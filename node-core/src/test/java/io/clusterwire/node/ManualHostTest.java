@@ -2,14 +2,17 @@ package io.clusterwire.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.clusterwire.node.NodeCore.Event;
+import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.nodes.text.NodesTextReader;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -22,9 +25,14 @@ class ManualHostTest {
     NodeCore start(byte[] file, long seed, long now) {
         NodeOptions options =
                 NodeOptions.of(ServerVersion.valkey(9, 1, 0)).port(7000).nodeTimeout(5000);
-        return file == null
-                ? NodeCore.create(options, seed, now)
-                : NodeCore.restore(options, NodesTextReader.NODES_CONF.parse(file), seed, now);
+        if (file == null || file.length == 0) {
+            return NodeCore.create(options, seed, now);
+        }
+        ClusterView saved = NodesTextReader.NODES_CONF.parse(file);
+        if (saved.lastVoteEpoch().isEmpty()) {
+            throw new IllegalStateException("nodes.conf is incomplete: the last vote is missing");
+        }
+        return NodeCore.restore(options, saved, seed, now);
     }
 
     void handleEvents(NodeCore core, long now) {
@@ -95,5 +103,7 @@ class ManualHostTest {
                         "close 0: the handshake has timed out");
         assertThat(start(file, 2, NOW + 7000).state().id())
                 .isEqualTo(core.state().id());
+        byte[] cut = Arrays.copyOf(file, new String(file, UTF_8).indexOf("vars"));
+        assertThatIllegalStateException().isThrownBy(() -> start(cut, 2, NOW));
     }
 }

@@ -131,6 +131,9 @@ public final class Cluster {
      * @param number 0..{@code nodes().size() - 1}
      */
     public SimulatedNode node(int number) {
+        if (number < 0 || number >= nodes.size()) {
+            throw new IndexOutOfBoundsException("node: " + number + " (expected: 0.." + (nodes.size() - 1) + ")");
+        }
         return nodes.get(number);
     }
 

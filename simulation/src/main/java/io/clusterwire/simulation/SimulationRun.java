@@ -38,7 +38,8 @@ final class SimulationRun {
                     .mapToObj(i -> faults.get(i).toString())
                     .collect(Collectors.joining("; "));
             String list = Arrays.stream(needed).mapToObj(String::valueOf).collect(Collectors.joining(", "));
-            throw violation.replayedBy("seed(" + seed + "L).only(" + list + ") // " + names);
+            throw violation.replayedBy(
+                    "seed(" + seed + "L).only(" + list + ") // " + (needed.length == 0 ? "no fault is needed" : names));
         }
     }
 
