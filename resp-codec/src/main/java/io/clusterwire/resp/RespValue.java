@@ -65,7 +65,8 @@ public sealed interface RespValue permits RespText, RespScalar, RespAggregate, R
      * @throws IllegalStateException if the value has another type
      */
     default long longValue() {
-        throw new IllegalStateException("integer value of " + type() + " (expected: INTEGER)");
+        throw new IllegalStateException(
+                "integer value of " + type() + " (expected: INTEGER)" + (isError() ? ": " + text() : ""));
     }
 
     /** {@return the value in the notation above} */

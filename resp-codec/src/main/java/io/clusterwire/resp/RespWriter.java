@@ -193,7 +193,7 @@ public final class RespWriter extends CommandWriter {
         if (protocol == 2) {
             return bulkString(text);
         }
-        ValueWriter.verbatimHeader(format, ByteBufUtil.utf8Bytes(text), start());
+        ValueWriter.verbatimHeader(format, ByteBufUtil.utf8Bytes(OutputWindow.wellFormed(text)), start());
         window.text(text);
         window.crlf();
         return end();
@@ -221,7 +221,7 @@ public final class RespWriter extends CommandWriter {
     }
 
     private static void requireFormat(CharSequence format) {
-        if (format.length() != 3 || ByteBufUtil.utf8Bytes(format) != 3) {
+        if (format.length() != 3 || ByteBufUtil.utf8Bytes(OutputWindow.wellFormed(format)) != 3) {
             throw new IllegalArgumentException("verbatim format: " + format + " (expected: three ASCII characters)");
         }
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigInteger;
 import java.util.List;
@@ -185,5 +186,10 @@ class RespValueTest {
         assertThat(one.hashCode()).isEqualTo(other.hashCode());
         assertThat(one.equals(RespAggregate.array(other))).isFalse();
         assertThat(RespValue.parse(one.toString()).equals(one)).isTrue();
+    }
+
+    @Test
+    void integerValueOfAnErrorNamesItsText() {
+        assertThatThrownBy(RespText.error("WRONGTYPE x")::longValue).hasMessageContaining("WRONGTYPE x");
     }
 }

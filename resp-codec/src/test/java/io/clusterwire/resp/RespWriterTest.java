@@ -110,6 +110,18 @@ class RespWriterTest {
     }
 
     @Test
+    void characterAfterUnpairedSurrogateIsKept() {
+        for (String rest : new String[] {"…", "é", "😀", "č\ud83dĊ"}) {
+            String text = "\ud83d" + rest;
+            String bytes = new String(text.getBytes(UTF_8), ISO_8859_1);
+            assertThat(written(2, w -> w.bulkString(text))).isEqualTo("$" + bytes.length() + "\r\n" + bytes + "\r\n");
+            assertThat(written(2, w -> w.simpleString(text))).isEqualTo("+" + bytes + "\r\n");
+            assertThat(written(3, w -> w.verbatimString("txt", text)))
+                    .isEqualTo("=" + (bytes.length() + 4) + "\r\ntxt:" + bytes + "\r\n");
+        }
+    }
+
+    @Test
     void unpairedSurrogateBecomesQuestionMark() {
         assertThat(written(2, w -> w.bulkString("a\ud800b"))).isEqualTo("$3\r\na?b\r\n");
         assertThat(written(2, w -> w.bulkString("\udc00"))).isEqualTo("$1\r\n?\r\n");

@@ -1,5 +1,7 @@
 package io.clusterwire.resp.internal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import org.jspecify.annotations.Nullable;
@@ -257,9 +259,10 @@ public final class OutputWindow {
                 return;
             }
         }
-        int count = ByteBufUtil.utf8Bytes(text);
+        CharSequence valid = wellFormed(text);
+        int count = ByteBufUtil.utf8Bytes(valid);
         header(type, count);
-        utf8(text, count);
+        utf8(valid, count);
         crlf();
     }
 
@@ -269,8 +272,19 @@ public final class OutputWindow {
         if (fits(chars) && ascii(text, chars, at)) {
             at += chars;
         } else {
-            utf8(text, ByteBufUtil.utf8Bytes(text));
+            CharSequence valid = wellFormed(text);
+            utf8(valid, ByteBufUtil.utf8Bytes(valid));
         }
+    }
+
+    /** Replaces unpaired surrogates by '?'. After a high one, Netty writes only the low byte of the next character. */
+    public static CharSequence wellFormed(CharSequence text) {
+        for (int i = 1; i < text.length(); i++) {
+            if (Character.isHighSurrogate(text.charAt(i - 1)) && !Character.isLowSurrogate(text.charAt(i))) {
+                return new String(text.toString().getBytes(UTF_8), UTF_8);
+            }
+        }
+        return text;
     }
 
     private boolean ascii(CharSequence text, int chars, int start) {
