@@ -115,7 +115,7 @@ final class Follower {
             node.connect(new InetSocketAddress(primary.host(), primary.port()), next)
                     .addListener(done -> {
                         if (!done.isSuccess()) {
-                            next.lost(String.valueOf(done.cause()));
+                            next.lost(describe(done.cause()));
                         }
                     });
         }
@@ -131,18 +131,22 @@ final class Follower {
 
     private void failed(String problem, boolean isRefused) {
         disconnect();
-        String subject = "replica at port " + node.address().getPort();
+
         if (isRefused) {
             backOff = Math.min(2 * backOff, MAX_BACK_OFF);
             retryAt = millis() + backOff;
             log.log(
                     Level.WARNING,
-                    subject + " cannot copy its primary and will not be elected: " + problem + "; next attempt in "
+                    "cannot copy its primary and will not be elected: " + problem + "; next attempt in "
                             + backOff / 1000 + " s");
         } else if (!problem.equals(lastProblem) && node.isRunning()) {
-            log.log(Level.INFO, subject + " has no connection to its primary: " + problem);
+            log.log(Level.INFO, "has no connection to its primary: " + problem);
         }
         lastProblem = problem;
+    }
+
+    private static String describe(Throwable cause) {
+        return Objects.requireNonNullElse(cause.getMessage(), cause.toString());
     }
 
     /** ROLE of a replica. */
@@ -207,9 +211,14 @@ final class Follower {
             receivedAt = millis();
             ByteBuf reply = context.alloc().buffer();
             try {
+                boolean wasUp = link.isUp();
                 link.receive(in, reply);
+                if (!wasUp && link.isUp()) {
+                    lastProblem = "";
+                    log.log(Level.INFO, "has a usable copy of its primary, at offset " + stream.offset());
+                }
             } catch (RuntimeException | OutOfMemoryError e) {
-                failed(e.toString(), link.isAccepted());
+                failed(describe(e), link.isAccepted());
             }
             node.call(Function.identity()); // Reports the progress, and saves moving slots before they are confirmed.
             context.writeAndFlush(reply);
@@ -219,9 +228,9 @@ final class Follower {
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
             if (cause instanceof OutOfMemoryError && connection == this) {
                 stream.invalidate();
-                failed(cause.toString(), true);
+                failed(describe(cause), true);
             }
-            lost(cause.toString());
+            lost(describe(cause));
         }
 
         void lost(String problem) {

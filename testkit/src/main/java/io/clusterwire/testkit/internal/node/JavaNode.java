@@ -28,6 +28,7 @@ public final class JavaNode implements AutoCloseable {
                 .folder(folder)
                 .logger(log)
                 .bind();
+        log.name(host.address());
     }
 
     /**

@@ -1,7 +1,9 @@
 package io.clusterwire.testkit.internal.node;
 
+import io.netty.util.NetUtil;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
 import java.text.MessageFormat;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -18,8 +20,16 @@ public final class RecentLog implements Logger {
     private final Logger application = System.getLogger(JavaNode.class.getName());
     private final Deque<String> lines = new ArrayDeque<>();
     private @Nullable Consumer<String> printer;
+    private String prefix = "";
 
     RecentLog() {}
+
+    /** Starts the lines of the store with the address, as those of the host start. */
+    synchronized void name(InetSocketAddress address) {
+        prefix = "node "
+                + NetUtil.toSocketAddressString(NetUtil.toAddressString(address.getAddress()), address.getPort())
+                + ": ";
+    }
 
     /** {@return the last lines, oldest first} */
     public synchronized List<String> lines() {
@@ -42,8 +52,8 @@ public final class RecentLog implements Logger {
     }
 
     @Override
-    public synchronized void log(
-            Level level, @Nullable ResourceBundle bundle, String message, @Nullable Throwable cause) {
+    public synchronized void log(Level level, @Nullable ResourceBundle bundle, String text, @Nullable Throwable cause) {
+        String message = text.startsWith(prefix) ? text : prefix + text;
         if (isLoggable(level)) {
             lines.add(Instant.now() + " " + level + " " + message + (cause == null ? "" : " (" + cause + ")"));
             if (lines.size() > MAX_LINES) {

@@ -160,6 +160,9 @@ class JavaNodeTest {
         assertThat(client.call("WAIT 1 1")).isEqualTo(":0");
         host(0).isolate(false);
         assertThat(client.call("WAIT 1 0")).isEqualTo(":1");
+        assertThat(nodes.get(1).log().lines())
+                .filteredOn(line -> line.contains(": has a usable copy"))
+                .hasSize(2);
     }
 
     @Test
