@@ -9,12 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Breaks clusters and repairs them as the handbook says. Scripts are killed after each change and run again; then every key must be there. */
+@Tag("long")
 class RepairIT {
     private static final String[] NO_ELECTIONS = {"cluster-replica-no-failover", "yes"};
     private static final String OUTAGE = "--allow=outage";
