@@ -16,7 +16,7 @@ final class Advice {
             case Finding.QUORUM_AT_RISK ->
                 "If one more of them fails, commands with keys are rejected and no replica can be elected.";
             case Finding.UNCOVERED_SLOTS ->
-                "Clients get CLUSTERDOWN. Find the former owner and its replicas first: other repairs lose the keys"
+                "Clients get CLUSTERDOWN. If the text may be cut off, collect again. Find the former owner and its replicas first: other repairs lose the keys"
                         + " that these still have. If no node owns any slot, create the cluster: redis-cli --cluster"
                         + " create.";
             case Finding.FAILED_PRIMARY -> "Start it, or promote a healthy replica.";
@@ -26,7 +26,7 @@ final class Advice {
             case Finding.SUSPECTED -> "Check that it runs, and that the network reaches its bus port.";
             case Finding.NO_ADDRESS ->
                 "Another node replies at its former address, or it announces none. If it lost its nodes.conf, it is"
-                        + " back under a new id: give its address to clusterwire nodes collect too.";
+                        + " back under a new id: unless it is reported as stray-node, collect from its address too.";
             case Finding.STRAY_NODE ->
                 "Clients that connect to it get errors or old data. Bring it back with the script of --repair, which needs its address (see clusterwire nodes collect). Never give it all slots: that makes a second cluster.";
             case Finding.REPLICA_NOT_SYNCED ->

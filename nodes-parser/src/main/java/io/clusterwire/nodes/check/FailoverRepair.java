@@ -20,6 +20,8 @@ final class FailoverRepair {
     private static final String EMPTY =
             "If this is 0, stop: the replica has no data, and the old primary would delete its keys. Start the old"
                     + " primary instead.";
+    private static final String WIPED =
+            "If this is 0, the replica has copied its empty primary, and the keys are gone: restore a backup, or go on with empty slots.";
     private static final String FORCE =
             "Only if no replica was promoted within a few node timeouts. Loses the writes that this replica has not"
                     + " received.";
@@ -132,13 +134,15 @@ final class FailoverRepair {
         String how = takeover ? "TAKEOVER" : "FORCE";
         String stale = replication.isUnsynced(best.id()) ? " This replica is not synchronised." : "";
         String warning = replication.isEmpty(best.id()) ? " This replica had no keys." : stale;
-        steps.add(best.step(Risk.NONE, EMPTY, "DBSIZE"));
+        boolean wiped = stray != null && stray.node.slotRangeCount() == 0;
+        steps.add(best.step(Risk.NONE, wiped ? WIPED : EMPTY, "DBSIZE"));
         steps.add(best.step(Risk.DATA_LOSS, (takeover ? TAKEOVER : FORCE) + warning, "CLUSTER FAILOVER " + how));
         NodeId old = best.node.primaryId();
         List<Object> arguments = new ArrayList<>(List.of(old == null ? "-" : old, how, stray == null ? "-" : stray));
         arguments.addAll(replicas);
         String summary = "Promote " + best.address() + (replicas.size() > 1 ? ", or a replica with newer data," : "")
                 + " with CLUSTER FAILOVER " + how + "; writes that it has not received are lost." + warning;
-        return List.of(Repair.of(Repair.Kind.PROMOTE, best.id(), Risk.DATA_LOSS, summary, arguments, steps));
+        return List.of(Repair.of(
+                Repair.Kind.PROMOTE, old == null ? best.id() : old, Risk.DATA_LOSS, summary, arguments, steps));
     }
 }

@@ -19,6 +19,7 @@ final class GroupCheck {
     private final boolean epochsMatter;
     private final Map<NodeId, ClusterNode> ownLines = new HashMap<>();
     private final Map<ViewFacts, Findings> found = new LinkedHashMap<>();
+    private final Set<NodeId> listed = new HashSet<>();
     private final Findings between = new Findings();
     private final SlotSet disowned;
     private final Repairs repairs;
@@ -27,6 +28,7 @@ final class GroupCheck {
         this.group = group;
         this.epochsMatter = epochsMatter && group.current.stream().noneMatch(UniquenessCheck::hasVersionsForEpochs);
         group.current.forEach(facts -> facts.view.myself().ifPresent(node -> ownLines.put(node.id(), node)));
+        group.current.forEach(facts -> facts.view.nodes().forEach(node -> listed.add(node.id())));
         Set<ViewFacts> strays = new HashSet<>();
         for (Strays.Stray stray : group.strays) {
             strays.add(stray.facts());
@@ -83,7 +85,7 @@ final class GroupCheck {
         if (facts.format() == TopologyFormat.CLUSTER_PLAN) {
             return findings; // Nothing in it exists yet.
         }
-        new MemberCheck(facts, findings).run();
+        new MemberCheck(facts, listed, findings).run();
         new HealthCheck(facts, findings).run();
         new SlotCheck(facts, ownLines, findings).run();
         if (epochsMatter) {

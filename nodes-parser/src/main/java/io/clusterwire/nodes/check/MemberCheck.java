@@ -11,6 +11,7 @@ import io.clusterwire.nodes.NodeRole;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -20,8 +21,11 @@ final class MemberCheck {
 
     private final ViewFacts facts;
     private final Findings findings;
+    private final Set<NodeId> listed;
 
-    MemberCheck(ViewFacts facts, Findings findings) {
+    /** {@code listed} are the members of all views. */
+    MemberCheck(ViewFacts facts, Set<NodeId> listed, Findings findings) {
+        this.listed = listed;
         this.facts = facts;
         this.findings = findings;
     }
@@ -75,6 +79,9 @@ final class MemberCheck {
         }
         ClusterNode primary = facts.view.node(primaryId).orElse(null);
         if (primary == null) {
+            if (facts.dump.hasUnreadText() && listed.contains(primaryId)) {
+                return; // Its line is in the damaged part.
+            }
             String predicate = " replicates " + Findings.shortId(primaryId) + ", which is not listed.";
             add(Finding.UNKNOWN_PRIMARY, node, primaryId, predicate);
             return;

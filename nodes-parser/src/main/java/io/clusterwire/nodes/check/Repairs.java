@@ -172,6 +172,10 @@ final class Repairs {
     }
 
     private List<Repair> promote(NodeId primary, FailoverRepair failover) {
+        Repair ofStray = chosen.get(List.<Object>of(Repair.Kind.PROMOTE, primary));
+        if (ofStray != null && replaced.contains(primary)) {
+            return List.of(ofStray);
+        }
         return chosen.containsKey(List.<Object>of(Repair.Kind.RESTORE, primary))
                 ? List.of()
                 : failover.ofPrimary(primary);

@@ -167,6 +167,27 @@ class DiagnosisTest {
                 .isEmpty();
     }
 
+    @Test
+    void shouldNotMissAPrimaryInAViewThatIsCutOff() throws IOException {
+        String cut =
+                line(5, "myself,slave", 2, "") + line(2, "master", 0, SLOTS).substring(0, 65);
+
+        assertThat(diagnose(HEALTHY, cut).report().state()).isEqualTo(CheckReport.State.UNKNOWN);
+    }
+
+    @Test
+    void shouldNotAdviseToStartAPrimaryThatIsBackWithoutKeys() throws IOException {
+        Diagnosis found = diagnose(alone(7, ""), OTHERS + lost(2, "master", 0, SLOTS) + line(5, "slave", 2, ""));
+
+        assertThat(found.report()
+                        .findings()
+                        .flatMap(finding -> finding.repair().stream())
+                        .toList()
+                        .toString())
+                .contains("restore a backup")
+                .doesNotContain("Start the old");
+    }
+
     /** Every way to put three primaries and their replicas on three hosts, two on each. */
     @Test
     void shouldSpreadEveryPlacementOfSixNodesInAFewSteps() throws IOException {
