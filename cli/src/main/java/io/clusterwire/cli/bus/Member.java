@@ -26,6 +26,9 @@ final class Member {
     /** Null for a primary. */
     @Nullable
     Member primary;
+    /** Its primary before its last promotion. */
+    @Nullable
+    Member replaced;
 
     boolean reportsDown;
     boolean paused;

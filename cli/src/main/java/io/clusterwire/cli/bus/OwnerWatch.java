@@ -27,6 +27,25 @@ final class OwnerWatch {
         this.failures = failures;
     }
 
+    /**
+     * Returns whether a header was written before one that has been read. Both nodes of a failover change their roles within one current epoch, so
+     * there the config epoch decides.
+     */
+    static boolean isOutdated(Member sender, BusFrame frame) {
+        if (frame.currentEpoch() != sender.currentEpoch) {
+            return Long.compareUnsigned(frame.currentEpoch(), sender.currentEpoch) < 0;
+        }
+        if (sender.primary != null) {
+            return frame.replicaOf().isEmpty()
+                    && !frame.slots().isEmpty()
+                    && sender.equals(sender.primary.replaced)
+                    && Long.compareUnsigned(frame.configEpoch(), sender.primary.configEpoch) < 0;
+        }
+        return sender.replaced != null
+                && sender.replaced.id.equals(BusReport.text(frame.replicaOf()))
+                && Long.compareUnsigned(frame.configEpoch(), sender.configEpoch) < 0;
+    }
+
     /** Reads the header of a replica, which has the slots and the epoch of its primary. */
     void replica(Member sender, Member primary, BusFrame frame, Stamp stamp) {
         if (sender.slots != null && !primary.equals(sender.primary)) {
@@ -63,6 +82,7 @@ final class OwnerWatch {
             electorates.values().forEach(voters -> enrol(voters, node));
         }
         if (old != null) {
+            node.replaced = old;
             promoted(node, old, !slots.isEmpty(), stamp);
         }
     }

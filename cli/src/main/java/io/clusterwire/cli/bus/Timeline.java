@@ -62,7 +62,7 @@ final class Timeline implements BusReport {
             heard(sender, frame.port(), packet);
             gossip(sender, frame, stamp);
             // A frame that was delayed on one link must not undo what another link has shown.
-            if (Long.compareUnsigned(frame.currentEpoch(), sender.currentEpoch) >= 0) {
+            if (!OwnerWatch.isOutdated(sender, frame)) {
                 header(sender, frame, packet);
             }
             message(sender, frame.messageType(), frame.currentEpoch(), packet);

@@ -131,6 +131,41 @@ class TimelineTest {
     }
 
     @Test
+    void shouldIgnoreARequestForVotesThatArrivesAfterTheVictory() {
+        election(4, 2, 4);
+        header(4).replicaOf(null).configEpoch(4);
+        gossip(4, 2, 3, 0);
+        List<String> expected = timeline();
+        header(4).replicaOf(id(1)).configEpoch(1);
+        send(4, 1, out -> writer.bodiless(out, header(4), BusMessageType.FAILOVER_AUTH_REQUEST));
+        header(4).replicaOf(null).configEpoch(4);
+        gossip(4, 1, 3, 0);
+        assertThat(timeline()).isEqualTo(expected);
+    }
+
+    @Test
+    void shouldIgnoreADelayedClaimOfAReplacedPrimaryButTellItsReturn() {
+        header(4).replicaOf(null).currentEpoch(4).configEpoch(4);
+        gossip(4, 2, 3, 0);
+        header(1).replicaOf(id(4)).currentEpoch(4).configEpoch(4);
+        gossip(1, 2, 3, 0);
+        header(1).replicaOf(null).configEpoch(1);
+        gossip(1, 3, 2, 0);
+        header(1).currentEpoch(5).configEpoch(5);
+        gossip(1, 2, 3, 0);
+        header(4).replicaOf(id(1)).currentEpoch(5).configEpoch(5);
+        gossip(4, 2, 3, 0);
+        assertThat(timeline())
+                .containsExactly(
+                        "n:4 takes slots 100-199 from n:1 in epoch 4",
+                        "n:4 has replaced n:1; no request for votes seen",
+                        "n:1 becomes a replica of n:4",
+                        "n:1 takes slots 100-199 from n:4 in epoch 5",
+                        "n:1 has replaced n:4; no request for votes seen",
+                        "n:4 becomes a replica of n:1");
+    }
+
+    @Test
     void shouldTellAReshardingInOneLine() {
         for (int slot = 299; slot >= 250; slot--) {
             header(3).slots(SlotSet.ofRange(slot, 399));
