@@ -24,6 +24,11 @@ final class Confirmations {
         return !kind.endsWith(Push.UNSUBSCRIBE);
     }
 
+    /** {@return whether servers also send these pushes without a command} */
+    boolean areAmbiguous() {
+        return kind.equals(Push.SUNSUBSCRIBE);
+    }
+
     /** The command is written, perhaps again. */
     void expectAll() {
         missing = count;

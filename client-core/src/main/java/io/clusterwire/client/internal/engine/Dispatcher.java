@@ -103,6 +103,9 @@ final class Dispatcher implements Connections.Listener {
         Link link = connections.link(node, call);
         if (link != null) {
             connections.add(link, call);
+            if (call.confirmations != null && call.confirmations.areAmbiguous()) {
+                subscriptions.separate(link);
+            }
         } else if (node.retryAt <= timers.now() && connections.isFull(call.use)) {
             fail(call, new Trouble(Reason.OVERLOAD, "no connection is left within the limit of " + options.maxLinks()));
         } else {

@@ -228,7 +228,7 @@ final class Inbox {
             skip(from, call, reply);
         } else if (!reply.isError()) {
             return deliver(from, answered(from), reply);
-        } else {
+        } else if (!Subscriptions.isStray(call, reply)) {
             from.unanswered.remove();
             call.state = Call.State.LOOSE;
             boolean isFinal = errors.isFinal(call, from, reply);

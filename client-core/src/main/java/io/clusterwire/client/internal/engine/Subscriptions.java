@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.clusterwire.client.TopologyPolicy;
 import io.clusterwire.client.internal.command.CommandParser;
+import io.clusterwire.resp.ErrorReply;
 import io.clusterwire.resp.Push;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.slot.SlotHash;
@@ -111,6 +112,31 @@ final class Subscriptions extends Timer {
             begun(link, new Channel(kind, name), confirmed);
         }
         return confirmed != null;
+    }
+
+    /**
+     * Sends PING after SUNSUBSCRIBE. The push of a slot that moves looks like the confirmation, and the real reply
+     * would then reach the next command. PING is never redirected, so that reply {@linkplain #isStray is recognized}.
+     */
+    void separate(Link link) {
+        ReplyHandler handler = new ReplyHandler() {
+            @Override
+            public void reply(Call call, ReplyFrame reply) {}
+
+            @Override
+            public void failed(Call call, Trouble trouble) {
+                // An error such as BUSY may belong to either command.
+                dispatcher.connections.close(link, Link.End.UNREADABLE, trouble);
+            }
+        };
+        dispatcher.connections.send(link, handler, "PING");
+    }
+
+    /** {@return whether an error belongs to a SUNSUBSCRIBE that counts as confirmed, and not to the next call} */
+    static boolean isStray(Call next, ReplyFrame error) {
+        return next.use == Link.Use.SUBSCRIPTIONS
+                && next.confirmations == null
+                && (error.hasCode(ErrorReply.MOVED) || error.hasCode(ErrorReply.CLUSTERDOWN));
     }
 
     private List<Subscription> of(Channel channel) {
