@@ -184,6 +184,7 @@
               <classpathScope>test</classpathScope>
               <arguments>
                 <argument>${maven.multiModuleProjectDirectory}</argument>
+                <argument>${live.excluded}</argument>
               </arguments>
             </configuration>
           </execution>

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The archive of the profile {@code dist}, unpacked elsewhere and run where no Java is installed. */
-@EnabledIfSystemProperty(named = "clusterwire.dist", matches = ".+")
+@EnabledIfSystemProperty(named = "clusterwire.dist", matches = ".+", disabledReason = "add -Pdist to build the archive")
 class DistIT {
     private static final String DUMP =
             "0123456789abcdef0123456789abcdef01234567 192.0.2.1:6379@16379 myself,master - 0 0 1 connected 0-8191\n";

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Random disturbances of a cluster under load, one after the other, for the minutes that the system property {@code live.minutes} says. After each,
  * what the client was told is compared with what the servers hold. The property {@code live.seed} repeats an order.
  */
-@EnabledIfSystemProperty(named = "live.minutes", matches = "\\d+")
+@EnabledIfSystemProperty(named = "live.minutes", matches = "\\d+", disabledReason = "run it with .ci/long-run MINUTES")
 class LongRunIT {
     @RegisterExtension
     static final LiveCluster LIVE = new LiveCluster(3, 1);

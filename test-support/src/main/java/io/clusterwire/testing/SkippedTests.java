@@ -18,7 +18,7 @@ import org.xml.sax.SAXException;
 public final class SkippedTests {
     private SkippedTests() {}
 
-    /** Prints the list for the test reports below the folder that the argument names. */
+    /** Prints the list. The arguments are the folder above all test reports, and the excluded tag. */
     public static void main(String[] arguments) throws IOException, ParserConfigurationException, SAXException {
         Map<String, Set<String>> classes = new TreeMap<>();
         try (Stream<Path> files = Files.find(
@@ -36,8 +36,9 @@ public final class SkippedTests {
         }
         classes.forEach(
                 (reason, names) -> System.out.println("Skipped in " + String.join(", ", names) + ": " + reason));
-        if (classes.isEmpty()) {
-            System.out.println("No test was skipped.");
+        if (arguments[1].equals("long")) {
+            System.out.println(
+                    "Left out: the long live tests (repairs, node scenarios). Add -Dlive.excluded=none to run them.");
         }
     }
 

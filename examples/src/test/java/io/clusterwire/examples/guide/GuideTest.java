@@ -37,7 +37,8 @@ class GuideTest {
         try (LocalCluster cluster = LocalCluster.start(3, 0)) {
             Runnable reshard = () -> move(
                     SlotSet.of(8000), cluster.nodes().get(1), cluster.nodes().get(2));
-            assertThat(ClientExample.run(cluster.addresses().get(0), reshard)).isEqualTo(RespText.bulk("Ada"));
+            assertThat(ClientExample.run(cluster.addresses().get(0).getPort(), reshard))
+                    .isEqualTo(RespText.bulk("Ada"));
             assertThat(cluster.nodes().get(2).view().owner(8000).orElseThrow().id())
                     .isEqualTo(cluster.nodes().get(2).id());
         }
