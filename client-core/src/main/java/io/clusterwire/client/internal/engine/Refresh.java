@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -151,7 +152,7 @@ final class Refresh extends Timer {
             Trouble silence = Stream.of(silent.links)
                     .filter(link -> link != null && !link.isReady())
                     .findFirst()
-                    .map(link -> Liveness.silence(link, timers.now()))
+                    .map(link -> Liveness.silence(Objects.requireNonNull(link), timers.now()))
                     .orElse(Trouble.temporary(silent + " has not answered CLUSTER SLOTS"))
                     .after(silent.trouble);
             Query query = owing.get(silent);

@@ -116,7 +116,7 @@ public final class ClusterClient extends CommandSender implements AutoCloseable 
      * the connection is refused for its credentials or certificates, otherwise after {@link ClientOptions#timeout()}. Calls need not wait for it.
      */
     public CompletableFuture<@Nullable Void> ready() {
-        return host.awaitReady().thenRun(() -> {});
+        return host.awaitReady().<@Nullable Void>thenApply(reply -> null);
     }
 
     /** {@return the primaries that serve slots, for {@link CallOptions#withNode}} It completes or fails with {@link #ready()}. */
