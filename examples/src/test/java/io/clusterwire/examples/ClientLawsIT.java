@@ -21,7 +21,7 @@ class ClientLawsIT {
     @ParameterizedTest
     @EnumSource(Disturbance.class)
     void shouldKeepOrderAndNeverRepeatAnIncrement(Disturbance disturbance) throws Exception {
-        assumeTrue(disturbance.isPossible(LIVE.get()));
+        assumeTrue(disturbance.isPossible(LIVE.get()), disturbance + " needs Valkey 9");
         Laws.Result result =
                 Laws.run(LIVE.get(), disturbance, Clients.CLUSTERWIRE, Integer.getInteger("live.seconds", 1));
         result.assertLawful(disturbance);
@@ -31,7 +31,7 @@ class ClientLawsIT {
     @ParameterizedTest
     @EnumSource(names = {"RESHARD", "FAILOVER", "CLIENT_KILL", "PAUSE"})
     void shouldDoSoWithoutDangerousCommands(Disturbance disturbance) throws Exception {
-        assumeTrue(disturbance.isPossible(LIVE.get()));
+        assumeTrue(disturbance.isPossible(LIVE.get()), disturbance + " needs Valkey 9");
         for (ServerNode node : LIVE.get().nodes()) {
             assumeTrue(addUser(node), "a server with ACL users");
         }
