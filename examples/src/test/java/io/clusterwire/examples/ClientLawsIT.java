@@ -21,7 +21,7 @@ class ClientLawsIT {
     @ParameterizedTest
     @EnumSource(Disturbance.class)
     void shouldKeepOrderAndNeverRepeatAnIncrement(Disturbance disturbance) throws Exception {
-        assumeTrue(disturbance.isPossible(LIVE.get()), disturbance + " needs Valkey 9");
+        assumeTrue(disturbance.isPossible(LIVE.get()), "a release that can do " + disturbance);
         Laws.Result result =
                 Laws.run(LIVE.get(), disturbance, Clients.CLUSTERWIRE, Integer.getInteger("live.seconds", 1));
         result.assertLawful(disturbance);
@@ -31,7 +31,7 @@ class ClientLawsIT {
     @ParameterizedTest
     @EnumSource(names = {"RESHARD", "FAILOVER", "CLIENT_KILL", "PAUSE"})
     void shouldDoSoWithoutDangerousCommands(Disturbance disturbance) throws Exception {
-        assumeTrue(disturbance.isPossible(LIVE.get()), disturbance + " needs Valkey 9");
+        assumeTrue(disturbance.isPossible(LIVE.get()), "a release that can do " + disturbance);
         for (ServerNode node : LIVE.get().nodes()) {
             assumeTrue(addUser(node), "a server with ACL users");
         }
