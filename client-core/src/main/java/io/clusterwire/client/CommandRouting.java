@@ -117,11 +117,6 @@ public final class CommandRouting {
             return byKeys(keys);
         }
         CommandInfo info = command.info();
-        if (command.argumentCount() == 2 && command.isWord(0, "pfmerge")) {
-            // Valid, although the key specification of servers demands a source.
-            slot = ByteBufSlotHash.slot(command.buffer(), command.index(1), command.length(1));
-            return Target.SLOT;
-        }
         // Any node refuses a command with bad arguments.
         return info == null || keys == CommandCursor.UNKNOWN_KEYS
                 ? Target.UNKNOWN

@@ -84,7 +84,10 @@ class CommandKeysIT {
         assertThat(differences).isEmpty();
     }
 
-    private void compare(CommandCursor cursor, String[] words, String told) {
+    private void compare(CommandCursor cursor, String[] words, String reply) {
+        // All servers execute PFMERGE without a source, but GETKEYS of Valkey 9.1 and Redis 7.0 refuses it.
+        String told =
+                words.length == 2 && words[0].equals("pfmerge") && reply.equals(BAD) ? "[" + words[1] + "]" : reply;
         String found = found(cursor, words);
         boolean slotWithoutKey = words[0].matches("spublish|s(un)?subscribe|clusterscan");
         boolean unknownSubcommand = found.equals(NONE) && told.equals(UNKNOWN);

@@ -120,6 +120,9 @@ public final class CommandCursor {
                 };
             }
             if (!spec.find(this)) {
+                if (keyCount == 1 && command.name().equals("pfmerge")) {
+                    return keyCount; // Valid without a source, although its key specification demands one.
+                }
                 return command.isScript() ? 0 : BAD_ARGUMENTS;
             }
         }
