@@ -9,6 +9,8 @@ import io.clusterwire.slot.SlotSet;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.concurrent.locks.LockSupport;
 
 /** What can happen to a cluster of three primaries with one replica each while clients use it. */
@@ -65,6 +67,23 @@ public enum Disturbance {
     },
     /** A replica takes over in agreement with its primary, and back. */
     FAILOVER(true, true) {
+        /**
+         * A Redis node that is asked again before its last election has expired holds none: it counts the old votes, confirms writes with the old
+         * epoch, and discards them when it is demoted. That is no planned failover.
+         */
+        @Override
+        boolean isReady(EmbeddedCluster cluster) throws IOException {
+            for (ServerNode node : List.of(cluster.node(1), cluster.node(4))) {
+                Long elected = ELECTED.get(node);
+                if (elected != null
+                        && System.nanoTime() - elected < ELECTION_EXPIRY.toNanos()
+                        && !node.version().isValkey(9, 0)) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
         @Override
         void run(EmbeddedCluster cluster) throws IOException {
             replace(cluster, 4, "");
@@ -130,6 +149,11 @@ public enum Disturbance {
     /** The slots that move, from the first node to the second and back. */
     static final SlotSet MOVED = SlotSet.ofRange(0, 5);
 
+    /** Four node timeouts. */
+    private static final Duration ELECTION_EXPIRY = Duration.ofSeconds(8);
+
+    private static final Map<ServerNode, Long> ELECTED = new WeakHashMap<>();
+
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private static final Duration BETWEEN_KILLS = Duration.ofMillis(200);
@@ -155,6 +179,11 @@ public enum Disturbance {
 
     /** Whether these servers can do it. */
     public boolean isPossible(EmbeddedCluster cluster) throws IOException {
+        return true;
+    }
+
+    /** Whether the servers can do it now. */
+    boolean isReady(EmbeddedCluster cluster) throws IOException {
         return true;
     }
 
@@ -188,6 +217,7 @@ public enum Disturbance {
             }
             return replica.info("role").equals("master");
         });
+        ELECTED.put(replica, System.nanoTime());
     }
 
     private static void awaitPrimary(EmbeddedCluster cluster, ServerNode node) throws IOException {

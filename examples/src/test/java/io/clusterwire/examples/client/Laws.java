@@ -3,6 +3,7 @@ package io.clusterwire.examples.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.client.ClientException;
+import io.clusterwire.examples.Await;
 import io.clusterwire.examples.EmbeddedCluster;
 import io.clusterwire.examples.ServerNode;
 import io.clusterwire.slot.HashTag;
@@ -129,6 +130,8 @@ public final class Laws {
                 node.text("FLUSHALL");
             }
         }
+        Await.until(
+                "servers that can do " + disturbance, EmbeddedCluster.AGREE_LIMIT, () -> disturbance.isReady(cluster));
         ServerNode seed = cluster.node(1);
         InetSocketAddress address = new InetSocketAddress(seed.host(), seed.port());
         AtomicBoolean over = new AtomicBoolean();
@@ -140,7 +143,7 @@ public final class Laws {
             try {
                 do {
                     disturbance.run(cluster);
-                } while (System.nanoTime() < end);
+                } while (System.nanoTime() < end && disturbance.isReady(cluster));
             } finally {
                 over.set(true);
                 writer.join();
