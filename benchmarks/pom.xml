@@ -95,6 +95,13 @@
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-redis</artifactId>
     </dependency>
+    <dependency>
+      <!-- Without a binding, the peers print a warning in every JVM. -->
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-nop</artifactId>
+      <version>1.7.36</version>
+      <scope>runtime</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -9,6 +9,6 @@ import org.openjdk.jmh.annotations.Warmup;
 /** How JMH measures hashing. Its few methods are compiled early, and their speed differs more between JVMs than between iterations. */
 @NullMarked
 @Warmup(iterations = 4, time = 200, timeUnit = TimeUnit.MILLISECONDS)
-@Measurement(iterations = 2, time = 250, timeUnit = TimeUnit.MILLISECONDS)
+@Measurement(iterations = 5, time = 100, timeUnit = TimeUnit.MILLISECONDS)
 @Fork(3)
 public abstract class HashTiming extends Timing {}
