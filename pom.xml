@@ -809,6 +809,14 @@ Import-Package: org.jspecify.*;resolution:=optional, io.netty.*;resolution:=opti
               <failOnUnresolvedArtifacts>true</failOnUnresolvedArtifacts>
               <failOnUnresolvedDependencies>true</failOnUnresolvedDependencies>
               <failSeverity>potentiallyBreaking</failSeverity>
+              <!-- With its unused second filter, revapi combines the two in hash order, and the result differs from run to run. -->
+              <pipelineConfiguration>
+                <filters>
+                  <include>
+                    <item>revapi.filter</item>
+                  </include>
+                </filters>
+              </pipelineConfiguration>
               <analysisConfigurationFiles>
                 <configurationFile>
                   <path>${maven.multiModuleProjectDirectory}/config/revapi.json</path>
