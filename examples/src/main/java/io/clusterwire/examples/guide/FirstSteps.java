@@ -53,7 +53,7 @@ final class FirstSteps {
         for (RespValue reply = reader.next(in); reply != null; reply = reader.next(in)) {
             replies.add(reply);
         }
-        return replies; // null means: more bytes are needed. The incomplete reply is still in the buffer
+        return replies; // null means: more bytes are needed. Keep the reader and the unread bytes for them
     }
 
     static long tokens() {
