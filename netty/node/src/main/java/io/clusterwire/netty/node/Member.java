@@ -53,6 +53,7 @@ final class Member {
     Member(
             NodeOptions options,
             @Nullable ClusterView cluster,
+            boolean isNew,
             Store store,
             NodeFolder folder,
             Network network,
@@ -68,11 +69,11 @@ final class Member {
         loop = network.loop;
         long seed = new SecureRandom().nextLong();
         NodeCore saved = folder.restore(view -> NodeCore.restore(options, view, seed, now()));
-        isNewCluster = saved == null && cluster != null;
+        isNewCluster = saved == null && cluster != null && isNew;
         if (saved != null) {
             core = saved;
         } else if (cluster != null) {
-            core = NodeCore.restore(options, cluster, seed, now() - START_DELAY);
+            core = NodeCore.restore(options, cluster, seed, now() - (isNewCluster ? START_DELAY : 0));
         } else {
             core = NodeCore.create(options, seed, now());
         }

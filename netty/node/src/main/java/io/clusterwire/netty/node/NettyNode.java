@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -79,11 +80,26 @@ public final class NettyNode implements AutoCloseable {
      * @throws IllegalStateException if the node has been started before
      */
     public NettyNode start(@Nullable ClusterView cluster) throws IOException {
+        return launch(cluster, true);
+    }
+
+    /**
+     * Starts a node from {@link NodeBuilder#bind} as an earlier member, as if it had read {@code nodes.conf}. Otherwise like {@link #start}.
+     *
+     * @param saved the view of that member's core after its last input, as in {@link Store#stop}: with an older one, it can vote twice in an epoch
+     * @return this node
+     * @throws IOException as for {@link #start}
+     */
+    public NettyNode restore(ClusterView saved) throws IOException {
+        return launch(Objects.requireNonNull(saved, "saved"), false);
+    }
+
+    private NettyNode launch(@Nullable ClusterView cluster, boolean isNew) throws IOException {
         if (lifetime.call(() -> member != null)) {
             throw new IllegalStateException("node " + address() + " has been started before");
         }
         try {
-            lifetime.run(() -> begin(cluster));
+            lifetime.run(() -> begin(cluster, isNew));
             return this;
         } catch (Throwable e) {
             lifetime.endAndWait(false);
@@ -94,11 +110,11 @@ public final class NettyNode implements AutoCloseable {
         }
     }
 
-    private void begin(@Nullable ClusterView cluster) {
+    private void begin(@Nullable ClusterView cluster, boolean isNew) {
         try {
             Subscriptions subscriptions = new Subscriptions();
             Member started =
-                    new Member(settings.options, cluster, store, folder, network, lifetime, subscriptions, log);
+                    new Member(settings.options, cluster, isNew, store, folder, network, lifetime, subscriptions, log);
             member = started;
             clients = new ClientPort(started, catalog, settings, subscriptions, network, lifetime, log);
             store.start(this);

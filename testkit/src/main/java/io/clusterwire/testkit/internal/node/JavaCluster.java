@@ -33,7 +33,21 @@ public final class JavaCluster {
      * @param primaries how many of them share the slots evenly
      */
     public static void form(List<JavaNode> nodes, int primaries) throws IOException {
-        List<ClusterNode> table = table(nodes, primaries);
+        found(nodes, nodes.stream().map(node -> newId()).toList(), primaries);
+        for (JavaNode node : nodes) {
+            await(
+                    "the start",
+                    node,
+                    () -> node.host().isServing()
+                            && node.replicationOffset() >= 0
+                            && node.host().view().nodes().stream()
+                                    .allMatch(other -> other.isMyself() || other.pongReceived() > 0));
+        }
+    }
+
+    /** As {@link #form}, with given ids and without waiting. */
+    public static void found(List<JavaNode> nodes, List<NodeId> ids, int primaries) throws IOException {
+        List<ClusterNode> table = table(nodes, ids, primaries);
         for (int i = 0; i < nodes.size(); i++) {
             List<ClusterNode> view = new ArrayList<>(table);
             view.set(
@@ -44,15 +58,12 @@ public final class JavaCluster {
                             .build());
             nodes.get(i).found(ClusterView.of(TopologyFormat.NODES_CONF, view, Map.of("currentEpoch", "" + primaries)));
         }
-        for (JavaNode node : nodes) {
-            await(
-                    "the start",
-                    node,
-                    () -> node.host().isServing()
-                            && node.replicationOffset() >= 0
-                            && node.host().view().nodes().stream()
-                                    .allMatch(other -> other.isMyself() || other.pongReceived() > 0));
-        }
+    }
+
+    /** {@return the slots of a primary, counted from 0, if all have equally many} */
+    public static SlotSet share(int primary, int primaries) {
+        return SlotSet.ofRange(
+                primary * SlotHash.SLOT_COUNT / primaries, (primary + 1) * SlotHash.SLOT_COUNT / primaries - 1);
     }
 
     /** Waits until the running replicas have what their running primaries have now. Frozen nodes do not count as running. */
@@ -74,18 +85,16 @@ public final class JavaCluster {
     }
 
     /** The table of nodes that a new cluster would have after its members have met. */
-    private static List<ClusterNode> table(List<JavaNode> nodes, int primaries) {
+    private static List<ClusterNode> table(List<JavaNode> nodes, List<NodeId> ids, int primaries) {
         List<ClusterNode> table = new ArrayList<>();
         for (int i = 0; i < nodes.size(); i++) {
             NettyNode host = nodes.get(i).host();
-            var node = ClusterNode.builder(id())
+            var node = ClusterNode.builder(ids.get(i))
                     .host(NetUtil.toAddressString(host.address().getAddress()))
                     .port(host.address().getPort())
                     .busPort(host.busPort());
             if (i < primaries) {
-                int from = i * SlotHash.SLOT_COUNT / primaries;
-                int to = (i + 1) * SlotHash.SLOT_COUNT / primaries - 1;
-                node.flags(List.of(ClusterNode.MASTER)).configEpoch(i + 1).slots(SlotSet.ofRange(from, to));
+                node.flags(List.of(ClusterNode.MASTER)).configEpoch(i + 1).slots(share(i, primaries));
             } else {
                 node.flags(List.of(ClusterNode.SLAVE))
                         .primaryId(table.get(i % primaries).id());
@@ -95,7 +104,8 @@ public final class JavaCluster {
         return table;
     }
 
-    private static NodeId id() {
+    /** {@return a random id} */
+    public static NodeId newId() {
         byte[] bytes = new byte[20];
         ThreadLocalRandom.current().nextBytes(bytes);
         return NodeId.parse(HexFormat.of().formatHex(bytes));

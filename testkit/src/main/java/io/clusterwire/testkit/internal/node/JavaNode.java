@@ -2,6 +2,7 @@ package io.clusterwire.testkit.internal.node;
 
 import io.clusterwire.netty.node.NettyNode;
 import io.clusterwire.netty.node.NodeBuilder;
+import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** One run of a node that stores strings, in a thread of its own. To restart it, create another one with the same port and folder. Thread-safe. */
+/** One run of a node that stores strings, in a thread of its own. To restart it, create another one with the same port, and the same folder or {@link #succeed}. Thread-safe. */
 public final class JavaNode implements AutoCloseable {
     /** As {@code repl-timeout} of servers, in milliseconds. */
     private static final long REPLICATION_TIMEOUT = 60_000;
@@ -45,6 +46,14 @@ public final class JavaNode implements AutoCloseable {
     public JavaNode start(@Nullable ClusterView cluster) throws IOException {
         host.start(cluster);
         return this;
+    }
+
+    /** Starts with the identity and the data of a node that has ended, as if it had saved every change. */
+    public void succeed(JavaNode ended) throws IOException {
+        ClusterView last = store.succeed(ended.store);
+        host.restore(last.withNodes(last.nodes().stream()
+                .filter(node -> !node.hasFlag(ClusterNode.HANDSHAKE))
+                .toList()));
     }
 
     /** Starts in a cluster whose nodes are all new. */

@@ -7,6 +7,7 @@ import io.clusterwire.netty.node.Request;
 import io.clusterwire.netty.node.TransactionalStore;
 import io.clusterwire.node.NodeCore;
 import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.testkit.internal.data.DataCommands;
 import io.clusterwire.testkit.internal.data.Entry;
 import io.clusterwire.testkit.internal.data.Keyspace;
@@ -39,7 +40,9 @@ final class StringStore implements ReplicatingStore, TransactionalStore {
     private final long replicationTimeout;
     private final ReplicationStream stream = new ReplicationStream();
     private boolean isFounding;
+    private @Nullable StringStore predecessor;
     private NettyNode node;
+    private NodeCore core;
     private Keyspace keys;
     private DataCommands data;
     private Replicas replicas;
@@ -58,10 +61,16 @@ final class StringStore implements ReplicatingStore, TransactionalStore {
         isFounding = true;
     }
 
+    /** Takes the data of a store that has stopped, and returns the last view of its node. */
+    ClusterView succeed(StringStore stopped) {
+        predecessor = stopped;
+        return stopped.core.state().view();
+    }
+
     @Override
     public void start(NettyNode host) throws IOException {
         node = host;
-        NodeCore core = host.call(Function.identity());
+        core = host.call(Function.identity());
         keys = new Keyspace(core::filled);
         data = new DataCommands(keys, command -> replicas.send(command));
         data.release(core.options().version());
@@ -74,6 +83,10 @@ final class StringStore implements ReplicatingStore, TransactionalStore {
         if (saved != null) {
             keys.takeFrom(saved.keyspace());
             stream.restart(saved.continuesInDatabase0() ? saved.replicationId() : "", saved.offset());
+        } else if (predecessor != null) {
+            keys.takeFrom(predecessor.keys);
+            stream.restart(predecessor.stream.id(), predecessor.stream.offset());
+            predecessor = null;
         } else if (isFounding) {
             // Not offset 0, at which clients are not told of a replica.
             stream.restart(
