@@ -207,6 +207,19 @@
         <version>${assertj.version}</version>
         <scope>test</scope>
       </dependency>
+      <!-- Redis 7.0 for live tests on machines without a server; its classes are not used. -->
+      <dependency>
+        <groupId>org.signal</groupId>
+        <artifactId>embedded-redis</artifactId>
+        <version>0.9.1</version>
+        <scope>test</scope>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -481,7 +494,7 @@
             <configuration>
               <bnd><![CDATA[
 -exportcontents: !*.internal.*,!*.internal,io.clusterwire.*
-Import-Package: org.jspecify.*;resolution:=optional, io.netty.*;resolution:=optional;version="[4.1,5)", *
+Import-Package: org.jspecify.*;org.junit.*;org.opentest4j;resolution:=optional;version=!, io.netty.*;resolution:=optional;version="[4.1,5)", *
 -noextraheaders: true
 -noimportjava: true
 -reproducible: true
@@ -711,7 +724,7 @@ Import-Package: org.jspecify.*;resolution:=optional, io.netty.*;resolution:=opti
               <windowtitle>Clusterwire ${project.version}</windowtitle>
               <overview>${project.basedir}/config/javadoc/overview.html</overview>
               <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
-              <skippedModules>clusterwire-testkit,clusterwire-test-support,clusterwire-cli,clusterwire-examples,clusterwire-benchmarks</skippedModules>
+              <skippedModules>clusterwire-test-support,clusterwire-cli,clusterwire-examples,clusterwire-benchmarks</skippedModules>
               <groups>
                 <group>
                   <title>Foundation</title>

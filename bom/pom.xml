@@ -65,6 +65,11 @@
         <artifactId>clusterwire-netty-node</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.clusterwire</groupId>
+        <artifactId>clusterwire-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -85,18 +85,10 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- Redis 7.0 for live tests on machines without a server; its classes are not used. -->
     <dependency>
       <groupId>org.signal</groupId>
       <artifactId>embedded-redis</artifactId>
-      <version>0.9.1</version>
       <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <!-- Other people's clients, asked the same as ours. -->
     <dependency>

@@ -10,17 +10,32 @@
 
   <artifactId>clusterwire-testkit</artifactId>
   <name>Clusterwire testkit</name>
-  <description>The Java node that the examples and the live tests run; not published.</description>
+  <description>A Redis or Valkey cluster in a JUnit test, with faults on demand: Java nodes in the process, or real servers.</description>
 
   <properties>
-    <revapi.skip>true</revapi.skip>
-    <maven.deploy.skip>true</maven.deploy.skip>
+    <library.rules.skip>false</library.rules.skip>
+    <library.dependencies.skip>true</library.dependencies.skip>
+    <!-- The API of JUnit would be on the module path, and its engine on the class path. -->
+    <surefire.useModulePath>false</surefire.useModulePath>
+    <failsafe.useModulePath>false</failsafe.useModulePath>
+    <!-- For classes with @Execution(CONCURRENT), whose tests mostly wait for node timeouts. -->
+    <argLine>
+      -Djunit.jupiter.execution.parallel.enabled=true
+      -Djunit.jupiter.execution.parallel.config.executor-service=WORKER_THREAD_POOL
+      -Djunit.jupiter.execution.parallel.config.strategy=fixed
+      -Djunit.jupiter.execution.parallel.config.fixed.parallelism=4
+    </argLine>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>io.clusterwire</groupId>
       <artifactId>clusterwire-netty-node</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -31,5 +46,29 @@
       <artifactId>clusterwire-test-support</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.signal</groupId>
+      <artifactId>embedded-redis</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-source-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <artifactId>maven-javadoc-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
 </project>

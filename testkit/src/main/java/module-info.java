@@ -1,7 +1,13 @@
 /** A Redis or Valkey cluster in a test, with faults on demand. */
 @SuppressWarnings("requires-automatic") // Netty 4.1 jars are automatic modules
 module io.clusterwire.testkit {
+    requires transitive io.clusterwire.nodes;
+    requires transitive io.clusterwire.resp;
+    requires transitive io.clusterwire.slot;
     requires io.clusterwire.netty.node;
     requires io.netty.codec;
+    requires static org.junit.jupiter.api;
     requires static transitive org.jspecify;
+
+    exports io.clusterwire.testkit;
 }

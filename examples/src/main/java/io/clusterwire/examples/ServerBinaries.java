@@ -1,11 +1,13 @@
 package io.clusterwire.examples;
 
+import io.clusterwire.testkit.internal.backend.Setup;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,8 +49,13 @@ final class ServerBinaries {
         if (named.isBlank()) {
             return new ServerBinaries(List.of(installed(directory)));
         }
+        return new ServerBinaries(find(List.of(named.split(",", -1)), directory));
+    }
+
+    /** Finds the programs with given names. */
+    static List<Path> find(List<String> names, Path directory) throws IOException {
         List<Path> programs = new ArrayList<>();
-        for (String name : named.split(",", -1)) {
+        for (String name : names) {
             Path program = switch (name.strip()) {
                 case "redis" -> installed(directory);
                 case "java" -> javaNode(directory);
@@ -59,7 +66,7 @@ final class ServerBinaries {
             }
             programs.add(program);
         }
-        return new ServerBinaries(programs);
+        return programs;
     }
 
     /** The program of the server with this index in its cluster. */
@@ -85,14 +92,7 @@ final class ServerBinaries {
     }
 
     private static Path installed(Path directory) throws IOException {
-        for (String name : List.of("valkey-server", "redis-server")) {
-            for (String folder : System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
-                File program = new File(folder, name);
-                if (program.isFile() && program.canExecute()) {
-                    return program.toPath().toAbsolutePath();
-                }
-            }
-        }
-        return javaNode(directory);
+        Optional<Path> server = Setup.installedServer();
+        return server.isPresent() ? server.get() : javaNode(directory);
     }
 }

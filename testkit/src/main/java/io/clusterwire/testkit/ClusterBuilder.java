@@ -1,0 +1,198 @@
+package io.clusterwire.testkit;
+
+import io.clusterwire.testkit.internal.backend.Setup;
+import io.clusterwire.testkit.internal.control.Cluster;
+import io.clusterwire.testkit.internal.control.Formation;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of a {@link TestCluster}. Methods throw {@link IllegalArgumentException} for a value outside its range. Not thread-safe; later changes do not
+ * affect a cluster that has been started.
+ */
+public final class ClusterBuilder {
+    private static final int MAX_NODES = 100;
+    private static final Duration SHORTEST = Duration.ofMillis(100);
+    private static final Duration LONGEST = Duration.ofDays(1);
+    private static final String OWN_SETTINGS =
+            "port|bind|dir|daemonize|logfile|requirepass|tls-(port|cluster|replication)|cluster-(enabled|port|config-file|node-timeout)";
+
+    private final List<Map.Entry<String, String>> settings = new ArrayList<>();
+    private int primaries = 3;
+    private int replicas = 1;
+    private int unformed;
+    private @Nullable List<Path> programs;
+    private Duration nodeTimeout = Duration.ofSeconds(2);
+    private Duration waitLimit = Duration.ofSeconds(60);
+    private String password = "";
+    private boolean tls;
+
+    ClusterBuilder() {}
+
+    /**
+     * Sets the number of primaries, which share the slots evenly. With fewer than 3, a failed one is replaced only by {@link TestNode#failOver}.
+     *
+     * @param count 1 or more, for at most 100 nodes; the default is 3
+     * @return this builder
+     */
+    public ClusterBuilder primaries(int count) {
+        primaries = checked("primaries", count, 1);
+        return this;
+    }
+
+    /**
+     * Sets the number of replicas of each primary.
+     *
+     * @param count 0 or more, for at most 100 nodes; the default is 1
+     * @return this builder
+     */
+    public ClusterBuilder replicas(int count) {
+        replicas = checked("replicas", count, 0);
+        return this;
+    }
+
+    /**
+     * Starts nodes that know no other and own no slots, in place of primaries and replicas: for tests of tools that create clusters.
+     *
+     * @param nodes 1..100
+     * @return this builder
+     */
+    public ClusterBuilder unformed(int nodes) {
+        unformed = checked("nodes", nodes, 1);
+        return this;
+    }
+
+    /**
+     * Runs real servers in place of Java nodes: Valkey, or Redis 7.0 or later, on Linux or macOS.
+     *
+     * @param programs their files, used in turn; none for {@code valkey-server}, or else {@code redis-server}, from the path
+     * @return this builder
+     */
+    public ClusterBuilder servers(Path... programs) {
+        this.programs = Stream.of(programs).map(Path::toAbsolutePath).toList();
+        return this;
+    }
+
+    /**
+     * Adds a line to the configuration of real servers, after those of the kit.
+     *
+     * @param name such as {@code maxmemory} or {@code user}; not one for ports or files, or one that has a method here
+     * @param value as it is written in {@code redis.conf}, on one line
+     * @return this builder
+     */
+    public ClusterBuilder setting(String name, String value) {
+        String lower = name.toLowerCase(Locale.ROOT);
+        if (!lower.matches("[\\w.-]+") || value.matches("(?s).*[\\r\\n\\x00].*")) {
+            throw new IllegalArgumentException("setting " + name + " (expected: one word, with a value on one line)");
+        }
+        if (lower.matches(OWN_SETTINGS)) {
+            throw new IllegalArgumentException("setting " + name
+                    + ": the kit chooses ports and files; for the rest, use password(), tls() or nodeTimeout()");
+        }
+        settings.add(Map.entry(lower, value.isBlank() ? "\"\"" : value));
+        return this;
+    }
+
+    /**
+     * Sets {@code cluster-node-timeout}, after which a silent node is suspected. A pause of the JVM or the machine that is longer can cause a failover.
+     *
+     * @param timeout 100 milliseconds to one day; the default is 2 seconds
+     * @return this builder
+     */
+    public ClusterBuilder nodeTimeout(Duration timeout) {
+        nodeTimeout = checked("node timeout", timeout);
+        return this;
+    }
+
+    /**
+     * Sets the longest time for each wait and each reply.
+     *
+     * @param limit 100 milliseconds to one day; the default is 60 seconds
+     * @return this builder
+     */
+    public ClusterBuilder waitLimit(Duration limit) {
+        waitLimit = checked("wait limit", limit);
+        return this;
+    }
+
+    /**
+     * Sets the password of the user {@code default}.
+     *
+     * @param password any text; empty (the default) for none
+     * @return this builder
+     */
+    public ClusterBuilder password(String password) {
+        this.password = Objects.requireNonNull(password, "password");
+        return this;
+    }
+
+    /**
+     * Uses TLS for clients, the bus and replication, with a {@linkplain TestCluster#certificate generated certificate}. Clients need none of their own.
+     *
+     * @return this builder
+     */
+    public ClusterBuilder tls() {
+        tls = true;
+        return this;
+    }
+
+    /**
+     * Starts a cluster on free ports of 127.0.0.1.
+     *
+     * @return the cluster, which the caller closes. All nodes serve, and all replicas follow
+     * @throws UncheckedIOException if a node cannot be started, with the end of its log
+     * @throws IllegalStateException if a server program is missing, Java nodes were given a setting, or the cluster does not form in time
+     */
+    public TestCluster start() {
+        int nodes = unformed > 0 ? unformed : checked("nodes", primaries * (1 + replicas), 1);
+        Cluster cluster =
+                new Cluster(new Setup(findPrograms(), List.copyOf(settings), nodeTimeout, password, tls, waitLimit));
+        return new TestCluster(cluster, Formation.start(cluster, nodes, unformed > 0 ? 0 : primaries));
+    }
+
+    private List<Path> findPrograms() {
+        if (programs == null) {
+            if (!settings.isEmpty()) {
+                throw new IllegalStateException(
+                        "Java nodes have no setting " + settings.get(0).getKey() + ": call servers() on the builder");
+            }
+            return List.of();
+        }
+        for (Path program : programs) {
+            if (!Files.isRegularFile(program) || !Files.isExecutable(program)) {
+                throw new IllegalStateException(
+                        "no program at " + program + " (expected: the file valkey-server or redis-server)");
+            }
+        }
+        return !programs.isEmpty()
+                ? programs
+                : List.of(
+                        Setup.installedServer()
+                                .orElseThrow(
+                                        () -> new IllegalStateException(
+                                                "neither valkey-server nor redis-server is on the path: install one, or pass its file to servers()")));
+    }
+
+    private static int checked(String name, int count, int least) {
+        if (count < least || count > MAX_NODES) {
+            throw new IllegalArgumentException(name + ": " + count + " (expected: " + least + ".." + MAX_NODES + ")");
+        }
+        return count;
+    }
+
+    private static Duration checked(String name, Duration time) {
+        if (time.compareTo(SHORTEST) < 0 || time.compareTo(LONGEST) > 0) {
+            throw new IllegalArgumentException(name + ": " + time + " (expected: 100 milliseconds to one day)");
+        }
+        return time;
+    }
+}

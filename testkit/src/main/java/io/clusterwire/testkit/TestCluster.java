@@ -1,0 +1,249 @@
+package io.clusterwire.testkit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.clusterwire.slot.SlotHash;
+import io.clusterwire.slot.SlotSet;
+import io.clusterwire.testkit.internal.backend.Node;
+import io.clusterwire.testkit.internal.backend.Poll;
+import io.clusterwire.testkit.internal.backend.Setup;
+import io.clusterwire.testkit.internal.control.Cluster;
+import io.clusterwire.testkit.internal.control.Control;
+import io.clusterwire.testkit.internal.control.Formation;
+import io.clusterwire.testkit.internal.control.Goals;
+import io.clusterwire.testkit.internal.control.Membership;
+import io.clusterwire.testkit.internal.control.Report;
+import io.clusterwire.testkit.internal.control.SlotMover;
+import io.clusterwire.testkit.internal.control.Survey;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import javax.net.ssl.SSLContext;
+
+/**
+ * A cluster on 127.0.0.1 for a test: Java nodes in this process, or real servers.
+ *
+ * <pre>{@code
+ * try (TestCluster cluster = TestCluster.builder().start()) {
+ *     cluster.primaryOf("key").kill();
+ *     cluster.awaitStable();
+ * }
+ * }</pre>
+ *
+ * <p>A node is <em>reachable</em> unless it is down, frozen or isolated. Methods block until their change has taken effect at all reachable nodes. They throw
+ * {@link IllegalStateException} if it is impossible in the current state, after {@link #close}, or with the text of {@link #describe} when the
+ * {@linkplain ClusterBuilder#waitLimit time is up}; and {@link UncheckedIOException} if a node does not reply. Keys are UTF-8.
+ *
+ * <p>Thread-safe. A fault from another thread can make an operation fail, as it would for an operator.
+ */
+public final class TestCluster implements AutoCloseable {
+    final Cluster cluster;
+    final Formation formation;
+    private final Map<Node, TestNode> handles = new ConcurrentHashMap<>();
+
+    TestCluster(Cluster cluster, Formation formation) {
+        this.cluster = cluster;
+        this.formation = formation;
+    }
+
+    /** {@return a builder for three primaries with one replica each, as Java nodes} */
+    public static ClusterBuilder builder() {
+        return new ClusterBuilder();
+    }
+
+    /** {@return {@code host:port} of all nodes, as Spring takes them} */
+    public List<String> addresses() {
+        return cluster.nodes().stream().map(Node::toString).toList();
+    }
+
+    /**
+     * {@return the addresses of all nodes, in the type of a client}
+     *
+     * @param <T> type of an address
+     * @param factory gets host and port: {@code HostAndPort::new} for Jedis, {@code RedisURI::create} for Lettuce
+     */
+    public <T> Set<T> addresses(BiFunction<String, Integer, T> factory) {
+        Set<T> addresses = new LinkedHashSet<>();
+        cluster.nodes().forEach(node -> addresses.add(factory.apply(Node.HOST, node.port())));
+        return addresses;
+    }
+
+    /** {@return a {@code redis://} or, with TLS, {@code rediss://} URI of each node, with the password} */
+    public List<String> uris() {
+        Setup setup = cluster.backend.setup;
+        String user = setup.password().isEmpty()
+                ? ""
+                : "default:" + URLEncoder.encode(setup.password(), UTF_8).replace("+", "%20") + "@";
+        return addresses().stream()
+                .map(address -> (setup.tls() ? "rediss://" : "redis://") + user + address)
+                .toList();
+    }
+
+    /** {@return the PEM file of the nodes' self-signed certificate for 127.0.0.1 and localhost} With TLS only; removed by {@link #close}. */
+    public Path certificate() {
+        return cluster.call(control -> cluster.backend.tls().certificate);
+    }
+
+    /** {@return the PEM file of the certificate's key (PKCS #8), for a client or a node of your own that must show a certificate} With TLS only. */
+    public Path privateKey() {
+        return cluster.call(control -> cluster.backend.tls().privateKey);
+    }
+
+    /** {@return a context that trusts the certificate, and shows it on demand} With TLS only. */
+    public SSLContext sslContext() {
+        return cluster.call(control -> cluster.backend.tls().context);
+    }
+
+    /** {@return all nodes, reachable or not: the first primaries, then one replica of each, and so on, then the added nodes} */
+    public List<TestNode> nodes() {
+        return cluster.nodes().stream().map(this::handle).toList();
+    }
+
+    /**
+     * {@return one of {@link #nodes}}
+     *
+     * @param index from 0
+     */
+    public TestNode node(int index) {
+        return nodes().get(index);
+    }
+
+    /** {@return the reachable members that are primaries now, with or without slots} */
+    public List<TestNode> primaries() {
+        return cluster.call(Control::survey).withRole(true).stream()
+                .map(this::handle)
+                .toList();
+    }
+
+    /** {@return the reachable members that are replicas now} */
+    public List<TestNode> replicas() {
+        return cluster.call(Control::survey).withRole(false).stream()
+                .map(this::handle)
+                .toList();
+    }
+
+    /**
+     * {@return the owner of a key's slot now} A failed primary is the owner until a replica has been elected.
+     *
+     * @param key need not exist
+     */
+    public TestNode primaryOf(String key) {
+        return primaryOf(SlotHash.slot(key));
+    }
+
+    /**
+     * {@return the owner of a slot now} A failed primary is the owner until a replica has been elected.
+     *
+     * @param slot 0..16383
+     */
+    public TestNode primaryOf(int slot) {
+        return handle(cluster.call(Control::survey).owner(Objects.checkIndex(slot, SlotHash.SLOT_COUNT)));
+    }
+
+    /**
+     * Moves slots with their keys, while clients can use them.
+     *
+     * @param slots of any primaries; those of the target stay
+     * @param target a reachable primary
+     */
+    public void moveSlots(SlotSet slots, TestNode target) {
+        cluster.run(control -> new SlotMover(control, target.node).move(slots));
+    }
+
+    /**
+     * Starts to move the slot of a key to another primary, moves this key alone, and stops there.
+     *
+     * @param key gets ASK from now on, whether it exists or not
+     * @return the move
+     */
+    public HeldMove holdMove(String key) {
+        Survey survey = cluster.call(Control::survey);
+        int slot = SlotHash.slot(key);
+        return new HeldMove(this, slot, handle(survey.otherPrimary(survey.owner(slot))), key);
+    }
+
+    /**
+     * Starts to move a slot, and stops before its first key.
+     *
+     * @param slot 0..16383
+     * @param target a reachable primary that does not own it
+     * @return the move
+     */
+    public HeldMove holdMove(int slot, TestNode target) {
+        return new HeldMove(this, slot, target);
+    }
+
+    /** {@return a new member without slots} Give it some with {@link #moveSlots}. */
+    public TestNode addPrimary() {
+        return handle(cluster.call(control -> Membership.add(control, null)));
+    }
+
+    /**
+     * {@return a new member that has the data of a primary}
+     *
+     * @param primary a reachable one
+     */
+    public TestNode addReplica(TestNode primary) {
+        return handle(cluster.call(control -> Membership.add(control, primary.node)));
+    }
+
+    /**
+     * Ends a node and makes the reachable ones forget it. Before that, its slots and replicas go to the primary with the fewest slots.
+     *
+     * @param node any but an unreachable one that still owns slots
+     */
+    public void remove(TestNode node) {
+        cluster.run(control -> Membership.remove(control, cluster.own(node.node)));
+    }
+
+    /** Waits until every slot has a reachable primary, and the reachable members agree, serve, replicate, and know that the others have failed. */
+    public void awaitStable() {
+        cluster.run(control -> control.await("a stable cluster", new Goals(control)::stable));
+    }
+
+    /** Waits until the reachable replicas have all that their reachable primaries have now. Without it, a crash can lose the last writes. */
+    public void awaitReplication() {
+        cluster.run(control -> control.await("the replication", new Goals(control)::replicated));
+    }
+
+    /**
+     * Checks a condition repeatedly until it holds.
+     *
+     * @param what completes "waited for …" in the error
+     * @param condition called in this thread. An exception or a failed assertion counts as false, and the last one is the cause of the error
+     */
+    public void await(String what, Callable<Boolean> condition) {
+        cluster.run(control -> control.await(what, () -> Poll.unless(condition.call(), "the condition is false")));
+    }
+
+    /**
+     * Restores the state of the start, at the same addresses. If only data has changed, keys, scripts and functions are deleted and clients stay connected.
+     * Otherwise the first nodes start anew with their first ids, and added nodes are removed.
+     */
+    public void reset() {
+        formation.reset();
+    }
+
+    /** {@return for people: the problems that the nodes' views show, and the state and the last log lines of each node} */
+    public String describe() {
+        return Report.of(cluster);
+    }
+
+    /** Ends all nodes and removes their files. A second call has no effect. Servers and files also go when the JVM ends or is killed. */
+    @Override
+    public void close() {
+        cluster.close();
+    }
+
+    TestNode handle(Node node) {
+        return handles.computeIfAbsent(node, key -> new TestNode(this, key));
+    }
+}

@@ -1,0 +1,247 @@
+package io.clusterwire.testkit;
+
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.ServerVersion;
+import io.clusterwire.resp.RespType;
+import io.clusterwire.resp.RespValue;
+import io.clusterwire.slot.NodeId;
+import io.clusterwire.slot.SlotSet;
+import io.clusterwire.testkit.internal.backend.Connection;
+import io.clusterwire.testkit.internal.backend.Node;
+import io.clusterwire.testkit.internal.control.Cluster;
+import io.clusterwire.testkit.internal.control.Control;
+import io.clusterwire.testkit.internal.control.Failover;
+import io.clusterwire.testkit.internal.control.Membership;
+import io.clusterwire.testkit.internal.control.Status;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node of a {@link TestCluster}. The object and the address stay the same through restarts and changes of role. Errors and thread safety are those of the
+ * cluster; methods that ask the node throw {@link IllegalStateException} while it is down or frozen.
+ */
+public final class TestNode {
+    final Node node;
+    private final TestCluster owner;
+
+    TestNode(TestCluster owner, Node node) {
+        this.owner = owner;
+        this.node = node;
+    }
+
+    /** {@return where clients connect} */
+    public InetSocketAddress address() {
+        return node.address();
+    }
+
+    /** {@return the address of all nodes, {@code 127.0.0.1}} */
+    public String host() {
+        return Node.HOST;
+    }
+
+    /** {@return the port for clients} */
+    public int port() {
+        return node.port();
+    }
+
+    /** {@return the id that the node last reported to the kit} It is known while the node is down or frozen. */
+    public NodeId id() {
+        return node.id();
+    }
+
+    /** {@return whether the node exists, also if it is frozen or isolated} */
+    public boolean isRunning() {
+        return node.isRunning();
+    }
+
+    /** {@return whether the node reports the cluster state ok} Otherwise it replies CLUSTERDOWN. */
+    public boolean isServing() {
+        return status().isServing();
+    }
+
+    /** {@return whether the node reports that it is a primary} An isolated one does not know that it has been replaced. */
+    public boolean isPrimary() {
+        return status().self().hasFlag(ClusterNode.MASTER);
+    }
+
+    /** {@return the slots that the node reports as its own; none for a replica} */
+    public SlotSet slots() {
+        return status().self().slots();
+    }
+
+    /** {@return the reachable members that replicate this node} */
+    public List<TestNode> replicas() {
+        return owner.cluster.call(Control::survey).replicasOf(node).stream()
+                .map(replica -> owner.handle(replica.node()))
+                .toList();
+    }
+
+    /** {@return the node's CLUSTER NODES} */
+    public ClusterView view() {
+        return status().view();
+    }
+
+    /** {@return the release of the server; Valkey 9.1 for a Java node, which follows its rules} */
+    public ServerVersion version() {
+        return status().version();
+    }
+
+    /**
+     * {@return a field of INFO ALL or CLUSTER INFO, empty if the node has none}
+     *
+     * @param field such as {@code connected_clients} or {@code cluster_known_nodes}
+     */
+    public String info(String field) {
+        return Connection.fields(owner.cluster.call(
+                        control -> control.askAll(node, List.of(List.of("INFO", "ALL"), List.of("CLUSTER", "INFO")))))
+                .getOrDefault(field, "");
+    }
+
+    /** {@return the log through all restarts, oldest line first; of a Java node, at least the last 200 lines} */
+    public List<String> log() {
+        return node.log();
+    }
+
+    /**
+     * Sends one command to this node on a new connection, with password and TLS. Follows no redirection.
+     *
+     * @param command its words, at least one
+     * @return the reply in RESP2, which can be an error
+     */
+    public RespValue call(String... command) {
+        if (command.length == 0) {
+            throw new IllegalArgumentException("empty command (expected: at least its name)");
+        }
+        node.requireResponsive();
+        try (Connection connection = new Connection(node, owner.cluster.backend.setup.waitLimit())) {
+            return connection.send(List.of(List.of(command))).get(0);
+        } catch (IOException e) {
+            throw new UncheckedIOException("no reply from " + node + " to " + command[0] + ": " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Sends a command as {@link #call} does, and expects it to succeed.
+     *
+     * @param command its words
+     * @return a string, or an integer in digits; null for the null reply
+     * @throws IllegalStateException if the reply is an error or an array
+     */
+    public @Nullable String text(String... command) {
+        RespValue reply = Connection.checked(node, List.of(command), call(command));
+        if (reply.isNull()) {
+            return null;
+        }
+        return reply.type() == RespType.INTEGER ? Long.toString(reply.longValue()) : reply.text();
+    }
+
+    /** Ends the node as {@code kill -9} does, if it runs. Afterwards it executes nothing and its ports are closed. {@link TestCluster#awaitStable} waits for its successor. */
+    public void kill() {
+        fault(control -> node.kill());
+    }
+
+    /** Ends the node as SIGTERM does, if it runs: first its replicas get up to 10 seconds to catch up. */
+    public void shutDown() {
+        fault(control -> node.shutDown());
+    }
+
+    /** Kills the node if it runs, and starts it with its id and every write that it has confirmed. Returns when it has its role again, or follows its successor. */
+    public void restart() {
+        fault(control -> {
+            node.kill();
+            node.start();
+            control.settle("the return of " + node);
+        });
+    }
+
+    /**
+     * Kills the node if it runs, waits until the others have noticed and have elected a successor if they can, and starts it without data and with a new id.
+     * It serves no key until {@link #replicate}: Redis ignores it, and Valkey and Java nodes can take it in as a primary without slots. Replicas that could
+     * not be elected may copy its empty data.
+     */
+    public void restartWithoutDisk() {
+        fault(control -> Membership.restartWithoutDisk(control, node));
+    }
+
+    /** Stops the node as SIGSTOP does: connections stay open and new ones are accepted, but nothing is executed. No effect on a frozen node. */
+    public void freeze() {
+        fault(control -> {
+            if (!node.isFrozen()) {
+                node.requireResponsive();
+                node.freeze(true);
+            }
+        });
+    }
+
+    /** Ends {@link #freeze}. Returns when the node has its role again, or follows its successor. */
+    public void resume() {
+        fault(control -> {
+            node.freeze(false);
+            node.requireResponsive();
+            control.settle("the return of " + node);
+        });
+    }
+
+    /**
+     * Cuts the bus and the replication between this node and all others, also through restarts. Clients stay connected. A primary confirms writes for about
+     * one more node timeout, and loses them if it is replaced. Not for a frozen node.
+     */
+    public void isolate() {
+        fault(control -> node.isolate(true));
+    }
+
+    /** Ends {@link #isolate}. Returns when the node has its role again, or follows its successor. Not for a frozen node. */
+    public void heal() {
+        fault(control -> {
+            node.isolate(false);
+            control.settle("the return of " + node);
+        });
+    }
+
+    /** Closes the connections of all clients of this node, blocked ones and subscribers included. Replication continues. */
+    public void closeClients() {
+        owner.cluster.run(control -> control.askAll(
+                node,
+                List.of(List.of("CLIENT", "KILL", "TYPE", "normal"), List.of("CLIENT", "KILL", "TYPE", "pubsub"))));
+    }
+
+    /**
+     * Changes the primary of this node's shard: to this node if it is a replica, otherwise to its replica with the most data. A reachable primary pauses
+     * writes, loses none, and becomes a replica. An unreachable one is replaced at once, also without a majority.
+     *
+     * @return the new primary, on which all reachable members agree
+     */
+    public TestNode failOver() {
+        owner.formation.disturbed();
+        return owner.handle(owner.cluster.call(control -> Failover.run(control, owner.cluster.own(node))));
+    }
+
+    /**
+     * Makes this node, which must have no slots, a replica. After {@link #restartWithoutDisk} it joins the cluster, which forgets its old id. Returns when it has the data.
+     *
+     * @param primary a reachable one
+     */
+    public void replicate(TestNode primary) {
+        fault(control -> Membership.join(control, node, primary.node));
+    }
+
+    private void fault(Cluster.Action action) {
+        owner.cluster.own(node);
+        owner.formation.disturbed();
+        owner.cluster.run(action);
+    }
+
+    private Status status() {
+        return owner.cluster.call(control -> control.status(node));
+    }
+
+    /** {@return {@code host:port}} */
+    @Override
+    public String toString() {
+        return node.toString();
+    }
+}

@@ -1,0 +1,85 @@
+package io.clusterwire.testkit.internal.backend;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the nodes of one cluster, and owns what they share. Java nodes without TLS need no file and no process. Thread-safe. */
+public final class Backend implements AutoCloseable {
+    public final Setup setup;
+    private final List<Node> nodes = new CopyOnWriteArrayList<>();
+    private @Nullable Workspace workspace;
+    private @Nullable Tls tls;
+    private @Nullable BusRelay relay;
+    private volatile boolean isClosed;
+
+    public Backend(Setup setup) {
+        this.setup = setup;
+    }
+
+    /** {@return a node with free ports, which has not been started} */
+    public synchronized Node create() throws IOException {
+        requireOpen();
+        List<Path> programs = setup.programs();
+        if (!programs.isEmpty() && !Workspace.HAS_SHELL) {
+            throw new IOException("servers run on Linux and macOS only: use Java nodes");
+        }
+        Node node = programs.isEmpty()
+                ? new InProcessNode(this)
+                : new ServerProcess(this, programs.get(nodes.size() % programs.size()));
+        nodes.add(node);
+        return node;
+    }
+
+    /** {@return the certificate} */
+    public synchronized Tls tls() throws IOException {
+        if (!setup.tls()) {
+            throw new IllegalStateException("the cluster has no TLS: call tls() on its builder");
+        }
+        if (tls == null) {
+            tls = new Tls(workspace());
+        }
+        return tls;
+    }
+
+    synchronized Workspace workspace() throws IOException {
+        requireOpen();
+        if (workspace == null) {
+            workspace = new Workspace();
+        }
+        return workspace;
+    }
+
+    synchronized BusRelay relay() throws IOException {
+        requireOpen();
+        if (relay == null) {
+            relay = new BusRelay(nodes, setup.tls() ? tls() : null);
+        }
+        return relay;
+    }
+
+    /** Throws after {@link #close}. */
+    public void requireOpen() {
+        if (isClosed) {
+            throw new IllegalStateException("the cluster is closed");
+        }
+    }
+
+    @Override
+    public void close() {
+        synchronized (this) {
+            isClosed = true;
+        }
+        nodes.forEach(Node::release); // A node that is starting holds its own lock and needs this one.
+        synchronized (this) {
+            if (relay != null) {
+                relay.close();
+            }
+            if (workspace != null) {
+                workspace.close();
+            }
+        }
+    }
+}

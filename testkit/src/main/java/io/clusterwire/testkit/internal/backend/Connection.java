@@ -1,0 +1,105 @@
+package io.clusterwire.testkit.internal.backend;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.clusterwire.resp.RespValue;
+import io.clusterwire.resp.RespValueReader;
+import io.clusterwire.resp.RespWriter;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** A blocking, authenticated connection to a node. A command is a list of byte arrays and of objects that are sent as their text. Not thread-safe. */
+public final class Connection implements AutoCloseable {
+    private static final int READ_SIZE = 8192;
+
+    private final Node node;
+    private final Socket socket;
+    private final ByteBuf in = Unpooled.buffer();
+    private final RespValueReader reader = new RespValueReader(push -> {});
+
+    /** Connects. The limit holds for that and for each read. */
+    public Connection(Node node, Duration limit) throws IOException {
+        this.node = node;
+        Setup setup = node.backend.setup;
+        int millis = (int) Math.min(limit.toMillis(), Integer.MAX_VALUE);
+        socket = setup.tls() ? node.backend.tls().context.getSocketFactory().createSocket() : new Socket();
+        try {
+            socket.connect(node.address(), millis);
+            socket.setSoTimeout(millis);
+            socket.setTcpNoDelay(true);
+            if (!setup.password().isEmpty()) {
+                ask("AUTH", setup.password());
+            }
+        } catch (IOException | RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    /** Sends commands together and returns their replies, errors included. */
+    public List<RespValue> send(List<? extends List<?>> commands) throws IOException {
+        ByteBuf out = Unpooled.buffer();
+        RespWriter writer = new RespWriter().wrap(out);
+        for (List<?> command : commands) {
+            writer.command(command.stream()
+                    .map(word -> word instanceof byte[] bytes
+                            ? bytes
+                            : word.toString().getBytes(UTF_8))
+                    .toArray(byte[][]::new));
+        }
+        out.readBytes(socket.getOutputStream(), out.readableBytes());
+        List<RespValue> replies = new ArrayList<>();
+        while (replies.size() < commands.size()) {
+            RespValue reply = reader.next(in);
+            if (reply != null) {
+                replies.add(reply);
+            } else if (in.discardReadBytes().writeBytes(socket.getInputStream(), READ_SIZE) < 0) {
+                throw new EOFException(node + " has closed the connection");
+            }
+        }
+        return replies;
+    }
+
+    /** Sends a command, and throws if the reply is an error. */
+    RespValue ask(Object... words) throws IOException {
+        List<Object> command = List.of(words);
+        return checked(node, command, send(List.of(command)).get(0));
+    }
+
+    /** Returns a reply, unless it is an error. */
+    public static RespValue checked(Node node, List<?> command, RespValue reply) {
+        if (reply.isError()) {
+            Object name = command.size() > 1 && command.get(0).equals("CLUSTER")
+                    ? "CLUSTER " + command.get(1)
+                    : command.get(0);
+            throw new IllegalStateException(node + " refused " + name + ": " + reply.text());
+        }
+        return reply;
+    }
+
+    /** {@return the fields in the replies to INFO and CLUSTER INFO} */
+    public static Map<String, String> fields(List<RespValue> replies) {
+        return replies.stream()
+                .flatMap(reply -> reply.text().lines())
+                .map(line -> line.split(":", 2))
+                .filter(pair -> pair.length == 2)
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (first, second) -> second));
+    }
+
+    @Override
+    public void close() {
+        try (socket) {
+            socket.setSoTimeout(1); // TLS would wait for the last message of a node that does not reply.
+        } catch (IOException e) {
+            // Nothing more is expected from it.
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package io.clusterwire.testkit.internal.backend;
+
+import io.clusterwire.node.NodeOptions;
+import io.clusterwire.nodes.ServerVersion;
+import io.clusterwire.testkit.internal.node.JavaCluster;
+import io.clusterwire.testkit.internal.node.JavaNode;
+import io.netty.util.NetUtil;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A Java node. Its "disk" is the memory of its last run. */
+public final class InProcessNode extends Node {
+    private static final int KEPT_LINES = 200;
+
+    private volatile @Nullable JavaNode run;
+    private volatile List<String> earlierLog = List.of();
+
+    InProcessNode(Backend backend) throws IOException {
+        super(backend);
+    }
+
+    /** Starts new or renewed nodes as one cluster: the primaries, then one replica of each, and so on. */
+    public static void found(List<InProcessNode> nodes, int primaries) throws IOException {
+        List<JavaNode> runs = new ArrayList<>();
+        for (InProcessNode node : nodes) {
+            if (node.ids().isEmpty()) {
+                node.identify(JavaCluster.newId());
+            }
+            synchronized (node) {
+                JavaNode next = node.bind();
+                node.replace(next);
+                runs.add(next);
+            }
+        }
+        JavaCluster.found(runs, nodes.stream().map(Node::id).toList(), primaries);
+    }
+
+    private JavaNode bind() throws IOException {
+        requireDown();
+        Setup setup = backend.setup;
+        Tls tls = setup.tls() ? backend.tls() : null;
+        NodeOptions options = NodeOptions.of(ServerVersion.valkey(9, 1, 0))
+                .nodeTimeout(setup.nodeTimeout().toMillis())
+                .migration(false, 1)
+                .validityFactor(0);
+        return JavaNode.bind(null, builder -> {
+            builder.host(NetUtil.LOCALHOST4).port(port()).options(options).password(setup.password());
+            return tls == null ? builder : builder.clusterTls(tls.server, tls.client);
+        });
+    }
+
+    private void replace(@Nullable JavaNode next) {
+        List<String> lines = log();
+        earlierLog = lines.subList(Math.max(0, lines.size() - KEPT_LINES), lines.size());
+        run = next;
+    }
+
+    private JavaNode run() {
+        return Objects.requireNonNull(run);
+    }
+
+    @Override
+    public synchronized void start() throws IOException {
+        JavaNode next = bind();
+        next.host().isolate(isIsolated());
+        if (run == null) {
+            next.start(null);
+        } else {
+            next.succeed(run());
+        }
+        identify(next.host().id());
+        replace(next);
+    }
+
+    @Override
+    public synchronized void kill() {
+        if (run != null) {
+            run().kill();
+        }
+    }
+
+    @Override
+    public synchronized void shutDown() {
+        run().close();
+    }
+
+    @Override
+    public synchronized void wipe() {
+        kill();
+        replace(null);
+    }
+
+    @Override
+    public synchronized void freeze(boolean frozen) {
+        if (frozen) {
+            run().freeze();
+        } else {
+            run().resume();
+        }
+    }
+
+    @Override
+    void applyIsolation() {
+        run().host().isolate(isIsolated());
+    }
+
+    @Override
+    public boolean isRunning() {
+        JavaNode current = run;
+        return current != null && current.host().isRunning();
+    }
+
+    @Override
+    public boolean isFrozen() {
+        JavaNode current = run;
+        return current != null && current.isFrozen();
+    }
+
+    @Override
+    public List<String> log() {
+        JavaNode current = run;
+        return current == null
+                ? earlierLog
+                : Stream.concat(earlierLog.stream(), current.log().lines().stream())
+                        .toList();
+    }
+}

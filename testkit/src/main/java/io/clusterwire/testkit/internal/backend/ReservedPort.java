@@ -1,0 +1,51 @@
+package io.clusterwire.testkit.internal.backend;
+
+import io.netty.util.NetUtil;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.DatagramSocket;
+import java.net.ServerSocket;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * A free client port, with its bus port. No other test cluster takes it while its node is down, in any process: all hold the UDP port of the same number.
+ */
+final class ReservedPort implements AutoCloseable {
+    static final int BUS_OFFSET = 10_000;
+    /** Client and bus ports do not overlap, and are below the range that Linux uses for outgoing connections. */
+    private static final int LOWEST = 12_000;
+
+    private static final int TRIES = 500;
+
+    final int number;
+    private final DatagramSocket lock;
+
+    private ReservedPort(int number) throws IOException {
+        this.number = number;
+        lock = new DatagramSocket(number, NetUtil.LOCALHOST4);
+        try {
+            new ServerSocket(number, 1, NetUtil.LOCALHOST4).close();
+            new ServerSocket(number + BUS_OFFSET, 1, NetUtil.LOCALHOST4).close();
+        } catch (IOException e) {
+            lock.close();
+            throw e;
+        }
+    }
+
+    static ReservedPort take() throws IOException {
+        for (int tries = 1; ; tries++) {
+            try {
+                return new ReservedPort(LOWEST + ThreadLocalRandom.current().nextInt(BUS_OFFSET));
+            } catch (BindException e) {
+                if (tries == TRIES) {
+                    throw new IOException("no free port from " + LOWEST + " to " + (LOWEST + BUS_OFFSET - 1), e);
+                }
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        lock.close();
+    }
+}

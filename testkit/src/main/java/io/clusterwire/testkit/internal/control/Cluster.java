@@ -1,0 +1,92 @@
+package io.clusterwire.testkit.internal.control;
+
+import io.clusterwire.slot.NodeId;
+import io.clusterwire.testkit.internal.backend.Backend;
+import io.clusterwire.testkit.internal.backend.Node;
+import io.clusterwire.testkit.internal.backend.Setup;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+
+/** The nodes of a cluster. Their roles and slots are asked for, never remembered: tests and nodes change them too. Thread-safe. */
+public final class Cluster implements AutoCloseable {
+    public final Backend backend;
+    private final List<Node> nodes = new CopyOnWriteArrayList<>();
+
+    public Cluster(Setup setup) {
+        backend = new Backend(setup);
+    }
+
+    /** Work with the nodes. */
+    public interface Operation<T> {
+        T apply(Control control) throws IOException;
+    }
+
+    /** Work with the nodes, without a result. */
+    public interface Action {
+        void apply(Control control) throws IOException;
+    }
+
+    /** Runs an operation with connections of its own, so that none stays open between operations. */
+    public <T> T call(Operation<T> operation) {
+        backend.requireOpen();
+        try (Control control = new Control(this, backend.setup.waitLimit())) {
+            return operation.apply(control);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
+        }
+    }
+
+    /** As {@link #call}. */
+    public void run(Action action) {
+        call(control -> {
+            action.apply(control);
+            return true;
+        });
+    }
+
+    /** {@return the nodes in the order of their creation} */
+    public List<Node> nodes() {
+        return List.copyOf(nodes);
+    }
+
+    /** Starts one more node, which knows no other. */
+    public Node add() throws IOException {
+        Node node = backend.create();
+        node.start();
+        nodes.add(node);
+        return node;
+    }
+
+    void remove(Node node) {
+        nodes.remove(node);
+    }
+
+    void replaceAll(List<Node> others) {
+        nodes.clear();
+        nodes.addAll(others);
+    }
+
+    /** Returns the node that has or had an id; empty for a member that the test has started itself. */
+    Optional<Node> find(@Nullable NodeId id) {
+        return nodes.stream()
+                .filter(node -> id != null && node.ids().contains(id))
+                .findFirst();
+    }
+
+    /** Returns a node if it is one of this cluster. */
+    public Node own(Node node) {
+        if (!nodes.contains(node)) {
+            throw new IllegalArgumentException(node + " was removed, or belongs to another cluster");
+        }
+        return node;
+    }
+
+    @Override
+    public void close() {
+        backend.close();
+    }
+}

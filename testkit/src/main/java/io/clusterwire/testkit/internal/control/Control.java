@@ -1,0 +1,100 @@
+package io.clusterwire.testkit.internal.control;
+
+import io.clusterwire.nodes.reply.ReplyReader;
+import io.clusterwire.resp.RespValue;
+import io.clusterwire.testkit.internal.backend.Connection;
+import io.clusterwire.testkit.internal.backend.Node;
+import io.clusterwire.testkit.internal.backend.Poll;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The commands and waits of one operation. Not thread-safe. */
+public final class Control implements AutoCloseable {
+    private static final int TRIES = 5;
+
+    final Cluster cluster;
+    private final Duration replyLimit;
+    private final Map<Node, Connection> connections = new HashMap<>();
+
+    Control(Cluster cluster, Duration replyLimit) {
+        this.cluster = cluster;
+        this.replyLimit = replyLimit;
+    }
+
+    /** Sends commands that may be repeated: another thread of the test can be closing client connections. Throws if a reply is an error. */
+    public List<RespValue> askAll(Node node, List<? extends List<?>> commands) throws IOException {
+        List<RespValue> replies = send(node, commands);
+        for (int i = 0; i < replies.size(); i++) {
+            Connection.checked(node, commands.get(i), replies.get(i));
+        }
+        return replies;
+    }
+
+    /** As {@link #askAll}, for one command. */
+    public RespValue ask(Node node, Object... words) throws IOException {
+        return askAll(node, List.of(List.of(words))).get(0);
+    }
+
+    /** As {@link #askAll}, but returns errors. */
+    List<RespValue> send(Node node, List<? extends List<?>> commands) throws IOException {
+        for (int tries = 1; ; tries++) {
+            node.requireResponsive();
+            Connection connection = connections.remove(node);
+            try {
+                connection = connection == null ? new Connection(node, replyLimit) : connection;
+                List<RespValue> replies = connection.send(commands);
+                connections.put(node, connection);
+                return replies;
+            } catch (IOException e) {
+                if (connection != null) {
+                    connection.close();
+                }
+                if (tries == TRIES || e instanceof SocketTimeoutException) {
+                    throw new IOException("no reply from " + node + ": " + e.getMessage(), e);
+                }
+            }
+        }
+    }
+
+    /** {@return what a node reports now} */
+    public Status status(Node node) throws IOException {
+        List<RespValue> replies =
+                askAll(node, List.of(List.of("CLUSTER", "NODES"), List.of("INFO"), List.of("CLUSTER", "INFO")));
+        Status status =
+                new Status(node, ReplyReader.NODES.read(replies.get(0)), Connection.fields(replies.subList(1, 3)));
+        node.identify(status.self().id());
+        return status;
+    }
+
+    /** {@return what the members report now} */
+    public Survey survey() throws IOException {
+        List<Status> all = new ArrayList<>();
+        for (Node node : cluster.nodes()) {
+            if (node.isReachable()) {
+                all.add(status(node));
+            }
+        }
+        return new Survey(cluster, all);
+    }
+
+    /** Waits, and describes the cluster if the time is up. */
+    public void await(String what, Poll.Check check) {
+        Poll.until(what, cluster.backend.setup.waitLimit(), check, () -> Report.of(cluster));
+    }
+
+    /** Waits until the members agree, and serve and replicate as far as they can without an election. */
+    public void settle(String what) {
+        Goals goals = new Goals(this);
+        await(what, goals::settled);
+    }
+
+    @Override
+    public void close() {
+        connections.values().forEach(Connection::close);
+    }
+}

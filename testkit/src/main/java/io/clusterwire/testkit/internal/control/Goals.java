@@ -1,0 +1,179 @@
+package io.clusterwire.testkit.internal.control;
+
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.SlotEntry;
+import io.clusterwire.nodes.reply.ReplyReader;
+import io.clusterwire.slot.SlotSet;
+import io.clusterwire.testkit.internal.backend.Node;
+import io.clusterwire.testkit.internal.backend.Poll;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/** The states that operations wait for. Each method returns the first thing that is missing. Create one for each wait. */
+public final class Goals {
+    private static final List<String> TROUBLE = List.of(ClusterNode.FAIL, ClusterNode.SUSPECTED, ClusterNode.NOADDR);
+
+    private final Control control;
+    /** A ping from before this time that has no reply yet shows a link that has not recovered. */
+    private final long since = System.currentTimeMillis();
+    /** The offset of each replication history when it was first seen: under load, a replica never has the current one. */
+    private final Map<String, Long> offsets = new HashMap<>();
+
+    public Goals(Control control) {
+        this.control = control;
+    }
+
+    /** The members agree and serve. */
+    public Optional<String> agreed() throws IOException {
+        Survey survey = control.survey();
+        return disagreement(survey).or(() -> notServing(survey));
+    }
+
+    /** See {@link Control#settle}. */
+    Optional<String> settled() throws IOException {
+        return unsettled(control.survey());
+    }
+
+    /** Settled, and every absent node is known to have failed and has been replaced. */
+    public Optional<String> stable() throws IOException {
+        Survey survey = control.survey();
+        Optional<String> problem = unserved(survey).or(() -> unnoticed(survey));
+        return problem.isPresent() ? problem : unsettled(survey);
+    }
+
+    /** Every absent node is known to have failed, and one of them has been replaced if an election can do that. */
+    Optional<String> givenUp(Node node) throws IOException {
+        Survey survey = control.survey();
+        boolean isElectionDue = survey.hasMajority()
+                && survey.replicasOf(node).stream()
+                        .anyMatch(replica -> !replica.self().hasFlag(ClusterNode.NOFAILOVER)
+                                && replica.view().node(node.id()).orElseThrow().slotCount() > 0);
+        return unnoticed(survey).or(() -> Poll.unless(!isElectionDue, "no replica has replaced it"));
+    }
+
+    /** The replicas have what their primaries had at the start of the wait. */
+    public Optional<String> replicated() throws IOException {
+        return lagging(control.survey());
+    }
+
+    private Optional<String> unsettled(Survey survey) throws IOException {
+        Optional<String> problem = disagreement(survey)
+                .or(() -> unserved(survey).isEmpty() ? notServing(survey) : Optional.empty())
+                .or(() -> lagging(survey));
+        return problem.isPresent() ? problem : unlisted(survey);
+    }
+
+    private Optional<String> disagreement(Survey survey) {
+        Set<Long> epochs = new HashSet<>();
+        for (Status subject : survey.members) {
+            ClusterNode own = subject.self();
+            if (own.slotCount() > 0 && !epochs.add(own.configEpoch())) {
+                return Optional.of(subject.node() + " has the epoch of another primary");
+            }
+            if (subject.view().nodes().stream().anyMatch(line -> line.hasFlag(ClusterNode.HANDSHAKE))) {
+                return Optional.of(subject.node() + " is meeting a node");
+            }
+            for (Status observer : survey.members) {
+                ClusterNode seen = observer.view().node(own.id()).orElse(null);
+                if (seen == null) {
+                    return Optional.of(observer.node() + " does not know " + subject.node());
+                }
+                if (!seen.isMyself() && !isHealthy(seen)) {
+                    return Optional.of(observer.node() + " has no healthy link to " + subject.node());
+                }
+                if (!role(seen).equals(role(own))) {
+                    return Optional.of(observer.node() + " reports " + subject.node() + " as " + role(seen)
+                            + " (expected: " + role(own) + ")");
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean isHealthy(ClusterNode line) {
+        return TROUBLE.stream().noneMatch(line::hasFlag)
+                && line.linkState().equals(ClusterNode.CONNECTED)
+                && line.pongReceived() > 0
+                && (line.pingSent() == 0 || line.pingSent() > since);
+    }
+
+    static String role(ClusterNode line) {
+        if (!line.hasFlag(ClusterNode.MASTER)) {
+            return "replica of " + line.primaryId();
+        }
+        return line.slotCount() == 0
+                ? "primary without slots"
+                : "primary of " + line.slots() + " in epoch " + line.configEpoch();
+    }
+
+    private static Optional<String> unserved(Survey survey) {
+        SlotSet missing = survey.lines()
+                .filter(line -> !survey.isAbsent(line.id()))
+                .map(ClusterNode::slots)
+                .reduce(SlotSet.EMPTY, SlotSet::union)
+                .complement();
+        return Poll.unless(missing.isEmpty(), "slots " + missing + " have no reachable primary");
+    }
+
+    private static Optional<String> notServing(Survey survey) {
+        return survey.members.stream()
+                .filter(status -> !status.isServing())
+                .findFirst()
+                .map(status -> status.node() + " reports the cluster state fail")
+                .or(() -> Poll.unless(!survey.members.isEmpty(), "no member is reachable"));
+    }
+
+    private static Optional<String> unnoticed(Survey survey) {
+        // A suspicion becomes a failure through the reports of other primaries.
+        boolean canAgree = survey.hasMajority() && survey.voters().size() > 1;
+        return survey.lines()
+                .filter(line -> survey.isAbsent(line.id()))
+                .filter(line -> TROUBLE.stream().noneMatch(line::hasFlag)
+                        || (canAgree && line.hasFlag(ClusterNode.SUSPECTED) && !line.hasFlag(ClusterNode.NOADDR)))
+                .findFirst()
+                .map(line -> "not all members know that " + line.host() + ":" + line.port() + " has failed");
+    }
+
+    private Optional<String> lagging(Survey survey) {
+        for (Status replica : survey.members) {
+            Status primary = survey.member(replica.self().primaryId()).orElse(null);
+            if (primary != null) {
+                long wanted = offsets.computeIfAbsent(primary.field("master_replid"), history -> primary.offset());
+                boolean isSending = primary.fields().values().stream()
+                        .anyMatch(value ->
+                                value.contains(",port=" + replica.node().port() + ",state=")
+                                        && !value.contains("=online"));
+                if (!primary.isPrimary() || !replica.follows(primary) || replica.offset() < wanted || isSending) {
+                    return Optional.of(replica.node() + " has not caught up with " + primary.node());
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Clients learn of a replica only when gossip has reported that it has data. */
+    private Optional<String> unlisted(Survey survey) throws IOException {
+        List<Status> replicas = survey.members.stream()
+                .filter(status -> status.self().slotCount() > 0)
+                .flatMap(primary -> survey.replicasOf(primary.node()).stream())
+                .filter(replica -> survey.member(replica.self().primaryId()).isPresent())
+                .toList();
+        for (Status observer : survey.members) {
+            List<SlotEntry> entries = ReplyReader.SLOTS.read(control.ask(observer.node(), "CLUSTER", "SLOTS"));
+            for (Status replica : replicas) {
+                if (entries.stream()
+                        .flatMap(entry -> entry.nodes().stream())
+                        .noneMatch(listed -> Objects.equals(replica.self().id(), listed.id()))) {
+                    return Optional.of("CLUSTER SLOTS of " + observer.node() + " lacks " + replica.node());
+                }
+            }
+        }
+        return Optional.empty();
+    }
+}

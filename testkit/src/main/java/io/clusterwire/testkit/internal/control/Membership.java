@@ -1,0 +1,124 @@
+package io.clusterwire.testkit.internal.control;
+
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.slot.NodeId;
+import io.clusterwire.slot.SlotSet;
+import io.clusterwire.testkit.internal.backend.Node;
+import io.clusterwire.testkit.internal.backend.Poll;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Adds and removes members. */
+public final class Membership {
+    private Membership() {}
+
+    /** Introduces a node to others, each directly: gossip would take seconds. */
+    static void meet(Control control, Node node, List<Node> others) throws IOException {
+        control.askAll(
+                node,
+                others.stream()
+                        .map(other -> List.of("CLUSTER", "MEET", Node.HOST, "" + other.port(), "" + other.busPort()))
+                        .toList());
+    }
+
+    static void follow(Control control, Node node, Node primary) throws IOException {
+        control.await(
+                node + " to know " + primary,
+                () -> Poll.unless(
+                        control.status(node)
+                                .view()
+                                .node(primary.id())
+                                .filter(line -> line.hasFlag(ClusterNode.MASTER))
+                                .isPresent(),
+                        "it is not listed as a primary"));
+        control.ask(node, "CLUSTER", "REPLICATE", primary.id());
+    }
+
+    /** Adds a replica of a primary, or a primary without slots for null. */
+    public static Node add(Control control, @Nullable Node primary) throws IOException {
+        if (primary != null) {
+            control.survey().requirePrimary(primary);
+        }
+        Node node = control.cluster.add();
+        join(control, node, primary);
+        return node;
+    }
+
+    /** Makes a node a member if it is none, and a replica unless the primary is null. */
+    public static void join(Control control, Node node, @Nullable Node primary) throws IOException {
+        Survey survey = control.survey();
+        if (primary != null) {
+            survey.requirePrimary(primary);
+        }
+        if (!node.isReachable()) {
+            throw survey.refusal(node + " cannot reach the cluster: restart, resume or heal it first");
+        }
+        requireReplaced(survey, node);
+        forget(control, node.ids().stream().filter(id -> !id.equals(node.id())).toList());
+        meet(
+                control,
+                node,
+                survey.members.stream()
+                        .filter(member -> member.view().node(node.id()).isEmpty())
+                        .map(Status::node)
+                        .toList());
+        if (primary != null) {
+            follow(control, node, primary);
+        }
+        control.settle(node + " to join");
+    }
+
+    /** Ends a node for good. Another primary gets its slots and its replicas. */
+    public static void remove(Control control, Node node) throws IOException {
+        Survey survey = control.survey();
+        requireReplaced(survey, node);
+        SlotSet slots =
+                survey.member(node.id()).map(status -> status.self().slots()).orElse(SlotSet.EMPTY);
+        if (survey.withRole(true).contains(node)) {
+            SlotMover.requireNoImport(control, control.status(node), SlotSet.ALL);
+        }
+        if (!slots.isEmpty() || !survey.replicasOf(node).isEmpty()) {
+            Node heir = survey.otherPrimary(node);
+            new SlotMover(control, heir).move(slots);
+            for (Status replica : control.survey().replicasOf(node)) {
+                follow(control, replica.node(), heir);
+            }
+        }
+        node.kill();
+        control.cluster.remove(node);
+        forget(control, node.ids());
+        control.settle("the removal of " + node);
+    }
+
+    private static void requireReplaced(Survey survey, Node node) {
+        if (survey.voters().stream()
+                .anyMatch(id -> survey.isAbsent(id) && node.ids().contains(id))) {
+            throw survey.refusal(
+                    "no replica has taken the slots of " + node + ": call failOver() or awaitStable() first");
+        }
+    }
+
+    private static void forget(Control control, List<NodeId> ids) {
+        // Repeated, because gossip can make a node forget between the question and the command.
+        control.await("the nodes to forget " + ids, () -> {
+            for (Status member : control.survey().members) {
+                for (NodeId id : ids) {
+                    if (member.view().node(id).isPresent()) {
+                        control.ask(member.node(), "CLUSTER", "FORGET", id);
+                    }
+                }
+            }
+            return Optional.empty();
+        });
+    }
+
+    /** Starts a node anew at its address. Any earlier, its replicas would copy its empty data, and Redis would never replace it. */
+    public static void restartWithoutDisk(Control control, Node node) throws IOException {
+        node.wipe();
+        Goals goals = new Goals(control);
+        control.await("the cluster to give up " + node, () -> goals.givenUp(node));
+        node.start();
+    }
+}

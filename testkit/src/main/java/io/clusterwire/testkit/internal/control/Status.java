@@ -1,0 +1,47 @@
+package io.clusterwire.testkit.internal.control;
+
+import io.clusterwire.nodes.ClusterInfo;
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.ServerVersion;
+import io.clusterwire.testkit.internal.backend.Node;
+import java.util.Map;
+
+/**
+ * What a node has reported.
+ *
+ * @param fields those of INFO and CLUSTER INFO
+ */
+public record Status(Node node, ClusterView view, Map<String, String> fields) {
+    public ClusterNode self() {
+        return view.myself().orElseThrow();
+    }
+
+    /** {@return a field, empty if the node has none} */
+    public String field(String name) {
+        return fields.getOrDefault(name, "");
+    }
+
+    public boolean isServing() {
+        return field(ClusterInfo.STATE).equals("ok");
+    }
+
+    boolean isPrimary() {
+        return self().hasFlag(ClusterNode.MASTER);
+    }
+
+    long offset() {
+        return Long.parseLong(field(isPrimary() ? "master_repl_offset" : "slave_repl_offset"));
+    }
+
+    /** Whether this node has a copy of another one and receives its changes. */
+    boolean follows(Status primary) {
+        return field("master_link_status").equals("up")
+                && field("master_replid").equals(primary.field("master_replid"));
+    }
+
+    public ServerVersion version() {
+        String valkey = field("valkey_version");
+        return ServerVersion.parse(valkey.isEmpty() ? "redis " + field("redis_version") : "valkey " + valkey);
+    }
+}

@@ -1,0 +1,108 @@
+package io.clusterwire.testkit.internal.control;
+
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.slot.NodeId;
+import io.clusterwire.testkit.internal.backend.Node;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The reports of the reachable members at one time. Immutable. */
+public final class Survey {
+    /** Without nodes that have no slots, know no other and are known to none, as after the loss of a disk. */
+    final List<Status> members;
+
+    private final Cluster cluster;
+
+    Survey(Cluster cluster, List<Status> reachable) {
+        this.cluster = cluster;
+        members = reachable.stream()
+                .filter(status -> status.self().slotCount() > 0
+                        || status.view().nodes().size() > 1
+                        || reachable.stream()
+                                        .filter(other -> other.view()
+                                                .node(status.self().id())
+                                                .isPresent())
+                                        .count()
+                                > 1)
+                .toList();
+    }
+
+    Optional<Status> member(@Nullable NodeId id) {
+        return members.stream()
+                .filter(status -> Objects.equals(status.self().id(), id))
+                .findFirst();
+    }
+
+    /** Whether an id is that of a node that is down, frozen or isolated, or has lost its disk. */
+    boolean isAbsent(NodeId id) {
+        return member(id).isEmpty() && cluster.find(id).isPresent();
+    }
+
+    /** Each member as it reports itself, and the other nodes as the members report them. */
+    Stream<ClusterNode> lines() {
+        return members.stream()
+                .flatMap(status -> status.view().nodes().stream())
+                .filter(line -> line.isMyself() || member(line.id()).isEmpty());
+    }
+
+    /** The primaries that own slots. */
+    List<NodeId> voters() {
+        return lines().filter(line -> line.slotCount() > 0)
+                .map(ClusterNode::id)
+                .distinct()
+                .toList();
+    }
+
+    boolean hasMajority() {
+        List<NodeId> voters = voters();
+        return voters.stream().filter(id -> !isAbsent(id)).count() > voters.size() / 2;
+    }
+
+    /** {@return the node whose claim to a slot has the highest epoch, reachable or not} */
+    public Node owner(int slot) {
+        return lines().filter(line -> line.slots().contains(slot))
+                .max(Comparator.comparingLong(ClusterNode::configEpoch))
+                .flatMap(line -> cluster.find(line.id()))
+                .orElseThrow(() ->
+                        refusal("no reachable member reports a node of this cluster as the owner of slot " + slot));
+    }
+
+    /** {@return the members that are primaries, or the others} */
+    public List<Node> withRole(boolean isPrimary) {
+        return members.stream()
+                .filter(status -> status.isPrimary() == isPrimary)
+                .map(Status::node)
+                .toList();
+    }
+
+    /** {@return the members that replicate a node} */
+    public List<Status> replicasOf(Node primary) {
+        return members.stream()
+                .filter(status -> cluster.find(status.self().primaryId()).equals(Optional.of(primary)))
+                .toList();
+    }
+
+    /** {@return the primary with the fewest slots, except one} */
+    public Node otherPrimary(Node node) {
+        return members.stream()
+                .filter(status -> status.isPrimary() && status.node() != node)
+                .min(Comparator.comparingInt(status -> status.self().slotCount()))
+                .orElseThrow(() -> refusal("no reachable primary beside " + node + ": add one first"))
+                .node();
+    }
+
+    /** Throws unless a node is a reachable primary. */
+    void requirePrimary(Node node) {
+        if (!withRole(true).contains(cluster.own(node))) {
+            throw refusal(node + " is no reachable primary of the cluster");
+        }
+    }
+
+    IllegalStateException refusal(String reason) {
+        return new IllegalStateException(reason + "\n" + Report.of(cluster));
+    }
+}
