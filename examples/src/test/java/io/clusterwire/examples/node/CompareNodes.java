@@ -3,9 +3,9 @@ package io.clusterwire.examples.node;
 import io.clusterwire.examples.Address;
 import io.clusterwire.examples.Await;
 import io.clusterwire.examples.Connection;
-import io.clusterwire.examples.EmbeddedCluster;
 import io.clusterwire.examples.Main;
-import io.clusterwire.examples.ServerNode;
+import io.clusterwire.testkit.TestCluster;
+import io.clusterwire.testkit.TestNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,7 +26,7 @@ final class CompareNodes {
 
     public static void main(String[] arguments) throws Exception {
         int commands = Integer.parseInt(arguments[0]);
-        try (EmbeddedCluster servers = EmbeddedCluster.start(1, 0)) {
+        try (TestCluster servers = Members.servers(1, 0).start()) {
             int port = servers.node(0).port() + 1;
             Process node = start(port);
             try {
@@ -52,7 +52,8 @@ final class CompareNodes {
                 .start();
     }
 
-    private static void compare(ServerNode server, int port, long pid, int commands) throws IOException {
+    private static void compare(TestNode server, int port, long pid, int commands) throws IOException {
+        long serverPid = Long.parseLong(server.info("process_id"));
         List<Connection> toServer = connect(server.port());
         List<Connection> toNode = connect(port);
         System.out.println("| command | under way | server | node | ratio |\n|---|---|---|---|---|");
@@ -62,7 +63,7 @@ final class CompareNodes {
                 double own = Double.MAX_VALUE;
                 for (int round = 0; round < ROUNDS; round++) {
                     int count = depth == 1 ? commands / 4 : commands;
-                    reference = Math.min(reference, run(toServer, server.pid(), command, depth, count));
+                    reference = Math.min(reference, run(toServer, serverPid, command, depth, count));
                     own = Math.min(own, run(toNode, pid, command, depth, count));
                 }
                 System.out.printf(

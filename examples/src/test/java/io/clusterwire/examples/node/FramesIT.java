@@ -6,12 +6,12 @@ import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.ExtensionType;
 import io.clusterwire.bus.NodeFlags;
 import io.clusterwire.examples.Address;
-import io.clusterwire.examples.Await;
 import io.clusterwire.examples.Connection;
-import io.clusterwire.examples.EmbeddedCluster;
-import io.clusterwire.examples.ServerNode;
+import io.clusterwire.examples.LiveServers;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.slot.NodeId;
+import io.clusterwire.testkit.TestCluster;
+import io.clusterwire.testkit.TestNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -43,60 +43,57 @@ class FramesIT {
             | NodeFlags.LIGHT_HDR_MODULE
             | NodeFlags.MY_PRIMARY_FAIL;
 
-    private EmbeddedCluster cluster;
+    @AutoClose
+    private TestCluster cluster;
+
+    @AutoClose
     private FrameTap tap;
+
     private long startSecond;
 
     /** A cluster for each test: for a minute after a member was forgotten, the pings of servers have one more extension. */
     @BeforeEach
     void start() throws IOException {
         startSecond = System.currentTimeMillis() / 1000;
-        cluster = EmbeddedCluster.start(3, 1, Members.SETTINGS);
-        ServerNode tapped = cluster.node(0);
-        tap = new FrameTap(tapped.busPort());
+        cluster = Members.servers(3, 1).start();
+        TestNode tapped = cluster.node(0);
+        tap = new FrameTap(Ports.bus(tapped.port()));
         tapped.text("CONFIG", "SET", "cluster-announce-bus-port", String.valueOf(tap.port()));
-        for (ServerNode server : cluster.nodes()) {
+        for (TestNode server : cluster.nodes()) {
             if (hasHostnames()) {
                 server.text("CONFIG", "SET", "cluster-announce-hostname", "n" + server.port() + ".example");
             }
-            Await.until(
+            cluster.await(
                     "the others to go through the tap",
-                    Members.LIMIT,
                     () -> server == tapped
                             || tap.heardFrom(BusMessageType.PING, server.id()).count() > 1);
         }
     }
 
-    @AfterEach
-    void stop() {
-        tap.close();
-        cluster.close();
-    }
-
-    private boolean hasHostnames() throws IOException {
+    private boolean hasHostnames() {
         return cluster.node(0).version().isAtLeast(7, 0, 0);
     }
 
-    private NodeOptions settings() throws IOException {
+    private NodeOptions settings() {
         NodeOptions settings = Members.like(cluster);
         return hasHostnames() ? settings.announce(ExtensionType.HOSTNAME, "n12345.example") : settings;
     }
 
     @Test
     void pingsOfAPrimary() throws IOException {
-        ServerNode peer = cluster.node(1);
+        TestNode peer = cluster.node(1);
         try (NodeHost member = Members.met(cluster, settings())) {
-            Await.until("the member to find the cluster working", Members.LIMIT, member::isServing);
+            cluster.await("the member to find the cluster working", member::isServing);
             comparePings(member, peer, union(OF_EACH_NODE, PASSIVE));
         }
     }
 
     @Test
     void pingsOfAReplica() throws IOException {
-        ServerNode peer = cluster.node(4);
-        ServerNode primary = cluster.node(1);
+        TestNode peer = cluster.node(4);
+        TestNode primary = cluster.node(1);
         try (NodeHost member = Members.replica(cluster, settings(), primary)) {
-            Await.until("the member to find the cluster working", Members.LIMIT, member::isServing);
+            cluster.await("the member to find the cluster working", member::isServing);
             // A replica tells its primary's slots and epoch, so these are the same as its neighbour's.
             comparePings(member, peer, Set.of("sender", "port", "cport", "offset"));
             assertThat(flags(lastPing(member.id()).header()))
@@ -104,18 +101,16 @@ class FramesIT {
         }
     }
 
-    private void comparePings(NodeHost member, ServerNode peer, Set<String> explained) throws IOException {
+    private void comparePings(NodeHost member, TestNode peer, Set<String> explained) {
         int wanted = 3; // of so few nodes
-        Await.until(
+        cluster.await(
                 "full pings of both, and entries about everybody",
-                Members.LIMIT,
                 () -> hasFullPing(member.id(), wanted)
                         && hasFullPing(peer.id(), wanted)
                         && subjects(member.id()).size() >= cluster.nodes().size() - 1
                         && member.isServing());
-        Await.until(
+        cluster.await(
                 "no unexplained difference in the headers",
-                Members.LIMIT,
                 () -> explained.containsAll(differences(lastPing(member.id()), lastPing(peer.id()))));
         assertThat(lastPing(member.id()).extensions())
                 .isEqualTo(lastPing(peer.id()).extensions());
@@ -167,7 +162,7 @@ class FramesIT {
                     assertThat(Long.parseLong(entry.get("ping_sent")))
                             .matches(time -> time == 0 || (time >= startSecond && time <= now));
                 });
-        Await.until("gossip with the flags that servers send", Members.LIMIT, () -> {
+        cluster.await("gossip with the flags that servers send", () -> {
             Set<Map<String, String>> complete = toldByServers(0);
             return lastPing(sender).gossip().stream().allMatch(entry -> complete.contains(lasting(entry, 0)));
         });
@@ -198,11 +193,11 @@ class FramesIT {
     /** A member and a new server are met by the same node. */
     @Test
     void firstPong() throws IOException {
-        ServerNode host = cluster.node(0);
-        try (EmbeddedCluster fresh = EmbeddedCluster.unformed(1, Members.SETTINGS);
+        TestNode host = cluster.node(0);
+        try (TestCluster fresh = Members.servers(1, 0).unformed(1).start();
                 NodeHost member = Members.start(Members.like(cluster), null);
                 FrameTap memberTap = new FrameTap(member.address().getPort() + 10_000);
-                FrameTap freshTap = new FrameTap(fresh.node(0).busPort())) {
+                FrameTap freshTap = new FrameTap(Ports.bus(fresh.node(0).port()))) {
             NodeId freshId = fresh.node(0).id();
             host.text("CLUSTER", "MEET", "127.0.0.1", "" + member.address().getPort(), "" + memberTap.port());
             host.text("CLUSTER", "MEET", "127.0.0.1", "" + fresh.node(0).port(), "" + freshTap.port());
@@ -223,8 +218,8 @@ class FramesIT {
 
     @Test
     void firstMeet() throws IOException {
-        ServerNode host = cluster.node(0);
-        try (EmbeddedCluster fresh = EmbeddedCluster.unformed(1, Members.SETTINGS);
+        TestNode host = cluster.node(0);
+        try (TestCluster fresh = Members.servers(1, 0).unformed(1).start();
                 NodeHost member = Members.start(Members.like(cluster), null)) {
             NodeId freshId = fresh.node(0).id();
             member.meet("127.0.0.1", host.port(), tap.port());
@@ -237,21 +232,20 @@ class FramesIT {
     }
 
     private FrameTap.Heard first(FrameTap where, int type, NodeId sender) {
-        Await.until(
+        cluster.await(
                 "a frame of " + sender,
-                Members.LIMIT,
                 () -> where.heardFrom(type, sender).findAny().isPresent());
         return where.heardFrom(type, sender).findFirst().orElseThrow();
     }
 
     @Test
     void messages() throws IOException {
-        ServerNode peer = cluster.node(2);
+        TestNode peer = cluster.node(2);
         try (NodeHost member = Members.met(cluster, settings());
                 Connection own =
                         new Connection(new Address("127.0.0.1", member.address().getPort()), Duration.ofSeconds(10));
-                Connection other = peer.connect()) {
-            Await.until("the member to find the cluster working", Members.LIMIT, member::isServing);
+                Connection other = LiveServers.connect(peer)) {
+            cluster.await("the member to find the cluster working", member::isServing);
             own.call("PUBLISH", "channel", "message");
             other.call("PUBLISH", "channel", "message");
             Set<String> differences = differences(

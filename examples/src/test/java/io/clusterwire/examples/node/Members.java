@@ -2,13 +2,14 @@ package io.clusterwire.examples.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.examples.Await;
-import io.clusterwire.examples.EmbeddedCluster;
-import io.clusterwire.examples.ServerNode;
+import io.clusterwire.examples.LiveServers;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.NodeId;
+import io.clusterwire.testkit.ClusterBuilder;
+import io.clusterwire.testkit.TestCluster;
+import io.clusterwire.testkit.TestNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,14 +19,20 @@ import org.jspecify.annotations.Nullable;
 
 /** Java nodes among real servers. */
 final class Members {
-    static final Duration LIMIT = Duration.ofSeconds(60);
-    static final int NODE_TIMEOUT = 1500;
-    static final Map<String, String> SETTINGS = Map.of("cluster-node-timeout", "" + NODE_TIMEOUT);
+    private static final int NODE_TIMEOUT = 1500;
 
     private Members() {}
 
+    /** {@return a builder for servers that a Java node can join} */
+    static ClusterBuilder servers(int primaries, int replicas) {
+        return LiveServers.direct(LiveServers.builder())
+                .primaries(primaries)
+                .replicas(replicas)
+                .nodeTimeout(Duration.ofMillis(NODE_TIMEOUT));
+    }
+
     /** Settings of a node that behaves like the servers of a cluster. */
-    static NodeOptions like(EmbeddedCluster cluster) throws IOException {
+    static NodeOptions like(TestCluster cluster) {
         return NodeOptions.of(cluster.node(0).version()).nodeTimeout(NODE_TIMEOUT);
     }
 
@@ -34,20 +41,15 @@ final class Members {
     }
 
     /** Starts a node and has a server meet it. */
-    static NodeHost met(EmbeddedCluster cluster, NodeOptions options) throws IOException {
+    static NodeHost met(TestCluster cluster, NodeOptions options) throws IOException {
         NodeHost node = start(options, null);
-        cluster.node(0)
-                .text(
-                        "CLUSTER",
-                        "MEET",
-                        EmbeddedCluster.HOST,
-                        "" + node.address().getPort());
+        cluster.node(0).text("CLUSTER", "MEET", "127.0.0.1", "" + node.address().getPort());
         awaitAgreement(cluster, node);
         return node;
     }
 
     /** Starts a node and makes it a replica. */
-    static NodeHost replica(EmbeddedCluster cluster, NodeOptions options, ServerNode primary) throws IOException {
+    static NodeHost replica(TestCluster cluster, NodeOptions options, TestNode primary) throws IOException {
         NodeHost node = met(cluster, options);
         String refusal = node.call(core -> core.commands().replicate(primary.id(), System.currentTimeMillis()));
         assertThat(refusal).isNull();
@@ -56,25 +58,20 @@ final class Members {
     }
 
     /** Waits until the node knows the same members, roles, slots and epochs as every living server, and serves. */
-    static void awaitAgreement(EmbeddedCluster cluster, NodeHost node) {
-        Map<NodeId, String> differing = new TreeMap<>();
+    static void awaitAgreement(TestCluster cluster, NodeHost node) {
         try {
-            Await.until("agreement with " + node.address(), LIMIT, () -> {
+            cluster.await("agreement with " + node.address(), () -> {
                 Map<NodeId, String> own = essence(node.view());
-                for (ServerNode server : cluster.nodes()) {
-                    if (server.isAlive() && !essence(server.view()).equals(own)) {
-                        differing.clear();
-                        differing.putAll(essence(server.view()));
-                        return false;
+                for (TestNode server : cluster.nodes()) {
+                    if (server.isRunning()) {
+                        assertThat(own).as("compared with %s", server).isEqualTo(essence(server.view()));
                     }
                 }
                 return node.isServing();
             });
         } catch (IllegalStateException e) {
             throw new IllegalStateException(
-                    e.getMessage() + "\nnode: " + essence(node.view()) + "\nserver: " + differing + "\n"
-                            + node.node.log().lines(),
-                    e);
+                    "log of the node: " + node.node.log().lines(), e);
         }
     }
 

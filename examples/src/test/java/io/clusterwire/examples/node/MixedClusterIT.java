@@ -3,16 +3,16 @@ package io.clusterwire.examples.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.examples.Address;
-import io.clusterwire.examples.Await;
 import io.clusterwire.examples.Connection;
-import io.clusterwire.examples.EmbeddedCluster;
-import io.clusterwire.examples.ServerNode;
+import io.clusterwire.examples.LiveServers;
 import io.clusterwire.slot.HashTag;
 import io.clusterwire.slot.NodeId;
+import io.clusterwire.testkit.TestCluster;
+import io.clusterwire.testkit.TestNode;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
-import org.junit.jupiter.api.AfterAll;
+import java.time.Duration;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,20 +21,16 @@ import org.junit.jupiter.api.io.TempDir;
 class MixedClusterIT {
     private static final int KEYS = 200;
 
-    private static EmbeddedCluster cluster;
+    @AutoClose
+    private static TestCluster cluster;
 
     @BeforeAll
-    static void start() throws IOException {
-        cluster = EmbeddedCluster.start(3, 0, Members.SETTINGS);
-    }
-
-    @AfterAll
-    static void stop() {
-        cluster.close();
+    static void start() {
+        cluster = Members.servers(3, 0).start();
     }
 
     private static Connection connect(NodeHost node) throws IOException {
-        return new Connection(new Address("127.0.0.1", node.address().getPort()), Members.LIMIT);
+        return new Connection(new Address("127.0.0.1", node.address().getPort()), Duration.ofSeconds(60));
     }
 
     /** Writes keys to a slot of a node. */
@@ -54,10 +50,6 @@ class MixedClusterIT {
         return "{" + HashTag.forSlot(slot) + "}" + number;
     }
 
-    private static void await(String what, Callable<Boolean> condition) {
-        Await.until(what, Members.LIMIT, condition);
-    }
-
     private static String replication(Connection node, String field) throws IOException {
         return node.text("INFO", "replication")
                 .lines()
@@ -67,53 +59,53 @@ class MixedClusterIT {
                 .orElse("");
     }
 
-    private static void forget(NodeId id) throws IOException {
-        for (ServerNode server : cluster.nodes()) {
+    private static void forget(NodeId id) {
+        for (TestNode server : cluster.nodes()) {
             server.text("CLUSTER", "FORGET", id.toString());
         }
     }
 
     @Test
     void shouldReplaceAServerThatIsKilledAndHandTheSlotsBack() throws IOException {
-        ServerNode server = cluster.node(0);
-        int slot = slot(server);
+        TestNode server = cluster.node(0);
+        int slot = server.slots().nextSet(0);
         NodeId id;
         try (NodeHost node = Members.replica(cluster, Members.like(cluster), server);
                 Connection connection = connect(node)) {
-            try (Connection primary = server.connect()) {
+            try (Connection primary = LiveServers.connect(server)) {
                 write(primary, slot, "before");
-                await(
+                cluster.await(
                         "replication",
                         () -> replication(connection, "master_repl_offset")
                                 .equals(replication(primary, "master_repl_offset")));
             }
             server.kill();
-            await(
+            cluster.await(
                     "the election of the node",
                     () -> node.view().myself().orElseThrow().slots().contains(slot));
-            await("the cluster to serve", () -> node.isServing());
+            cluster.await("the cluster to serve", () -> node.isServing());
             assertReadable(connection, slot, "before");
             write(connection, slot, "after");
 
-            server.start();
-            await(
+            server.restart();
+            cluster.await(
                     "the server to replicate the node",
                     () -> server.info("master_link_status").equals("up"));
             write(connection, slot, "last");
             Members.awaitAgreement(cluster, node);
-            await("the manual failover", () -> {
+            cluster.await("the manual failover", () -> {
                 if (server.info("role").equals("slave")) {
                     server.text("CLUSTER", "FAILOVER"); // Voters refuse it for two node timeouts after an election.
                 }
                 return server.info("role").equals("master");
             });
-            try (Connection primary = server.connect()) {
-                await(
+            try (Connection primary = LiveServers.connect(server)) {
+                cluster.await(
                         "the server to serve",
                         () -> !primary.call("GET", key(slot, 0)).isError());
                 assertReadable(primary, slot, "last");
             }
-            await(
+            cluster.await(
                     "the node to replicate the server",
                     () -> replication(connection, "master_link_status").equals("up"));
             Members.awaitAgreement(cluster, node);
@@ -122,19 +114,15 @@ class MixedClusterIT {
         forget(id);
     }
 
-    private static int slot(ServerNode server) throws IOException {
-        return server.view().node(server.id()).orElseThrow().slots().nextSet(0);
-    }
-
     @Test
     void shouldMoveASlotWithKeysFromAServerAndBackAfterARestart(@TempDir Path folder) throws IOException {
-        ServerNode server = cluster.node(1);
-        int slot = slot(server);
+        TestNode server = cluster.node(1);
+        int slot = server.slots().nextSet(0);
         NodeHost node = Members.start(Members.like(cluster), folder);
-        node.meet(server.host(), server.port(), server.busPort());
+        node.meet(server.host(), server.port(), Ports.bus(server.port()));
         Members.awaitAgreement(cluster, node);
         NodeId id = node.id();
-        try (Connection source = server.connect();
+        try (Connection source = LiveServers.connect(server);
                 Connection target = connect(node)) {
             write(source, slot, "moved");
             move(slot, source, target);
@@ -144,9 +132,9 @@ class MixedClusterIT {
         node.close();
         try (NodeHost restarted = NodeHost.start(node.address(), Members.like(cluster), null, folder);
                 Connection source = connect(restarted);
-                Connection target = server.connect()) {
+                Connection target = LiveServers.connect(server)) {
             assertThat(restarted.id()).isEqualTo(id);
-            await("the node to serve", restarted::isServing);
+            cluster.await("the node to serve", restarted::isServing);
             assertReadable(source, slot, "moved");
             Members.awaitAgreement(cluster, restarted);
             move(slot, source, target);

@@ -4,15 +4,13 @@ import static io.clusterwire.testing.PlainClient.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.clusterwire.examples.EmbeddedCluster;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.testing.PlainClient;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import io.clusterwire.testkit.TestCluster;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
@@ -22,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** A Java node replicates the first of two servers. The tag {b} belongs to slot 3300 of that server, {a} to slot 15495 of the other. */
 class ReplicaOfServerIT {
     @AutoClose
-    private EmbeddedCluster cluster;
+    private TestCluster cluster;
 
     @AutoClose
     private NodeHost node;
@@ -40,13 +38,11 @@ class ReplicaOfServerIT {
 
     @BeforeEach
     void start() throws Exception {
-        cluster = EmbeddedCluster.start(2, 0, Map.of("cluster-node-timeout", "15000"));
+        cluster = Members.servers(2, 0).nodeTimeout(Duration.ofSeconds(15)).start();
         version = cluster.node(0).version();
         node = Members.met(cluster, NodeOptions.of(version));
-        primary = new PlainClient(new InetSocketAddress(
-                InetAddress.getLoopbackAddress(), cluster.node(0).port()));
-        other = new PlainClient(new InetSocketAddress(
-                InetAddress.getLoopbackAddress(), cluster.node(1).port()));
+        primary = new PlainClient(cluster.node(0).address());
+        other = new PlainClient(cluster.node(1).address());
         replica = new PlainClient(node.address());
         replica.call("READONLY");
     }

@@ -3,10 +3,10 @@ package io.clusterwire.examples.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.clusterwire.examples.EmbeddedCluster;
-import io.clusterwire.examples.ServerNode;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.testing.PlainClient;
+import io.clusterwire.testkit.TestCluster;
+import io.clusterwire.testkit.TestNode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -46,16 +46,16 @@ class WrongArgumentsIT {
 
     @Test
     void shouldRefuseWhatTheServerRefuses() throws Exception {
-        try (EmbeddedCluster cluster = EmbeddedCluster.start(1, 0);
+        try (TestCluster cluster = Members.servers(1, 0).start();
                 LocalCluster local = LocalCluster.start(1, 0, Members.like(cluster))) {
-            ServerNode server = cluster.node(0);
+            TestNode server = cluster.node(0);
             assumeTrue(
                     server.version().isValkey(9, 1) || server.version().isRedis(8, 8),
                     "needs a newer server: Valkey 9.1 or Redis 8.8");
             NodeHost node = local.nodes().get(0);
             List<String> differences = new ArrayList<>();
             for (String request : requests()) {
-                String expected = outcome(new InetSocketAddress(server.host(), server.port()), server.id(), request);
+                String expected = outcome(server.address(), server.id(), request);
                 String found = outcome(node.address(), node.id(), request);
                 if (!found.equals(expected)) {
                     differences.add(request + ": " + found + " (expected: " + expected + ")");

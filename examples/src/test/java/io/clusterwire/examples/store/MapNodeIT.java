@@ -3,9 +3,7 @@ package io.clusterwire.examples.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.examples.Await;
-import io.clusterwire.examples.EmbeddedCluster;
-import io.clusterwire.examples.ServerNode;
+import io.clusterwire.examples.LiveServers;
 import io.clusterwire.netty.node.NettyNode;
 import io.clusterwire.netty.node.NodeBuilder;
 import io.clusterwire.node.NodeOptions;
@@ -13,12 +11,13 @@ import io.clusterwire.slot.HashTag;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.testing.Certificates;
 import io.clusterwire.testing.Programs;
+import io.clusterwire.testkit.ClusterBuilder;
+import io.clusterwire.testkit.TestCluster;
+import io.clusterwire.testkit.TestNode;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,27 +35,34 @@ class MapNodeIT {
     @ValueSource(booleans = {false, true})
     void shouldJoinServeAndReturnAfterARestart(boolean tls) throws Exception {
         Programs.cli();
-        Map<String, String> settings = new HashMap<>(Map.of("requirepass", "secret", "cluster-node-timeout", "15000"));
+        ClusterBuilder servers = LiveServers.direct(LiveServers.builder())
+                .primaries(1)
+                .replicas(0)
+                .password("secret")
+                .nodeTimeout(Duration.ofSeconds(15));
         NodeBuilder builder =
                 NettyNode.builder(new MapStore()).password("secret").folder(folder.resolve("node"));
         if (tls) {
-            Certificates files = Certificates.create(folder, "dns:other.test");
-            settings.putAll(files.serverSettings());
-            options.addAll(files.cliOptions());
-            MapNode.useTls(builder, files.certificate(), files.key(), files.certificate());
+            Programs.tlsServer();
+            servers.tls().setting("tls-auth-clients", "yes");
         }
-        try (EmbeddedCluster cluster = EmbeddedCluster.start(1, 0, settings)) {
-            ServerNode server = cluster.node(0);
-            int serverPort = tls ? server.tlsPort() : server.port();
+        try (TestCluster cluster = servers.start()) {
+            TestNode server = cluster.node(0);
+            builder.options(NodeOptions.of(server.version()));
+            if (tls) {
+                useCertificateOfAnotherHost(server, builder);
+            }
+            int serverPort = server.port();
             String key = HashTag.forSlot(1);
             NodeId id;
             int port;
-            try (NettyNode node =
-                    builder.options(NodeOptions.of(server.version())).start()) {
+            try (NettyNode node = builder.start()) {
                 id = node.id();
                 port = node.address().getPort();
                 cli("--cluster add-node 127.0.0.1:" + port + " 127.0.0.1:" + serverPort);
-                await(() -> server.view().node(id).isPresent() && node.isServing());
+                cluster.await(
+                        "the node to join",
+                        () -> cli("-p " + serverPort + " CLUSTER NODES").contains(id.toString()) && node.isServing());
                 cli("--cluster reshard 127.0.0.1:" + port
                         + " --cluster-from all --cluster-slots 3 --cluster-yes --cluster-to " + id);
 
@@ -68,13 +74,21 @@ class MapNodeIT {
             }
             try (NettyNode node = builder.port(port).start()) {
                 assertThat(node.id()).isEqualTo(id);
-                await(() -> cli("-c -p " + serverPort + " GET " + key).equals("mine"));
+                cluster.await(
+                        "the node to serve",
+                        () -> cli("-c -p " + serverPort + " GET " + key).equals("mine"));
             }
         }
     }
 
-    private static void await(Callable<Boolean> condition) {
-        Await.until("the node to serve", EmbeddedCluster.AGREE_LIMIT, condition);
+    /** Nodes check no names on the bus. The kit does not trust this certificate, so only the tool can ask the server afterwards. */
+    private void useCertificateOfAnotherHost(TestNode server, NodeBuilder builder) throws Exception {
+        Certificates files = Certificates.create(folder, "dns:other.test");
+        List<String> command = new ArrayList<>(List.of("CONFIG", "SET"));
+        files.serverSettings().forEach((name, value) -> command.addAll(List.of(name, value)));
+        server.text(command.toArray(String[]::new));
+        options.addAll(files.cliOptions());
+        MapNode.useTls(builder, files.certificate(), files.key(), files.certificate());
     }
 
     private String cli(String line) throws Exception {
