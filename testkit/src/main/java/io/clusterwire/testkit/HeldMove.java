@@ -17,14 +17,13 @@ public final class HeldMove {
     private final int slot;
     private final TestNode source;
     private final TestNode target;
-    private final List<TestNode> replicasOfTarget;
 
     HeldMove(TestCluster cluster, int slot, TestNode target, String... keys) {
         this.cluster = cluster;
         this.slot = slot;
         this.target = target;
-        source = hold(target, keys);
-        replicasOfTarget = target.replicas();
+        source = cluster.handle(
+                cluster.cluster.call(control -> new SlotMover(control, target.node).hold(slot, bytes(keys))));
     }
 
     /** {@return the owner of the slot when the move began} */
@@ -44,30 +43,21 @@ public final class HeldMove {
      * @throws IllegalArgumentException if one has another slot
      */
     public void moveKeys(String... keys) {
-        hold(currentTarget(), keys);
+        cluster.cluster.run(control -> SlotMover.continuing(control, slot).hold(slot, bytes(keys)));
     }
 
-    /** Moves the remaining keys and the slot. After a failover at either end, the new primary takes that place. */
+    /** Moves the remaining keys and the slot, once. After a failover at either end, the new primary takes that place. */
     public void finish() {
-        cluster.moveSlots(SlotSet.of(slot), currentTarget());
+        cluster.cluster.run(control -> SlotMover.continuing(control, slot).move(SlotSet.of(slot)));
     }
 
-    private TestNode hold(TestNode to, String... keys) {
+    private List<byte[]> bytes(String... keys) {
         for (String key : keys) {
             if (SlotHash.slot(key) != slot) {
                 throw new IllegalArgumentException(
                         "key " + key + " has slot " + SlotHash.slot(key) + " (expected: " + slot + "): use a hash tag");
             }
         }
-        List<byte[]> bytes = Stream.of(keys).map(key -> key.getBytes(UTF_8)).toList();
-        return cluster.handle(cluster.cluster.call(control -> new SlotMover(control, to.node).hold(slot, bytes)));
-    }
-
-    private TestNode currentTarget() {
-        List<TestNode> primaries = cluster.primaries();
-        return Stream.concat(Stream.of(target), replicasOfTarget.stream())
-                .filter(primaries::contains)
-                .findFirst()
-                .orElse(target);
+        return Stream.of(keys).map(key -> key.getBytes(UTF_8)).toList();
     }
 }

@@ -97,6 +97,11 @@ public final class TestCluster implements AutoCloseable {
         return cluster.call(control -> cluster.backend.tls().privateKey);
     }
 
+    /** {@return a key store file with the certificate, which needs no password} With TLS only. */
+    public Path trustStore() {
+        return cluster.call(control -> cluster.backend.tls().trustStore);
+    }
+
     /** {@return a context that trusts the certificate, and shows it on demand} With TLS only. */
     public SSLContext sslContext() {
         return cluster.call(control -> cluster.backend.tls().context);

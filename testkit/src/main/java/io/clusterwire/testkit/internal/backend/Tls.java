@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -25,6 +26,7 @@ public final class Tls {
 
     public final Path certificate;
     public final Path privateKey;
+    public final Path trustStore;
     public final SSLContext context;
     final SslContext server;
     final SslContext client;
@@ -40,6 +42,7 @@ public final class Tls {
                     workspace.folder.resolve("tls.key"),
                     "PRIVATE KEY",
                     store.getKey(NAME, NAME.toCharArray()).getEncoded());
+            trustStore = trustStore(workspace.folder.resolve("trust.jks"), store);
             KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keys.init(store, NAME.toCharArray());
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
@@ -74,6 +77,17 @@ public final class Tls {
             shared = KeyStore.getInstance(file.toFile(), NAME.toCharArray());
         }
         return shared;
+    }
+
+    /** Unlike PKCS #12, the format JKS can be read without its password. */
+    private static Path trustStore(Path file, KeyStore keys) throws IOException, GeneralSecurityException {
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        store.setCertificateEntry(NAME, keys.getCertificate(NAME));
+        try (OutputStream out = Files.newOutputStream(file)) {
+            store.store(out, new char[0]);
+        }
+        return file;
     }
 
     private static Path pem(Path file, String label, byte[] bytes) throws IOException {

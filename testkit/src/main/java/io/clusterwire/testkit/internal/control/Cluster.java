@@ -7,13 +7,18 @@ import io.clusterwire.testkit.internal.backend.Setup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** The nodes of a cluster. Their roles and slots are asked for, never remembered: tests and nodes change them too. Thread-safe. */
 public final class Cluster implements AutoCloseable {
     public final Backend backend;
+    /** By held slot: its target, then the replicas of that. After a failover, Redis has no mark of a move, and hides the keys that have arrived. */
+    final Map<Integer, List<NodeId>> heldMoves = new ConcurrentHashMap<>();
+
     private final List<Node> nodes = new CopyOnWriteArrayList<>();
 
     public Cluster(Setup setup) {

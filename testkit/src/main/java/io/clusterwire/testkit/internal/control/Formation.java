@@ -94,6 +94,7 @@ public final class Formation {
 
     /** Deletes the data. If more than that has changed, starts the first nodes anew, with their ports and ids. */
     public synchronized void reset() {
+        cluster.heldMoves.clear();
         cluster.run(control -> {
             if (!isDisturbed && flush()) {
                 control.await("empty replicas", new Goals(control)::replicated);

@@ -77,7 +77,7 @@ public final class Membership {
         SlotSet slots =
                 survey.member(node.id()).map(status -> status.self().slots()).orElse(SlotSet.EMPTY);
         if (survey.withRole(true).contains(node)) {
-            SlotMover.requireNoImport(control, control.status(node), SlotSet.ALL);
+            SlotMover.requireNoImport(control.cluster, control.status(node), SlotSet.ALL);
         }
         if (!slots.isEmpty() || !survey.replicasOf(node).isEmpty()) {
             Node heir = survey.otherPrimary(node);

@@ -4,6 +4,7 @@ import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
+import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
 import io.clusterwire.testkit.internal.backend.Node;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Moves slots to one primary, key by key, as {@code redis-cli --cluster reshard} does. Every step can be repeated. */
 public final class SlotMover {
@@ -24,6 +26,22 @@ public final class SlotMover {
     public SlotMover(Control control, Node target) {
         this.control = control;
         this.target = target;
+    }
+
+    /** {@return a mover to the target of a held slot, or to its successor} */
+    public static SlotMover continuing(Control control, int slot) throws IOException {
+        List<NodeId> shard = control.cluster.heldMoves.get(slot);
+        if (shard == null) {
+            throw new IllegalStateException("the move of slot " + slot + " has ended");
+        }
+        Survey survey = control.survey();
+        return new SlotMover(
+                control,
+                survey.withRole(true).stream()
+                        .filter(node -> shard.contains(node.id()))
+                        .findFirst()
+                        .orElseThrow(() ->
+                                survey.refusal("the target of slot " + slot + " is unreachable and has no successor")));
     }
 
     static List<Integer> list(SlotSet slots) {
@@ -45,6 +63,7 @@ public final class SlotMover {
                 release(source.node(), batch);
             }
         }
+        control.cluster.heldMoves.keySet().removeIf(slots::contains);
         control.settle("the move of slots to " + target);
     }
 
@@ -55,6 +74,13 @@ public final class SlotMover {
                 .orElseThrow(() -> new IllegalStateException(target + " already owns slot " + slot))
                 .node();
         open(source, List.of(slot));
+        control.cluster.heldMoves.put(
+                slot,
+                Stream.concat(
+                                Stream.of(target),
+                                control.survey().replicasOf(target).stream().map(Status::node))
+                        .map(Node::id)
+                        .toList());
         if (!keys.isEmpty()) {
             control.askAll(source, List.of(migrate(0, keys)));
         }
@@ -71,7 +97,7 @@ public final class SlotMover {
         for (Status member : survey.members) {
             missing = missing.minus(member.self().slots());
             if (member.isPrimary() && member.node() != target) {
-                requireNoImport(control, member, slots);
+                requireNoImport(control.cluster, member, slots);
             }
         }
         if (!missing.isEmpty()) {
@@ -83,21 +109,18 @@ public final class SlotMover {
                 .toList();
     }
 
-    /** Throws if one of some slots is half moved to a primary. After a failover, Redis has the keys but not the mark. */
-    static void requireNoImport(Control control, Status primary, SlotSet slots) throws IOException {
+    /** Throws if one of some slots is half moved to a primary. */
+    static void requireNoImport(Cluster cluster, Status primary, SlotSet slots) {
         SlotSet marked = SlotSet.ofRanges(primary.self().importing().stream()
                 .map(ClusterNode.OpenSlot::slots)
                 .toList());
-        List<Integer> foreign = list(slots.minus(primary.self().slots()));
-        List<RespValue> counts = control.askAll(
-                primary.node(),
-                foreign.stream()
-                        .map(slot -> List.of("CLUSTER", "COUNTKEYSINSLOT", "" + slot))
-                        .toList());
-        for (int i = 0; i < foreign.size(); i++) {
-            if (marked.contains(foreign.get(i)) || counts.get(i).longValue() > 0) {
+        for (int slot : list(slots.minus(primary.self().slots()))) {
+            if (marked.contains(slot)
+                    || cluster.heldMoves
+                            .getOrDefault(slot, List.of())
+                            .contains(primary.self().id())) {
                 throw new IllegalStateException(
-                        "slot " + foreign.get(i) + " is half moved to " + primary.node() + ": finish that move first");
+                        "slot " + slot + " is half moved to " + primary.node() + ": finish that move first");
             }
         }
     }
