@@ -1,0 +1,11 @@
+package io.clusterwire.examples.testkit;
+
+import io.clusterwire.testkit.ClusterBuilder;
+import io.clusterwire.testkit.TestCluster;
+
+class OtherClientsTest extends OtherClients {
+    @Override
+    ClusterBuilder builder() {
+        return TestCluster.builder();
+    }
+}
