@@ -52,6 +52,10 @@
       <artifactId>clusterwire-netty-client</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.clusterwire</groupId>
+      <artifactId>clusterwire-testkit</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

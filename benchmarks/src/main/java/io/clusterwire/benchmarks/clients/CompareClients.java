@@ -1,6 +1,8 @@
 package io.clusterwire.benchmarks.clients;
 
-import java.io.IOException;
+import io.clusterwire.testkit.TestCluster;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,10 +38,16 @@ final class CompareClients {
             System.exit(64);
         }
         ExecutorService pool = Executors.newCachedThreadPool();
-        try (Loads loads = new Loads(LocalServer.start(rest.get(0)))) {
+        try (TestCluster cluster = TestCluster.builder()
+                        .servers(Path.of(rest.get(0)))
+                        .primaries(1)
+                        .replicas(0)
+                        .setting("appendonly", "no")
+                        .start();
+                Loads loads = new Loads(cluster.node(0).port())) {
             compare(loads.all(), pool, millis);
-        } catch (IOException e) {
-            System.err.println("the server did not start: " + e.getMessage());
+        } catch (IllegalStateException | UncheckedIOException e) {
+            System.err.println("the comparison failed: " + e.getMessage());
             System.exit(1);
         } finally {
             pool.shutdown();

@@ -19,6 +19,7 @@ import redis.clients.jedis.Response;
 
 /** The compared clients. Each gets its keys as text, and every reply is converted to text and checked. */
 final class Loads implements AutoCloseable {
+    private static final String HOST = "127.0.0.1";
     private static final int THREADS = 64;
     private static final String VALUE = "value:0123456789";
     private static final String[] KEYS = IntStream.range(0, 256)
@@ -32,7 +33,7 @@ final class Loads implements AutoCloseable {
     private final RedisStringAsyncCommands<String, String> lettuce;
 
     Loads(int port) {
-        String address = "redis://" + LocalServer.HOST + ":" + port;
+        String address = "redis://" + HOST + ":" + port;
         clusterwire = ClusterClient.connect(address);
         // These calls also wait until the cluster is up.
         for (String key : KEYS) {
@@ -43,7 +44,7 @@ final class Loads implements AutoCloseable {
         pool.setMaxTotal(THREADS);
         pool.setMaxIdle(THREADS);
         jedis = RedisClusterClient.builder()
-                .nodes(Set.of(new HostAndPort(LocalServer.HOST, port)))
+                .nodes(Set.of(new HostAndPort(HOST, port)))
                 .poolConfig(pool)
                 .build();
         lettuceClient = io.lettuce.core.cluster.RedisClusterClient.create(address);
