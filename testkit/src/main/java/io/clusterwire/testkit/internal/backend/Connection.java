@@ -46,6 +46,12 @@ public final class Connection implements AutoCloseable {
 
     /** Sends commands together and returns their replies, errors included. */
     public List<RespValue> send(List<? extends List<?>> commands) throws IOException {
+        write(commands);
+        return read(commands.size());
+    }
+
+    /** The first half of {@link #send}. */
+    public void write(List<? extends List<?>> commands) throws IOException {
         ByteBuf out = Unpooled.buffer();
         RespWriter writer = new RespWriter().wrap(out);
         for (List<?> command : commands) {
@@ -56,8 +62,12 @@ public final class Connection implements AutoCloseable {
                     .toArray(byte[][]::new));
         }
         out.readBytes(socket.getOutputStream(), out.readableBytes());
+    }
+
+    /** The second half of {@link #send}. */
+    public List<RespValue> read(int count) throws IOException {
         List<RespValue> replies = new ArrayList<>();
-        while (replies.size() < commands.size()) {
+        while (replies.size() < count) {
             RespValue reply = reader.next(in);
             if (reply != null) {
                 replies.add(reply);

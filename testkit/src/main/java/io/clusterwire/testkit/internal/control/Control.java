@@ -19,7 +19,7 @@ public final class Control implements AutoCloseable {
 
     final Cluster cluster;
     private final Duration replyLimit;
-    private final Map<Node, Connection> connections = new HashMap<>();
+    private final Map<Node, List<Connection>> connections = new HashMap<>();
 
     Control(Cluster cluster, Duration replyLimit) {
         this.cluster = cluster;
@@ -28,7 +28,12 @@ public final class Control implements AutoCloseable {
 
     /** Sends commands that may be repeated: another thread of the test can be closing client connections. Throws if a reply is an error. */
     public List<RespValue> askAll(Node node, List<? extends List<?>> commands) throws IOException {
-        List<RespValue> replies = send(node, commands);
+        return askAll(node, commands, commands.size());
+    }
+
+    /** The same in any order, with at most this many commands on one connection. */
+    List<RespValue> askAll(Node node, List<? extends List<?>> commands, int depth) throws IOException {
+        List<RespValue> replies = send(node, commands, depth);
         for (int i = 0; i < replies.size(); i++) {
             Connection.checked(node, commands.get(i), replies.get(i));
         }
@@ -42,18 +47,28 @@ public final class Control implements AutoCloseable {
 
     /** As {@link #askAll}, but returns errors. */
     List<RespValue> send(Node node, List<? extends List<?>> commands) throws IOException {
+        return send(node, commands, commands.size());
+    }
+
+    private List<RespValue> send(Node node, List<? extends List<?>> commands, int depth) throws IOException {
+        List<Connection> open = connections.computeIfAbsent(node, key -> new ArrayList<>());
         for (int tries = 1; ; tries++) {
             node.requireResponsive();
-            Connection connection = connections.remove(node);
             try {
-                connection = connection == null ? new Connection(node, replyLimit) : connection;
-                List<RespValue> replies = connection.send(commands);
-                connections.put(node, connection);
+                while (open.size() * depth < commands.size()) {
+                    open.add(new Connection(node, replyLimit));
+                }
+                for (int from = 0; from < commands.size(); from += depth) {
+                    open.get(from / depth).write(commands.subList(from, Math.min(from + depth, commands.size())));
+                }
+                List<RespValue> replies = new ArrayList<>();
+                for (int from = 0; from < commands.size(); from += depth) {
+                    replies.addAll(open.get(from / depth).read(Math.min(depth, commands.size() - from)));
+                }
                 return replies;
             } catch (IOException e) {
-                if (connection != null) {
-                    connection.close();
-                }
+                open.forEach(Connection::close);
+                open.clear();
                 if (tries == TRIES || e instanceof SocketTimeoutException) {
                     throw new IOException("no reply from " + node + ": " + e.getMessage(), e);
                 }
@@ -95,6 +110,6 @@ public final class Control implements AutoCloseable {
 
     @Override
     public void close() {
-        connections.values().forEach(Connection::close);
+        connections.values().forEach(open -> open.forEach(Connection::close));
     }
 }

@@ -20,6 +20,8 @@ public final class SlotMover {
     /** Slots that are open together, so that their commands share round trips; and keys in one MIGRATE. */
     private static final int BATCH = 128;
 
+    private static final int CONNECTIONS = 32;
+
     private final Control control;
     private final Node target;
 
@@ -59,7 +61,7 @@ public final class SlotMover {
                 List<Integer> batch = all.subList(from, Math.min(all.size(), from + BATCH));
                 open(source.node(), batch);
                 drain(source.node(), batch);
-                control.askAll(target, setSlots(batch, "NODE", target));
+                setSlots(target, batch, "NODE", target);
                 release(source.node(), batch);
             }
         }
@@ -126,13 +128,13 @@ public final class SlotMover {
     }
 
     private void open(Node source, List<Integer> slots) throws IOException {
-        control.askAll(target, setSlots(slots, "IMPORTING", source));
-        control.askAll(source, setSlots(slots, "MIGRATING", target));
+        setSlots(target, slots, "IMPORTING", source);
+        setSlots(source, slots, "MIGRATING", target);
     }
 
     private void release(Node source, List<Integer> slots) throws IOException {
         try {
-            control.askAll(source, setSlots(slots, "NODE", target));
+            setSlots(source, slots, "NODE", target);
         } catch (IllegalStateException e) {
             // Depending on release and settings, a node becomes a replica when gossip takes its last slot.
             if (control.status(source).isPrimary()) {
@@ -141,10 +143,14 @@ public final class SlotMover {
         }
     }
 
-    private static List<List<Object>> setSlots(List<Integer> slots, String state, Node peer) {
-        return slots.stream()
-                .map(slot -> List.<Object>of("CLUSTER", "SETSLOT", slot, state, peer.id()))
-                .toList();
+    /** Valkey blocks the connection of each SETSLOT until its replicas have saved it; on several connections, they save once for all. */
+    private void setSlots(Node node, List<Integer> slots, String state, Node peer) throws IOException {
+        control.askAll(
+                node,
+                slots.stream()
+                        .map(slot -> List.<Object>of("CLUSTER", "SETSLOT", slot, state, peer.id()))
+                        .toList(),
+                BATCH / CONNECTIONS);
     }
 
     /** Moves all keys of open slots. From 9.0 on, Valkey can have several databases in a cluster. */
