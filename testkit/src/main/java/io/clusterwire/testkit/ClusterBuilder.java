@@ -24,7 +24,14 @@ public final class ClusterBuilder {
     private static final Duration SHORTEST = Duration.ofMillis(100);
     private static final Duration LONGEST = Duration.ofDays(1);
     private static final String OWN_SETTINGS =
-            "port|bind|dir|daemonize|logfile|requirepass|tls-(port|cluster|replication)|cluster-(enabled|port|config-file|node-timeout)";
+            "port|dir|daemonize|logfile|requirepass|tls-(port|cluster|replication)|cluster-(enabled|port|config-file|node-timeout)";
+
+    /** Roles change only through faults, and a restart loses nothing. Without fsync, WAITAOF would never succeed, and Redisson's locks use it. */
+    private static final List<Map.Entry<String, String>> SERVER_DEFAULTS = List.of(
+            Map.entry("cluster-allow-replica-migration", "no"),
+            Map.entry("cluster-replica-validity-factor", "0"),
+            Map.entry("appendonly", "yes"),
+            Map.entry("appendfsync", "always"));
 
     private final List<Map.Entry<String, String>> settings = new ArrayList<>();
     private int primaries = 3;
@@ -154,8 +161,9 @@ public final class ClusterBuilder {
      */
     public TestCluster start() {
         int nodes = unformed > 0 ? unformed : checked("nodes", primaries * (1 + replicas), 1);
-        Cluster cluster =
-                new Cluster(new Setup(findPrograms(), List.copyOf(settings), nodeTimeout, password, tls, waitLimit));
+        List<Map.Entry<String, String>> lines =
+                Stream.concat(SERVER_DEFAULTS.stream(), settings.stream()).toList();
+        Cluster cluster = new Cluster(new Setup(findPrograms(), lines, nodeTimeout, password, tls, waitLimit));
         return new TestCluster(cluster, Formation.start(cluster, nodes, unformed > 0 ? 0 : primaries));
     }
 

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,9 +97,14 @@ public final class TestNode {
      * @param field such as {@code connected_clients} or {@code cluster_known_nodes}
      */
     public String info(String field) {
-        return Connection.fields(owner.cluster.call(
-                        control -> control.askAll(node, List.of(List.of("INFO", "ALL"), List.of("CLUSTER", "INFO")))))
-                .getOrDefault(field, "");
+        Map<String, String> fields = fields("INFO", "ALL");
+        // Redis 7.0 refuses CLUSTER while it loads data.
+        boolean isOfCluster = !fields.containsKey(field) && field.contains("cluster_");
+        return (isOfCluster ? fields("CLUSTER", "INFO") : fields).getOrDefault(field, "");
+    }
+
+    private Map<String, String> fields(Object... command) {
+        return Connection.fields(List.of(owner.cluster.<RespValue>call(control -> control.ask(node, command))));
     }
 
     /** {@return the log through all restarts, oldest line first; of a Java node, at least the last 200 lines} */
@@ -147,6 +153,11 @@ public final class TestNode {
     /** Ends the node as SIGTERM does, if it runs: first its replicas get up to 10 seconds to catch up. */
     public void shutDown() {
         fault(control -> node.shutDown());
+    }
+
+    /** Starts a node that is down, as {@link #restart} does, but returns as soon as it replies: for a cluster that cannot agree. */
+    public void start() {
+        fault(control -> node.start());
     }
 
     /** Kills the node if it runs, and starts it with its id and every write that it has confirmed. Returns when it has its role again, or follows its successor. */

@@ -79,7 +79,8 @@ abstract class ClusterContract {
             NodeId id = primary.id();
             cluster.node(0).shutDown();
             assertThat(cluster.node(0).isRunning()).isFalse();
-            cluster.node(0).restart();
+            cluster.node(0).start();
+            cluster.awaitStable();
             primary.text("SET", KEY, "kept", "EX", "1000");
             cluster.nodes().forEach(TestNode::kill);
             cluster.nodes().forEach(TestNode::restart);

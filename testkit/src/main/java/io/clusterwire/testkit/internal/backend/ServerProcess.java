@@ -25,17 +25,10 @@ public final class ServerProcess extends Node {
     private static final String UNKNOWN_USER = "clusterwire-isolated";
     private static final int SHOWN_LINES = 20;
 
-    /**
-     * The pings give a new replica an offset above 0, without which CLUSTER SLOTS does not list it. Without fsync, WAITAOF would never succeed, and
-     * Redisson's locks use it.
-     */
+    /** The pings give a new replica an offset above 0, without which CLUSTER SLOTS does not list it. */
     private static final String DEFAULTS = """
             cluster-enabled yes
-            cluster-allow-replica-migration no
-            cluster-replica-validity-factor 0
             save ""
-            appendonly yes
-            appendfsync always
             repl-diskless-sync yes
             repl-diskless-sync-delay 0
             repl-ping-replica-period 1
