@@ -60,6 +60,10 @@ final class DumpInputs {
     @Option(names = "--sample", description = "Use the bundled sample, a cluster with errors, instead of a DUMP.")
     private boolean sample;
 
+    boolean isSample() {
+        return sample;
+    }
+
     /** The files for which an input stands. */
     List<String> files(String name) {
         return sample ? List.of(name) : DumpFiles.of(name);

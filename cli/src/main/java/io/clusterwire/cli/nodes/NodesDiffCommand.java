@@ -24,6 +24,7 @@ import picocli.CommandLine.Option;
         name = "diff",
         description = {
             "Prints what changed from the first dump to the second: nodes, slots, roles, addresses, epochs, flags.",
+            "With --sample: from the sample before its failure to the sample.",
             "Exit status 1 if anything changed."
         },
         footer = {
@@ -58,7 +59,9 @@ final class NodesDiffCommand implements Callable<Integer> {
         if (dumps.status() != ExitStatus.OK) {
             return dumps.status();
         }
-        if (views.size() != 2 && dumps.byArgument().size() == 2) {
+        if (inputs.isSample()) {
+            views = List.of(beforeFailure(views.get(0)), views.get(0));
+        } else if (views.size() != 2 && dumps.byArgument().size() == 2) {
             views = dumps.byArgument().stream()
                     .map(each -> new ViewChoice(each)
                             .requireOneCluster()
@@ -79,6 +82,17 @@ final class NodesDiffCommand implements Callable<Integer> {
         terminal.out().flush();
         dumps.complain(terminal);
         return diff.isEmpty() && !dumps.isFlawed() ? ExitStatus.OK : ExitStatus.FINDINGS;
+    }
+
+    private static ClusterView beforeFailure(ClusterView sample) {
+        return sample.withNodes(sample.nodes().stream()
+                .map(node -> node.hasFlag(ClusterNode.SUSPECTED)
+                        ? node.toBuilder()
+                                .flags(List.of(ClusterNode.MASTER))
+                                .linkState(ClusterNode.CONNECTED)
+                                .build()
+                        : node)
+                .toList());
     }
 
     private void print(ViewDiff diff, ClusterView before, ClusterView after) {

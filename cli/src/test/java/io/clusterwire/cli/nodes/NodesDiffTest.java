@@ -49,6 +49,16 @@ class NodesDiffTest {
     }
 
     @Test
+    void shouldCompareTheSampleWithItsStateBeforeTheFailure() {
+        CliRun run = CliRun.of("nodes", "diff", "--sample");
+
+        assertThat(run.err()).isEmpty();
+        assertThat(run.status()).isEqualTo(ExitStatus.FINDINGS);
+        assertThat(run.lines()).allMatch(line -> line.matches(".* 192.0.2.1[23]:6379 .*(fail\\?|disconnected)"));
+        assertThat(CliRun.of("nodes", "diff", "--sample", A).status()).isEqualTo(ExitStatus.USAGE);
+    }
+
+    @Test
     void shouldAskForTwoDumps() {
         assertThat(CliRun.of("nodes", "diff", A).status()).isEqualTo(ExitStatus.USAGE);
         assertThat(CliRun.of("nodes", "diff", A, B, A).status()).isEqualTo(ExitStatus.USAGE);
