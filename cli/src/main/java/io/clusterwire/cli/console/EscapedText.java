@@ -1,5 +1,6 @@
 package io.clusterwire.cli.console;
 
+import io.clusterwire.slot.internal.Words;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -30,7 +31,7 @@ public final class EscapedText {
 
     /** Returns {@code bytes} unchanged if they are readable (see {@link #isPlain}), otherwise as escaped text. */
     public static String show(byte[] bytes) {
-        if (isPlainAscii(bytes)) {
+        if (isPlainAscii(bytes, 0, bytes.length)) {
             return new String(bytes, StandardCharsets.US_ASCII);
         }
         try {
@@ -44,14 +45,17 @@ public final class EscapedText {
         }
     }
 
-    /** Whether {@code bytes} are ASCII that {@link #show} leaves unchanged. */
-    public static boolean isPlainAscii(byte[] bytes) {
-        for (byte b : bytes) {
-            if (b < 0x20 || b == 0x7f) {
-                return false;
-            }
+    /** Whether {@code bytes[from..to)} are ASCII that {@link #show} leaves unchanged. */
+    public static boolean isPlainAscii(byte[] bytes, int from, int to) {
+        int at = from;
+        long others;
+        while ((others = Words.outside(Words.getPadded(bytes, at), ' ', '~')) == 0 && at < to) {
+            at += Long.BYTES;
         }
-        return bytes.length == 0 || bytes[0] != '"';
+        if (at + (Long.numberOfTrailingZeros(others) >>> 3) < to) {
+            return false;
+        }
+        return from == to || bytes[from] != '"';
     }
 
     /** Returns {@code text} unchanged if it is readable, otherwise as escaped text. */

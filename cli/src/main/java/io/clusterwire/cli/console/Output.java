@@ -17,17 +17,19 @@ import org.jspecify.annotations.Nullable;
 /** A buffered stream of UTF-8 lines and JSON values, one value a line. Not thread-safe. */
 public final class Output {
     private static final int BUFFER_BYTES = 1 << 16;
-    private static final JsonFactory JSON = new JsonFactoryBuilder()
-            .characterEscapes(new InvisibleEscapes())
-            // A reply may be nested as deeply as its limit allows.
-            .streamWriteConstraints(StreamWriteConstraints.builder()
-                    .maxNestingDepth(Integer.MAX_VALUE)
-                    .build())
-            .build();
 
     /** Writes control characters as {@code \\uXXXX}, so that a terminal does not obey them. A JSON parser reads the same text. */
     private static final class InvisibleEscapes extends CharacterEscapes {
         private static final long serialVersionUID = 1L;
+
+        /** In this class, so that commands that print text do not initialise Jackson. */
+        static final JsonFactory JSON = new JsonFactoryBuilder()
+                .characterEscapes(new InvisibleEscapes())
+                // A reply may be nested as deeply as its limit allows.
+                .streamWriteConstraints(StreamWriteConstraints.builder()
+                        .maxNestingDepth(Integer.MAX_VALUE)
+                        .build())
+                .build();
 
         @Override
         public int[] getEscapeCodesForAscii() {
@@ -75,9 +77,9 @@ public final class Output {
         return this;
     }
 
-    /** Writes UTF-8 from an index to the end of the array. */
-    public Output bytes(byte[] text, int from) {
-        buffer.write(text, from, text.length - from);
+    /** Writes the UTF-8 in {@code text[from..to)}. */
+    public Output bytes(byte[] text, int from, int to) {
+        buffer.write(text, from, to - from);
         return this;
     }
 
@@ -99,7 +101,7 @@ public final class Output {
         try {
             JsonGenerator generator = json;
             if (generator == null) {
-                generator = JSON.createGenerator(buffer);
+                generator = InvisibleEscapes.JSON.createGenerator(buffer);
                 generator.setRootValueSeparator(null);
                 generator.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
                 generator.disable(JsonGenerator.Feature.FLUSH_PASSED_TO_STREAM);
@@ -174,15 +176,15 @@ public final class Output {
         @Override
         public void write(byte[] source, int offset, int count) {
             int done = 0;
-            while (done < count) {
-                if (length == bytes.length) {
-                    drain();
-                }
-                int step = Math.min(count - done, bytes.length - length);
+            while (count - done > bytes.length - length) {
+                int step = bytes.length - length;
                 System.arraycopy(source, offset + done, bytes, length, step);
                 length += step;
                 done += step;
+                drain();
             }
+            System.arraycopy(source, offset + done, bytes, length, count - done);
+            length += count - done;
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.clusterwire.cli.slot;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterwire.slot.internal.Words;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,6 +19,12 @@ import org.jspecify.annotations.Nullable;
  * order mark: the mark is dropped, and UTF-16 is converted to UTF-8.
  */
 final class KeyLines {
+    /** Receives the key in {@code bytes[from..to)}, which is valid only during the call. */
+    @FunctionalInterface
+    interface Action {
+        void accept(byte[] bytes, int from, int to);
+    }
+
     private static final int BUFFER_BYTES = 1 << 16;
     private static final byte[] UTF_8_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
 
@@ -45,33 +52,38 @@ final class KeyLines {
         }
     }
 
-    /** Returns the next key, or null at the end. The last key needs no line end. A CR belongs to the line end only before LF. */
-    byte @Nullable [] next() throws IOException {
-        if (!hasMore()) {
-            return null;
+    /** Passes on each key. The last key needs no line end. A CR belongs to the line end only before LF. */
+    void forEach(Action action) throws IOException {
+        while (hasMore()) {
+            next(action);
         }
-        count++;
-        byte[] key = part();
-        if (at == length) {
-            ByteArrayOutputStream whole = new ByteArrayOutputStream();
-            whole.writeBytes(key);
-            while (at == length && hasMore()) {
-                whole.writeBytes(part());
-            }
-            key = whole.toByteArray();
-        }
-        boolean lineEnd = at++ < length && end == '\n';
-        return lineEnd && key.length > 0 && key[key.length - 1] == '\r' ? Arrays.copyOf(key, key.length - 1) : key;
     }
 
-    private byte[] part() {
+    private void next(Action action) throws IOException {
+        count++;
+        byte[] bytes = buffer;
         int from = at;
-        int to = from;
-        while (to < length && buffer[to] != end) {
-            to++;
+        int to = Words.indexOf(buffer, from, length, end);
+        if (to < length) {
+            at = to;
+        } else {
+            bytes = acrossReads();
+            from = 0;
+            to = bytes.length;
         }
-        at = to;
-        return Arrays.copyOfRange(buffer, from, to);
+        boolean lineEnd = at++ < length && end == '\n';
+        action.accept(bytes, from, lineEnd && to > from && bytes[to - 1] == '\r' ? to - 1 : to);
+    }
+
+    /** Reads a key that does not end in the buffer. */
+    private byte[] acrossReads() throws IOException {
+        ByteArrayOutputStream whole = new ByteArrayOutputStream();
+        do {
+            int from = at;
+            at = Words.indexOf(buffer, from, length, end);
+            whole.write(buffer, from, at - from);
+        } while (at == length && hasMore());
+        return whole.toByteArray();
     }
 
     private boolean hasMore() throws IOException {

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Prints the slot of each key. Lists have millions of keys, so the text of the usual key is written without a string. */
 final class KeyRows {
-    private static final byte[] NO_TAG = {'-'};
     private static final byte[] HEX = "0123456789abcdef".getBytes(UTF_8);
 
     private final Output out;
@@ -27,9 +26,11 @@ final class KeyRows {
         this.owners = owners;
     }
 
-    void text(byte[] key) {
-        byte[] tag = tag(key);
-        int crc = SlotHash.crc16(tag == null ? key : tag);
+    void text(byte[] bytes, int from, int to) {
+        long tag = HashTag.bounds(bytes, from, to - from);
+        int hashedFrom = tag == HashTag.NONE ? from : HashTag.start(tag);
+        int hashedTo = tag == HashTag.NONE ? to : HashTag.end(tag);
+        int crc = SlotHash.crc16(bytes, hashedFrom, hashedTo - hashedFrom);
         int slot = crc % SlotHash.SLOT_COUNT;
         int start = numbers.length - "\t0000\t".length();
         for (int i = 0; i < 4; i++) {
@@ -40,23 +41,37 @@ final class KeyRows {
             numbers[--start] = (byte) ('0' + rest % 10);
             rest /= 10;
         } while (rest > 0);
-        out.bytes(numbers, start);
-        // A plain hyphen means no tag.
-        out.bytes(tag == null ? NO_TAG : shown(tag, escaped || Arrays.equals(tag, NO_TAG)), 0);
-        out.character('\t').bytes(shown(key, escaped), 0);
+        out.bytes(numbers, start, numbers.length);
+        if (tag == HashTag.NONE) {
+            out.character('-');
+        } else {
+            // A plain hyphen means no tag.
+            write(bytes, hashedFrom, hashedTo, escaped || (hashedTo == hashedFrom + 1 && bytes[hashedFrom] == '-'));
+        }
+        out.character('\t');
+        write(bytes, from, to, escaped);
         if (owners != null) {
             out.text(owners.columns(slot));
         }
         out.character('\n');
     }
 
-    void json(byte[] key) {
+    private void write(byte[] bytes, int from, int to, boolean quoted) {
+        if (!quoted && EscapedText.isPlainAscii(bytes, from, to)) {
+            out.bytes(bytes, from, to);
+        } else {
+            out.text(shown(Arrays.copyOfRange(bytes, from, to), quoted));
+        }
+    }
+
+    void json(byte[] bytes, int from, int to) {
+        byte[] key = Arrays.copyOfRange(bytes, from, to);
         byte[] tag = tag(key);
         int crc = SlotHash.crc16(tag == null ? key : tag);
         out.json(json -> {
             json.writeStartObject();
-            json.writeStringField("key", new String(shown(key, escaped), UTF_8));
-            json.writeStringField("tag", tag == null ? null : new String(shown(tag, escaped), UTF_8));
+            json.writeStringField("key", shown(key, escaped));
+            json.writeStringField("tag", tag == null ? null : shown(tag, escaped));
             json.writeStringField("crc16", HexFormat.of().toHexDigits((short) crc));
             json.writeNumberField("slot", crc % SlotHash.SLOT_COUNT);
             if (owners != null) {
@@ -71,10 +86,7 @@ final class KeyRows {
         return bounds == HashTag.NONE ? null : Arrays.copyOfRange(key, HashTag.start(bounds), HashTag.end(bounds));
     }
 
-    private static byte[] shown(byte[] bytes, boolean quoted) {
-        if (!quoted && EscapedText.isPlainAscii(bytes)) {
-            return bytes;
-        }
-        return (quoted ? EscapedText.quote(bytes) : EscapedText.show(bytes)).getBytes(UTF_8);
+    private static String shown(byte[] bytes, boolean quoted) {
+        return quoted ? EscapedText.quote(bytes) : EscapedText.show(bytes);
     }
 }

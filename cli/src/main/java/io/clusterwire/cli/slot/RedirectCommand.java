@@ -14,6 +14,7 @@ import io.clusterwire.nodes.reply.Redirect;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -62,9 +63,8 @@ public final class RedirectCommand implements Callable<Integer> {
         }
         try (InputStream in = Input.open(Input.STANDARD_INPUT, terminal)) {
             KeyLines input = new KeyLines(in, false, escaped);
-            for (byte[] line = input.next(); line != null; line = input.next()) {
-                explain("-: line " + input.count(), line);
-            }
+            input.forEach(
+                    (bytes, from, to) -> explain("-: line " + input.count(), Arrays.copyOfRange(bytes, from, to)));
         } catch (IOException e) {
             throw Input.unreadable(Input.STANDARD_INPUT, e);
         }

@@ -18,10 +18,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -110,7 +110,7 @@ public final class SlotCommand implements Callable<Integer> {
         }
         if (group) {
             List<byte[]> all = new ArrayList<>();
-            forEachKey(all::add);
+            forEachKey((bytes, from, to) -> all.add(Arrays.copyOfRange(bytes, from, to)));
             printGroups(SlotHash.groupBySlot(all, SlotHash::slot));
         } else {
             KeyRows rows = new KeyRows(terminal.out(), escaped, owners);
@@ -133,10 +133,10 @@ public final class SlotCommand implements Callable<Integer> {
         return new SlotOwners(name, read);
     }
 
-    private void forEachKey(Consumer<byte[]> action) {
+    private void forEachKey(KeyLines.Action action) {
         if (!keys.isEmpty()) {
             for (int i = 0; i < keys.size(); i++) {
-                key("argument ", i + 1L, keys.get(i).getBytes(StandardCharsets.UTF_8), action);
+                key("argument ", i + 1L, keys.get(i), action);
             }
             keys.stream()
                     .filter(key -> new File(key).isFile())
@@ -150,24 +150,25 @@ public final class SlotCommand implements Callable<Integer> {
         }
         try (InputStream in = Input.open(Input.STANDARD_INPUT, terminal)) {
             KeyLines lines = new KeyLines(in, nul, nul || escaped);
-            for (byte[] line = lines.next(); line != null; line = lines.next()) {
-                key(nul ? "-: key " : "-: line ", lines.count(), line, action);
-            }
+            String where = nul ? "-: key " : "-: line ";
+            KeyLines.Action unescaping = (bytes, from, to) ->
+                    key(where, lines.count(), new String(bytes, from, to - from, StandardCharsets.UTF_8), action);
+            lines.forEach(escaped ? unescaping : action);
         } catch (IOException e) {
             throw Input.unreadable(Input.STANDARD_INPUT, e);
         }
     }
 
     /** Passes on one key, or reports it as malformed. The next key is read in both cases. */
-    private void key(String where, long number, byte[] given, Consumer<byte[]> action) {
+    private void key(String where, long number, String given, KeyLines.Action action) {
         byte[] key;
         try {
-            key = escaped ? EscapedText.parse(new String(given, StandardCharsets.UTF_8)) : given;
+            key = escaped ? EscapedText.parse(given) : given.getBytes(StandardCharsets.UTF_8);
         } catch (CliException e) {
             complain(where + number + ": " + e.complaint(), e.status());
             return;
         }
-        action.accept(key);
+        action.accept(key, 0, key.length);
     }
 
     private void complain(String complaint, int gravity) {
