@@ -158,7 +158,10 @@ public final class ClusterNodeBuilder {
     public ClusterNodeBuilder flags(List<String> values) {
         List<String> copy = List.copyOf(values);
         for (int i = 0; i < copy.size(); i++) {
-            word("flag", copy.get(i), ',', ',');
+            String flag = copy.get(i);
+            if (!flag.equals(ClusterNode.MASTER) && !flag.equals(ClusterNode.SLAVE)) {
+                word("flag", flag, ',', ',');
+            }
         }
         flags = copy;
         role = NodeRole.ofFlags(copy);

@@ -1,10 +1,10 @@
 package io.clusterwire.nodes;
 
+import io.clusterwire.nodes.internal.NodeIndex;
 import io.clusterwire.nodes.internal.Numbers;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,9 @@ public final class ClusterView {
     private final List<ClusterNode> nodes;
     private final Map<String, String> vars;
     /** Made on first use; two threads may both make it, to the same effect. */
-    private @Nullable Map<NodeId, ClusterNode> byId;
+    private @Nullable NodeIndex byId;
+    /** Found on first use, in the same way. */
+    private @Nullable ClusterNode myself;
 
     private ClusterView(TopologyFormat format, List<ClusterNode> nodes, Map<String, String> vars) {
         this.format = Objects.requireNonNull(format, "format");
@@ -112,20 +114,23 @@ public final class ClusterView {
      * @param id the id
      */
     public Optional<ClusterNode> node(NodeId id) {
-        Map<NodeId, ClusterNode> index = byId;
+        NodeIndex index = byId;
         if (index == null) {
-            index = new HashMap<>(2 * nodes.size());
-            for (ClusterNode node : nodes) {
-                index.putIfAbsent(node.id(), node);
-            }
+            index = new NodeIndex(nodes, 0);
             byId = index;
         }
-        return Optional.ofNullable(index.get(id));
+        int position = id == null ? -1 : index.positionOf(id);
+        return position < 0 ? Optional.empty() : Optional.of(nodes.get(position));
     }
 
     /** {@return the first member with the flag {@code myself}: the node that reported the view} */
     public Optional<ClusterNode> myself() {
-        return nodes.stream().filter(ClusterNode::isMyself).findFirst();
+        ClusterNode node = myself;
+        if (node == null) {
+            node = nodes.stream().filter(ClusterNode::isMyself).findFirst().orElse(null);
+            myself = node;
+        }
+        return Optional.ofNullable(node);
     }
 
     /**

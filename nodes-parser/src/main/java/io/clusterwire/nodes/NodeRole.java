@@ -1,5 +1,7 @@
 package io.clusterwire.nodes;
 
+import java.util.List;
+
 /** The role of a node according to its flags. A closed set. */
 public enum NodeRole {
     /** Flag {@code master}: may own slots. */
@@ -22,10 +24,10 @@ public enum NodeRole {
     }
 
     /** The role according to all flags; with the flags of both roles, which no server prints, a primary. */
-    static NodeRole ofFlags(Iterable<String> flags) {
+    static NodeRole ofFlags(List<String> flags) {
         NodeRole role = UNKNOWN;
-        for (String flag : flags) {
-            NodeRole named = ofFlag(flag);
+        for (int i = 0; i < flags.size(); i++) {
+            NodeRole named = ofFlag(flags.get(i));
             if (named == PRIMARY) {
                 return PRIMARY;
             }

@@ -8,6 +8,7 @@ import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.TopologyFormat;
 import io.clusterwire.nodes.internal.NodeIds;
+import io.clusterwire.nodes.internal.NodeIndex;
 import io.clusterwire.nodes.internal.Numbers;
 import io.clusterwire.nodes.internal.Problems;
 import io.clusterwire.slot.NodeId;
@@ -16,7 +17,6 @@ import io.clusterwire.slot.internal.Escaped;
 import io.clusterwire.slot.internal.Words;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -30,7 +30,7 @@ final class NodesTextParser {
     private static final int FIELDS = 8;
     private static final int ID_LENGTH = 40;
     private static final int SHORT_LINE = 80;
-    private static final int MOST_EXPECTED = 4096;
+
     private static final byte[] VERBATIM = "txt:".getBytes(UTF_8);
     private static final byte[] VARS = "vars".getBytes(UTF_8);
     private static final byte[] CONNECTED = ClusterNode.CONNECTED.getBytes(UTF_8);
@@ -43,7 +43,7 @@ final class NodesTextParser {
     private final int end;
     private final Problems problems;
     private final List<ClusterNode> nodes = new ArrayList<>();
-    private final Set<NodeId> ids;
+    private final NodeIndex ids;
     private final Map<String, String> vars = new LinkedHashMap<>();
     private final FlagWords flags;
     private final AddressWords address;
@@ -67,7 +67,7 @@ final class NodesTextParser {
         this.flags = new FlagWords(in, problems);
         this.address = new AddressWords(in, problems);
         this.slots = new SlotWords(in, problems);
-        this.ids = new HashSet<>(Math.min(MOST_EXPECTED, (to - from) / SHORT_LINE));
+        this.ids = new NodeIndex(nodes, (to - from) / SHORT_LINE);
     }
 
     /** Whether {@code bytes[from..to)} contains a control character of ASCII. */
@@ -191,7 +191,7 @@ final class NodesTextParser {
         if (!startsWithId && !isNodeId(starts[0], idEnd)) {
             problem(Problem.BAD_NODE_ID, 1, "node id", starts[0], idEnd, ID_EXPECTED);
         }
-        if (!ids.add(id)) {
+        if (!ids.addNext(id)) {
             problem(Problem.DUPLICATE_NODE_ID, 1, "node id", starts[0], idEnd, "an id that no earlier line has");
         }
         address.parseAux(line, node);
