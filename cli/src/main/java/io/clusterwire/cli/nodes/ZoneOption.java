@@ -43,6 +43,7 @@ public final class ZoneOption {
     public ClusterCheck applyTo(ClusterCheck check, DumpViews dumps, Terminal terminal) {
         Set<String> unknown = byHost().keySet();
         dumps.dumps().values().stream()
+                .takeWhile(dump -> !unknown.isEmpty())
                 .flatMap(dump -> dump.view().stream())
                 .flatMap(view -> view.nodes().stream())
                 .forEach(node -> {

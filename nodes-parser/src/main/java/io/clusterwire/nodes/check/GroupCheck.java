@@ -19,8 +19,13 @@ final class GroupCheck {
     private final boolean epochsMatter;
     private final Map<NodeId, ClusterNode> ownLines = new HashMap<>();
     private final Map<ViewFacts, Findings> found = new LinkedHashMap<>();
+    /** The members of all views; empty unless a text is damaged. */
     private final Set<NodeId> listed = new HashSet<>();
+
     private final Findings between = new Findings();
+    /** The views that say nothing about the state of the cluster. */
+    private final Set<ViewFacts> detached;
+
     private final SlotSet disowned;
     private final Repairs repairs;
 
@@ -28,13 +33,15 @@ final class GroupCheck {
         this.group = group;
         this.epochsMatter = epochsMatter && group.current.stream().noneMatch(UniquenessCheck::hasVersionsForEpochs);
         group.current.forEach(facts -> facts.view.myself().ifPresent(node -> ownLines.put(node.id(), node)));
-        group.current.forEach(facts -> facts.view.nodes().forEach(node -> listed.add(node.id())));
-        Set<ViewFacts> strays = new HashSet<>();
+        if (group.views.stream().anyMatch(facts -> facts.dump.hasUnreadText())) {
+            group.current.forEach(facts -> facts.view.nodes().forEach(node -> listed.add(node.id())));
+        }
+        detached = new HashSet<>(group.ofEmptyNodes());
         for (Strays.Stray stray : group.strays) {
-            strays.add(stray.facts());
+            detached.add(stray.facts());
             stray.report(between);
         }
-        group.views.forEach(facts -> found.put(facts, strays.contains(facts) ? new Findings() : checkOne(facts)));
+        group.views.forEach(facts -> found.put(facts, detached.contains(facts) ? new Findings() : checkOne(facts)));
         disowned = compare(group.current);
         ReplicationCheck replication = new ReplicationCheck(group.current);
         group.current.forEach(facts -> replication.run(facts, findings(facts)));
@@ -43,7 +50,7 @@ final class GroupCheck {
             placement.run(findings(placement.facts));
         }
         TroubleCheck troubles = new TroubleCheck(all(group.views), group.views);
-        found.forEach((facts, findings) -> troubles.addUnexplained(facts, strays.contains(facts), findings));
+        found.forEach((facts, findings) -> troubles.addUnexplained(facts, detached.contains(facts), findings));
         repairs = new Repairs(
                 group, replication, placement == null ? List.of() : PlacementRepair.of(placement, all(group.current)));
     }
@@ -61,7 +68,9 @@ final class GroupCheck {
     /** The report; if {@code named}, findings have the name of their view. */
     CheckReport report(boolean named) {
         StateSummary summary = new StateSummary(disowned);
-        group.current.forEach(facts -> summary.add(facts, findings(facts).sorted()));
+        group.current.stream()
+                .filter(facts -> !detached.contains(facts))
+                .forEach(facts -> summary.add(facts, findings(facts).sorted()));
         List<Finding> viewChecks = between.sorted().stream().map(repairs::addTo).toList();
         List<Finding> checks = new ArrayList<>();
         found.forEach((facts, findings) -> {

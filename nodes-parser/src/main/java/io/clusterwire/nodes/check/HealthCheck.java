@@ -12,9 +12,12 @@ import io.clusterwire.nodes.check.Finding.Severity;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,10 +25,22 @@ import org.jspecify.annotations.Nullable;
 final class HealthCheck {
     private final ViewFacts facts;
     private final Findings findings;
+    private final boolean showsAllReplicas;
+    /** The nodes that have a replica without the flags {@code fail} and {@code noaddr}. */
+    private final Set<NodeId> replicated;
 
     HealthCheck(ViewFacts facts, Findings findings) {
         this.facts = facts;
         this.findings = findings;
+        showsAllReplicas =
+                ViewFacts.showsReplicas(facts.format()) && !facts.dump.lacksLines() && !facts.dump.lacksParts();
+        replicated = new HashSet<>(facts.view.nodes().size());
+        for (ClusterNode node : facts.view.nodes()) {
+            NodeId primary = ViewFacts.primaryId(node);
+            if (primary != null && !node.hasFlag(ClusterNode.FAIL) && !node.hasFlag(ClusterNode.NOADDR)) {
+                replicated.add(primary);
+            }
+        }
     }
 
     void run() {
@@ -59,7 +74,8 @@ final class HealthCheck {
                     : quorum.reachable.size() + " of " + quorum.voters()
                             + " primaries with slots can be reached, and all of these are needed.";
             Severity severity = complete ? INFO : WARNING;
-            findings.add(severity, Finding.QUORUM_AT_RISK, quorum.reachable, SlotSet.EMPTY, message, details);
+            findings.add(
+                    severity, Finding.QUORUM_AT_RISK, new TreeSet<>(quorum.reachable), SlotSet.EMPTY, message, details);
         }
     }
 
@@ -98,17 +114,9 @@ final class HealthCheck {
     }
 
     private void checkReplicas(ClusterNode node) {
-        List<ClusterNode> replicas = facts.replicasOf(node.id());
         int slots = slotCount(node);
         boolean owner = slots > 0;
-        if (owner
-                && ViewFacts.showsReplicas(facts.format())
-                && replicasCountedByTool(node) < 1
-                && !facts.dump.lacksLines()
-                && !facts.dump.lacksParts()
-                && replicas.stream()
-                        .allMatch(
-                                replica -> replica.hasFlag(ClusterNode.FAIL) || replica.hasFlag(ClusterNode.NOADDR))) {
+        if (owner && showsAllReplicas && !replicated.contains(node.id()) && replicasCountedByTool(node) < 1) {
             Supplier<String> message = () -> subject(node) + " owns " + slots + (slots == 1 ? " slot" : " slots")
                     + " and has no healthy replica.";
             findings.add(WARNING, Finding.NO_REPLICA, node, false, message);
@@ -119,6 +127,7 @@ final class HealthCheck {
                 findings.add(INFO, Finding.EMPTY_PRIMARY, node, false, () -> "");
                 return;
             }
+            List<ClusterNode> replicas = facts.replicasOf(node.id());
             List<NodeId> nodes = new ArrayList<>(
                     replicas.stream().map(ClusterNode::id).sorted().toList());
             nodes.add(0, node.id());

@@ -21,9 +21,7 @@ final class MovedNodes {
             facts.dump.context().troubles().stream()
                     .filter(trouble -> trouble.kind() == Trouble.Kind.UNREACHABLE)
                     .forEach(trouble -> tried.add(String.valueOf(trouble.node())));
-            facts.view.nodes().stream()
-                    .filter(node -> !ViewFacts.isHealthy(node))
-                    .forEach(node -> missed.add(node.id()));
+            facts.impaired.stream().filter(node -> !ViewFacts.isHealthy(node)).forEach(node -> missed.add(node.id()));
         }
         return views.stream()
                 .map(facts -> facts.view

@@ -77,10 +77,11 @@ final class PlacementCheck {
                         && !facts.lacksLines
                         && !facts.dump.lacksParts()
                         && ViewFacts.showsReplicas(facts.format()))
+                .sorted(Comparator.comparing((ViewFacts facts) -> !ViewFacts.hasLines(facts.format()))
+                        .thenComparing(facts -> -facts.quorum.reachable.size()))
                 .filter(facts ->
                         facts.view.nodes().stream().map(ClusterNode::id).allMatch(new HashSet<>()::add))
-                .min(Comparator.comparing((ViewFacts facts) -> !ViewFacts.hasLines(facts.format()))
-                        .thenComparing(facts -> -facts.quorum.reachable.size()))
+                .findFirst()
                 .map(facts -> new PlacementCheck(facts, views, zones, replication))
                 .orElse(null);
     }

@@ -5,13 +5,15 @@ import io.clusterwire.nodes.NodeRole;
 import io.clusterwire.nodes.TopologyFormat;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** The votes of one view. A voter is a primary that owns slots; replicas are elected, and writes accepted, only if a majority is reachable. */
 final class Quorum {
-    /** The voters without the flags {@code fail} and {@code fail?}, ascending. */
-    final SortedSet<NodeId> reachable = new TreeSet<>();
+    /** The voters without the flags {@code fail} and {@code fail?}. */
+    final Set<NodeId> reachable;
     /** The other voters, ascending. */
     final SortedSet<NodeId> unreachable = new TreeSet<>();
     /** The slots of the unreachable voters, as far as they are known. */
@@ -26,6 +28,7 @@ final class Quorum {
                 && !facts.missingSlots().isEmpty();
         known = ViewFacts.showsVoters(facts.format()) && !facts.lacksLines && !hidden;
         alone = facts.view.nodes().size() < 2;
+        reachable = new HashSet<>(facts.view.nodes().size());
         SlotSet.Builder lost = SlotSet.builder();
         for (ClusterNode node : facts.view.nodes()) {
             if (node.role() != NodeRole.PRIMARY || node.slotRangeCount() == 0) {

@@ -64,16 +64,23 @@ final class Repairs {
                     }
                 });
             }
-            facts.view.nodes().stream()
-                    .filter(node -> node.slotRangeCount() > 0 || ViewFacts.isHealthy(node))
-                    .map(ClusterNode::id)
-                    .forEach(inUse::add);
+            boolean usable = allowsRepair(facts);
+            if (usable) {
+                views.add(facts);
+            }
+            for (ClusterNode node : facts.view.nodes()) {
+                if (reachable.containsKey(node.id())) {
+                    continue; // Healthy in an earlier view, and so in use.
+                }
+                if (node.slotRangeCount() > 0 || ViewFacts.isHealthy(node)) {
+                    inUse.add(node.id());
+                }
+                if (usable) {
+                    reachable.computeIfAbsent(node.id(), id -> NodeCli.of(facts, node));
+                }
+            }
         }
         claimed = own.build();
-        group.current.stream().filter(Repairs::allowsRepair).forEach(views::add);
-        views.forEach(facts -> facts.view
-                .nodes()
-                .forEach(node -> reachable.computeIfAbsent(node.id(), id -> NodeCli.of(facts, node))));
         group.strays.stream()
                 .map(Strays.Stray::former)
                 .filter(Objects::nonNull)

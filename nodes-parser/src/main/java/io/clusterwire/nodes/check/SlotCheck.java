@@ -41,6 +41,23 @@ final class SlotCheck {
 
     void run() {
         checkUnowned();
+        if (facts.repeatsSlots) {
+            checkContested();
+        }
+        for (ClusterNode node : facts.view.nodes()) {
+            if (node.role() == NodeRole.REPLICA && node.slotRangeCount() > 0) {
+                Supplier<String> message =
+                        () -> "Replica " + name(node) + " owns " + Findings.slots(node.slots()) + ".";
+                findings.add(ERROR, Finding.SLOTS_ON_REPLICA, node, true, message);
+            }
+            if (ViewFacts.hasOpenSlots(node)) {
+                reportOpen(node, ClusterNode::migrating, MIGRATING);
+                reportOpen(node, ClusterNode::importing, IMPORTING);
+            }
+        }
+    }
+
+    private void checkContested() {
         new SlotClaims(facts.view).forEachContested((claimants, slots) -> {
             String owners = claimants.size() + " nodes in one view: " + Findings.names(facts, claimants) + ".";
             findings.add(
@@ -50,15 +67,6 @@ final class SlotCheck {
                     slots,
                     sentence(slots, "is", "are") + "owned by " + owners);
         });
-        for (ClusterNode node : facts.view.nodes()) {
-            if (node.role() == NodeRole.REPLICA && node.slotRangeCount() > 0) {
-                Supplier<String> message =
-                        () -> "Replica " + name(node) + " owns " + Findings.slots(node.slots()) + ".";
-                findings.add(ERROR, Finding.SLOTS_ON_REPLICA, node, true, message);
-            }
-            reportOpen(node, ClusterNode::migrating, MIGRATING);
-            reportOpen(node, ClusterNode::importing, IMPORTING);
-        }
     }
 
     private void checkUnowned() {

@@ -23,8 +23,12 @@ final class UniquenessCheck {
 
     /** Finds values that several nodes have. A value of one node costs one entry of a hash table. */
     private static final class SharedValues<V extends Comparable<V>> {
-        private final Map<V, NodeId> first = new HashMap<>();
+        private final Map<V, NodeId> first;
         private final Map<V, NavigableSet<NodeId>> shared = new TreeMap<>();
+
+        SharedValues(int nodes) {
+            first = new HashMap<>(2 * nodes);
+        }
 
         void add(V value, NodeId node) {
             NodeId other = first.putIfAbsent(value, node);
@@ -40,6 +44,19 @@ final class UniquenessCheck {
         }
     }
 
+    /** Ordered as its text, which is built only for addresses that several nodes have. */
+    private record Address(String host, int port) implements Comparable<Address> {
+        @Override
+        public int compareTo(Address other) {
+            return toString().compareTo(other.toString());
+        }
+
+        @Override
+        public String toString() {
+            return host + ":" + port;
+        }
+    }
+
     UniquenessCheck(ViewFacts facts, Findings findings) {
         this.facts = facts;
         this.findings = findings;
@@ -51,18 +68,16 @@ final class UniquenessCheck {
     }
 
     private void checkSharedAddresses() {
-        SharedValues<String> addresses = new SharedValues<>();
+        SharedValues<Address> addresses = new SharedValues<>(facts.view.nodes().size());
         for (ClusterNode node : facts.view.nodes()) {
             if (node.host() != null && node.port() != 0) {
-                addresses.add(node.host() + ":" + node.port(), node.id());
+                addresses.add(new Address(node.host(), node.port()), node.id());
             }
         }
         addresses.get().forEach((address, sharing) -> {
-            int colon = address.lastIndexOf(':');
-            int port = Integer.parseInt(address.substring(colon + 1));
             String message = sharing.size() + " nodes have the address " + address + ": " + shortIds(sharing) + ".";
             Map<String, @Nullable Object> details =
-                    Map.of(Finding.DETAIL_ADDRESS, Map.of("host", address.substring(0, colon), "port", port));
+                    Map.of(Finding.DETAIL_ADDRESS, Map.of("host", address.host, "port", address.port));
             findings.add(Severity.WARNING, Finding.DUPLICATE_ADDRESS, sharing, SlotSet.EMPTY, message, details);
         });
     }
@@ -111,7 +126,7 @@ final class UniquenessCheck {
     }
 
     void checkEpochs() {
-        SharedValues<Long> primaries = new SharedValues<>();
+        SharedValues<Long> primaries = new SharedValues<>(facts.view.nodes().size());
         OptionalLong current = currentEpoch();
         for (ClusterNode node : facts.view.nodes()) {
             boolean settled = !node.hasFlag(ClusterNode.HANDSHAKE) && !node.hasFlag(ClusterNode.NOADDR);

@@ -40,11 +40,18 @@ final class ViewFacts {
     /** Whether the queried node has the address at which it replied, instead of the one that it listed. */
     final boolean moved;
 
+    /** Whether some slot is in more than one line. */
+    final boolean repeatsSlots;
+
+    /** The nodes that are not healthy or have no address: usually few, so that checks need not read all nodes again. */
+    final List<ClusterNode> impaired = new ArrayList<>();
+
     final Quorum quorum;
 
-    /** The nodes that have a primary, sorted by its id: a map for each of a thousand views would be too large. */
+    /** The nodes that have a primary, sorted by its id on first use: a map for each of a thousand views would be too large. */
     private final List<ClusterNode> replicas = new ArrayList<>();
 
+    private boolean replicasSorted;
     private final SlotSet covered;
 
     /** The facts of a listing; {@code movedSelf} replaces the line of the queried node. */
@@ -60,33 +67,46 @@ final class ViewFacts {
 
         boolean unknownPrimary = false;
         boolean shortened = false;
+        long claims = 0;
         SlotSet.Builder owned = SlotSet.builder();
         for (ClusterNode node : view.nodes()) {
             NodeId primary = primaryId(node);
             shortened |= node.id().length() < ID_LENGTH;
             if (primary != null) {
                 replicas.add(node);
-                unknownPrimary |= !isMember(primary) && primary.length() == ID_LENGTH;
-                mention(primary);
+                unknownPrimary |= !mention(primary) && primary.length() == ID_LENGTH;
             }
-            node.migrating().forEach(open -> mention(open.node()));
-            node.importing().forEach(open -> mention(open.node()));
+            if (hasOpenSlots(node)) {
+                node.migrating().forEach(open -> mention(open.node()));
+                node.importing().forEach(open -> mention(open.node()));
+            }
+            if (!isHealthy(node) || isWithoutAddress(node)) {
+                impaired.add(node);
+            }
+            claims += node.slotCount();
             for (int i = 0; i < node.slotRangeCount(); i++) {
                 owned.addRange(node.firstSlot(i), node.lastSlot(i));
             }
         }
         covered = owned.build();
-        replicas.sort(Comparator.comparing(ViewFacts::followed));
+        repeatsSlots = claims > covered.size();
         lacksLines = dump.lacksLines()
                 || (hasLines(format()) && (unknownPrimary || view.myself().isEmpty() || isSmallerThanInfoSays()));
         lacksParts = dump.lacksParts() || omitsSlots(dump) || (shortened && hasLines(format()));
         quorum = new Quorum(this);
     }
 
-    private void mention(NodeId id) {
-        if (!isMember(id)) {
+    /** Returns whether the id is that of a member. */
+    private boolean mention(NodeId id) {
+        boolean member = isMember(id);
+        if (!member) {
             unlisted.add(id);
         }
+        return member;
+    }
+
+    static boolean hasOpenSlots(ClusterNode node) {
+        return !node.migrating().isEmpty() || !node.importing().isEmpty();
     }
 
     private boolean isSmallerThanInfoSays() {
@@ -165,6 +185,10 @@ final class ViewFacts {
 
     /** The nodes that replicate {@code id}, in the order of the text. */
     List<ClusterNode> replicasOf(NodeId id) {
+        if (!replicasSorted) {
+            replicas.sort(Comparator.comparing(ViewFacts::followed));
+            replicasSorted = true;
+        }
         int first = 0;
         int end = replicas.size();
         while (first < end) {
@@ -233,6 +257,9 @@ final class ViewFacts {
 
     /** The slots that have no owner, or whose owners are all unavailable. */
     SlotSet slotsNotServed() {
+        if (impaired.isEmpty()) {
+            return unownedSlots();
+        }
         SlotSet.Builder served = SlotSet.builder();
         for (ClusterNode node : view.nodes()) {
             boolean down = node.hasFlag(ClusterNode.FAIL)

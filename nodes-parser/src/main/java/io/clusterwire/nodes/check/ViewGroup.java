@@ -57,8 +57,13 @@ final class ViewGroup {
         Map<ViewFacts, ViewFacts> links = new HashMap<>();
         Map<NodeId, ViewFacts> first = new HashMap<>();
         for (ViewFacts facts : views) {
+            ViewFacts linked = facts;
             for (ClusterNode node : showsCluster(facts) ? facts.view.nodes() : List.<ClusterNode>of()) {
-                links.put(root(links, facts), root(links, first.computeIfAbsent(node.id(), id -> facts)));
+                ViewFacts other = first.putIfAbsent(node.id(), facts);
+                if (other != null && !other.equals(linked)) {
+                    links.put(root(links, facts), root(links, other));
+                    linked = other;
+                }
             }
         }
         return links;
@@ -84,6 +89,23 @@ final class ViewGroup {
         Set<ViewFacts> latest = new LinkedHashSet<>(views);
         latest.retainAll(new HashSet<>(last.values()));
         return latest;
+    }
+
+    /** Beside a view with all slots, those of new or reset nodes: they know no other node, and no view ascribes a slot to them. */
+    List<ViewFacts> ofEmptyNodes() {
+        List<ViewFacts> alone = current.stream()
+                .filter(facts -> !facts.hasOwners() && facts.isAlone())
+                .toList();
+        if (alone.isEmpty()
+                || current.stream().noneMatch(facts -> facts.missingSlots().isEmpty())) {
+            return List.of();
+        }
+        Set<NodeId> owners = new HashSet<>();
+        current.forEach(facts -> facts.voters().forEach(node -> owners.add(node.id())));
+        return alone.stream()
+                .filter(facts ->
+                        !owners.contains(facts.view.myself().orElseThrow().id()))
+                .toList();
     }
 
     /** The number of views; INFO replication or DBSIZE beside a listing is none. */

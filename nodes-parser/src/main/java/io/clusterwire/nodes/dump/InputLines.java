@@ -3,6 +3,7 @@ package io.clusterwire.nodes.dump;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterwire.slot.internal.Words;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -80,6 +81,9 @@ final class InputLines {
         byte[] bytes = buffer;
         int from = at;
         int end = from;
+        while (end <= bytes.length - Long.BYTES && Words.within(Words.get(bytes, end), '\n', '\r') == 0) {
+            end += Long.BYTES;
+        }
         while (end < bytes.length && bytes[end] != '\n' && bytes[end] != '\r') {
             end++;
         }

@@ -108,6 +108,35 @@ class DiagnosisTest {
     }
 
     @Test
+    void shouldNotCallAClusterDownBecauseOfANewNode() throws IOException {
+        String fresh = alone(7, "") + "cluster_state:fail\n";
+        String single = alone(8, "0-16383");
+        for (Diagnosis found : List.of(
+                diagnose(HEALTHY, at(2, HEALTHY), fresh),
+                diagnose(fresh, alone(8, ""), HEALTHY),
+                diagnose(single, fresh),
+                diagnose(HEALTHY, single + line(9, "slave", 8, ""), fresh))) {
+            assertThat(found.report().state()).isEqualTo(CheckReport.State.DEGRADED);
+            assertThat(found.report().slotsNotServed()).hasValue(0);
+            assertThat(found.report().findings())
+                    .noneMatch(finding -> finding.severity() == Finding.Severity.ERROR)
+                    .anyMatch(finding -> finding.code().equals(Finding.MEMBER_MISSING));
+            assertThat(actions(found)).isNotEmpty().allMatch(action -> action.startsWith("meet"));
+        }
+        assertThat(diagnose(fresh, alone(8, "")).report().state()).isEqualTo(CheckReport.State.DOWN);
+    }
+
+    @Test
+    void shouldCallAClusterDownBecauseOfAResetMemberOnlyIfThatOwnsSlots() throws IOException {
+        Diagnosis replica = diagnose(HEALTHY, alone(5, ""));
+
+        assertThat(replica.report().state()).isEqualTo(CheckReport.State.DEGRADED);
+        assertThat(replica.report().findings()).extracting(Finding::code).doesNotContain(Finding.UNCOVERED_SLOTS);
+        assertThat(actions(replica)).isNotEmpty().allMatch(action -> action.startsWith("meet"));
+        assertThat(diagnose(HEALTHY, alone(2, "")).report().state()).isEqualTo(CheckReport.State.DOWN);
+    }
+
+    @Test
     void shouldNeverMakeASecondClusterOrMergeTwo() throws IOException {
         assertThat(actions(diagnose(alone(7, "5500")))).isEmpty();
         assertThat(actions(diagnose(alone(7, "5500"), alone(8, "17")))).isEmpty();
