@@ -66,6 +66,9 @@ public final class SlotClaims {
     /** The owner of a slot in the header, if its config epoch is greater than the header's. */
     private @Nullable KnownNode newerOwner(KnownNode sender, Frame frame) {
         SlotSet claimed = frame.slots;
+        if (sender.slots().containsAll(claimed)) {
+            return null;
+        }
         for (int slot = claimed.nextSet(0); slot < SlotHash.SLOT_COUNT; slot = claimed.nextSet(slot + 1)) {
             KnownNode owner = owners.owner(slot);
             if (owner != null
@@ -111,12 +114,13 @@ public final class SlotClaims {
     }
 
     private SlotSet wonBy(KnownNode claimant, long epoch, SlotSet claimed) {
+        owners.reclaim(claimant, claimed);
+        // During a reshard, each moved slot causes a claim that differs from the last in that slot alone.
+        SlotSet added = claimant.slots().containsAll(claimed) ? SlotSet.EMPTY : claimed.minus(claimant.slots());
         SlotSet.Builder won = null;
-        for (int slot = claimed.nextSet(0); slot < SlotHash.SLOT_COUNT; slot = claimed.nextSet(slot + 1)) {
+        for (int slot = added.nextSet(0); slot < SlotHash.SLOT_COUNT; slot = added.nextSet(slot + 1)) {
             KnownNode owner = owners.owner(slot);
-            if (owner == claimant) {
-                owners.setReleased(slot, false);
-            } else if (owner == null || owners.isReleased(slot) || Epochs.isLess(owner.configEpoch(), epoch)) {
+            if (owner == null || owners.isReleased(slot) || Epochs.isLess(owner.configEpoch(), epoch)) {
                 won = won == null ? SlotSet.builder() : won;
                 won.add(slot);
             }
@@ -141,7 +145,7 @@ public final class SlotClaims {
         }
         SlotSet released = claimant.slots().minus(claimed);
         for (int slot = released.nextSet(0); slot < SlotHash.SLOT_COUNT; slot = released.nextSet(slot + 1)) {
-            owners.setReleased(slot, true);
+            owners.release(slot);
         }
     }
 

@@ -40,8 +40,17 @@ public final class SlotOwners {
         return released.get(slot);
     }
 
-    public void setReleased(int slot, boolean value) {
-        released.set(slot, value);
+    public void release(int slot) {
+        released.set(slot);
+    }
+
+    /** Ends the release of the slots that their owner claims again. */
+    public void reclaim(KnownNode member, SlotSet claimed) {
+        for (int slot = released.nextSetBit(0); slot >= 0; slot = released.nextSetBit(slot + 1)) {
+            if (owner(slot) == member && claimed.contains(slot)) {
+                released.clear(slot);
+            }
+        }
     }
 
     /** Returns the slots that a node still claims, for an UPDATE. */
