@@ -78,6 +78,20 @@ abstract class LineReader {
         consumed = next;
     }
 
+    /**
+     * Does the same for a buffer whose {@link Words#array} is known. HotSpot inlines a call for at most two classes, so heap and direct buffers each
+     * get their own.
+     */
+    @SuppressWarnings("DuplicateBranches")
+    final void consume(ByteBuf in, byte @Nullable [] array, int next) {
+        if (array == null) {
+            in.readerIndex(next);
+        } else {
+            in.readerIndex(next);
+        }
+        consumed = next;
+    }
+
     /** {@return the exception for the bytes at {@code index}, which later calls throw again} */
     final RespException fail(Kind kind, ByteBuf in, int index, String expected) {
         RespException failure = RespException.of(kind, offset(index), in, index, expected);
@@ -93,11 +107,11 @@ abstract class LineReader {
      *
      * @return the index after CR LF, or {@link #INCOMPLETE} for every other line, even if it is complete
      */
-    final int digits(ByteBuf in, int from, int end) {
+    final int digits(ByteBuf in, byte @Nullable [] array, int offset, int from, int end) {
         if (end - from < Long.BYTES) {
             return digits(in, from, from, end, 0);
         }
-        long digits = Words.digits(Words.eight(in, from));
+        long digits = Words.digits(Words.eight(in, array, offset, from));
         int count = Words.digitCount(digits);
         long value = Words.number(digits, count);
         if (count > 0 && (short) (digits >>> (count * Byte.SIZE)) == Words.CR_LF_AS_DIGITS) {
@@ -130,7 +144,8 @@ abstract class LineReader {
      */
     final int count(ByteBuf in, int start, int end, Kind invalid) {
         int from = start + 1;
-        int next = digits(in, from, end);
+        byte[] array = Words.array(in);
+        int next = digits(in, array, Words.offset(in, array), from, end);
         if (next >= 0 && next - from - 2 <= maxNumber && (in.getByte(from) != '0' || next == from + 3)) {
             return next;
         }

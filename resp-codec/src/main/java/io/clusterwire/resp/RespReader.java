@@ -93,16 +93,16 @@ public final class RespReader extends TokenReader {
      * @throws RespException if the bytes are not RESP or exceed a limit
      */
     public RespType next(ByteBuf in) {
-        int start = in.readerIndex();
+        int start = Words.readerIndex(in);
         begin(start);
         byte[] array = Words.array(in);
         int offset = Words.offset(in, array);
         depth = nesting.depth();
-        int next = read(in, array, offset, start, in.writerIndex());
+        int next = read(in, array, offset, start, Words.writerIndex(in));
         if (next < 0) {
             return RespType.NEED_MORE;
         }
-        consume(in, next);
+        consume(in, array, next);
         return RespType.ofToken(type);
     }
 
@@ -115,8 +115,8 @@ public final class RespReader extends TokenReader {
      */
     public boolean skip(ByteBuf in) {
         boolean before = inParts;
-        int at = in.readerIndex();
-        int end = in.writerIndex();
+        int at = Words.readerIndex(in);
+        int end = Words.writerIndex(in);
         boolean ended = false;
         begin(at);
         byte[] array = Words.array(in);
@@ -134,7 +134,7 @@ public final class RespReader extends TokenReader {
         } finally {
             inParts = before;
         }
-        consume(in, at);
+        consume(in, array, at);
         return ended;
     }
 
@@ -147,7 +147,7 @@ public final class RespReader extends TokenReader {
      * @throws RespException if the bytes are not RESP or exceed a limit
      */
     public int itemLength(ByteBuf in) {
-        int start = in.readerIndex();
+        int start = Words.readerIndex(in);
         try {
             boolean ended = skip(in.readerIndex(start + measured));
             int length = in.readerIndex() - start;

@@ -125,15 +125,15 @@ public final class RespValueReader extends TokenReader {
      * @throws RespException if the bytes are not RESP or exceed a limit
      */
     public @Nullable RespValue next(ByteBuf in) {
-        int at = in.readerIndex();
-        int end = in.writerIndex();
+        int at = Words.readerIndex(in);
+        int end = Words.writerIndex(in);
         begin(at);
         byte[] array = Words.array(in);
         int offset = Words.offset(in, array);
         int next = read(in, array, offset, at, end);
         if (next >= 0 && type == '$' && length != STREAMED && isBetweenItems()) {
             // The most common reply needs no loop and no state.
-            consume(in, next);
+            consume(in, array, next);
             checkLength(in, at, next);
             return bulkString(in, array, offset, end);
         }
@@ -149,7 +149,7 @@ public final class RespValueReader extends TokenReader {
             at = next;
             RespValue complete = take(in, array, offset, at, end);
             if (complete != null) {
-                consume(in, at);
+                consume(in, array, at);
                 checkLength(in, itemStart, at);
                 itemStart = open == null ? at : itemStart;
                 received = at - itemStart;
@@ -162,7 +162,7 @@ public final class RespValueReader extends TokenReader {
                 offset = Words.offset(in, array);
             }
         }
-        consume(in, at);
+        consume(in, array, at);
         checkLength(in, itemStart, end);
         received = at - itemStart;
         return null;
@@ -184,20 +184,21 @@ public final class RespValueReader extends TokenReader {
             case ':' -> add(RespScalar.of(number));
             case '*', '~', '%', '>', '|' -> open(RespType.ofToken(type), at, end);
             case '.' -> close();
-            default -> add(scalar(RespType.ofToken(type), in));
+            default -> add(scalar(RespType.ofToken(type), in, array, offset));
         };
     }
 
-    private RespValue scalar(RespType scalarType, ByteBuf in) {
+    private RespValue scalar(RespType scalarType, ByteBuf in, byte @Nullable [] array, int offset) {
         return switch (scalarType) {
             case BOOLEAN -> RespScalar.of(number != 0);
             case DOUBLE -> RespScalar.of(doubleValue());
             case NULL -> RespScalar.NULL;
             case NULL_BULK_STRING -> RespScalar.NULL_BULK_STRING;
             case NULL_ARRAY -> RespScalar.NULL_ARRAY;
-            case BIG_NUMBER -> RespText.bigNumber(bytes(in));
-            case VERBATIM_STRING -> RespText.verbatim(in.toString(index - FORMAT, 3, ISO_8859_1), bytes(in));
-            default -> RespText.owning(scalarType, bytes(in));
+            case BIG_NUMBER -> RespText.bigNumber(bytes(in, array, offset));
+            case VERBATIM_STRING ->
+                RespText.verbatim(in.toString(index - FORMAT, 3, ISO_8859_1), bytes(in, array, offset));
+            default -> RespText.owning(scalarType, bytes(in, array, offset));
         };
     }
 
@@ -266,7 +267,7 @@ public final class RespValueReader extends TokenReader {
     private byte[] bulkBytes(ByteBuf in, byte @Nullable [] array, int offset) {
         int last = length - Long.BYTES;
         if (last < 0 || last > 3 * Long.BYTES) {
-            return bytes(in);
+            return bytes(in, array, offset);
         }
         // Up to four words, which may overlap, cost less than a loop or a copying routine of the JVM.
         int from = index;
@@ -280,11 +281,11 @@ public final class RespValueReader extends TokenReader {
         return bytes;
     }
 
-    private byte[] bytes(ByteBuf in) {
-        if (in.hasArray()) {
+    private byte[] bytes(ByteBuf in, byte @Nullable [] array, int offset) {
+        if (array != null) {
             // Faster than getBytes, since an array that is copied at once is not cleared first.
-            int from = in.arrayOffset() + index;
-            return Arrays.copyOfRange(in.array(), from, from + length);
+            int from = offset + index;
+            return Arrays.copyOfRange(array, from, from + length);
         }
         byte[] bytes = new byte[length];
         if (length < Long.BYTES || length > 64) {

@@ -4,6 +4,7 @@ import io.clusterwire.resp.RespException.Kind;
 import io.clusterwire.resp.internal.DoubleParser;
 import io.clusterwire.resp.internal.Words;
 import io.netty.buffer.ByteBuf;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads replies without children: numbers, lines and strings. Each method reads one kind of token at {@code start}, describes it in the fields, and
@@ -56,8 +57,8 @@ abstract class ScalarReader extends LineReader {
     }
 
     // :<integer>\r\n
-    final int integer(ByteBuf in, int start, int end) {
-        int next = digits(in, start + 1, end);
+    final int integer(ByteBuf in, byte @Nullable [] array, int offset, int start, int end) {
+        int next = digits(in, array, offset, start + 1, end);
         if (next < 0 || next - start - 3 > limits.number()) {
             int cr = numberEnd(in, start, end, Kind.INT);
             if (cr < 0) {

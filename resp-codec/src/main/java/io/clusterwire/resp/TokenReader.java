@@ -92,7 +92,7 @@ abstract class TokenReader extends ScalarReader {
         long word = Words.eight(in, array, offset, start);
         int head = (byte) word;
         if (head == ':') {
-            return integer(in, start, end);
+            return integer(in, array, offset, start, end);
         }
         int count = (byte) (word >>> 8) - '0';
         int next = start + 4;
@@ -142,7 +142,7 @@ abstract class TokenReader extends ScalarReader {
             throw fail(Kind.TYPE, in, start, "a type of RESP2");
         }
         return switch (head) {
-            case ':' -> integer(in, start, end);
+            case ':' -> integer(in, null, 0, start, end);
             case '+', '-', ',', '(' -> text(in, start, end, head);
             case '$', '=', '!' -> string(in, start, end, head);
             case '*', '%', '~', '>', '|' -> aggregate(in, start, end, head);

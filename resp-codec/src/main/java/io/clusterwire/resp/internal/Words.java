@@ -1,5 +1,6 @@
 package io.clusterwire.resp.internal;
 
+import io.netty.buffer.AbstractByteBuf;
 import io.netty.buffer.ByteBuf;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -30,6 +31,16 @@ public final class Words {
         return in.hasArray() ? in.array() : null;
     }
 
+    /** {@return the reader index} Netty's subclasses of {@code AbstractByteBuf} share one method, which HotSpot inlines for all of them. */
+    public static int readerIndex(ByteBuf in) {
+        return in instanceof AbstractByteBuf common ? common.readerIndex() : in.readerIndex();
+    }
+
+    /** {@return the writer index} See {@link #readerIndex}. */
+    public static int writerIndex(ByteBuf in) {
+        return in instanceof AbstractByteBuf common ? common.writerIndex() : in.writerIndex();
+    }
+
     /** {@return the offset of a buffer in its {@link #array}} */
     public static int offset(ByteBuf in, byte @Nullable [] array) {
         return array == null ? 0 : in.arrayOffset();
@@ -37,11 +48,6 @@ public final class Words {
 
     public static long eight(ByteBuf in, byte @Nullable [] array, int offset, int index) {
         return array == null ? in.getLongLE(index) : eight(array, offset + index);
-    }
-
-    /** {@return the eight bytes at {@code index}} */
-    public static long eight(ByteBuf in, int index) {
-        return in.hasArray() ? eight(in.array(), in.arrayOffset() + index) : in.getLongLE(index);
     }
 
     public static long eight(byte[] in, int index) {
