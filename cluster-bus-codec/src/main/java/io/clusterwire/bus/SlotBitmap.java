@@ -72,7 +72,7 @@ public final class SlotBitmap {
      *
      * @param set the set to compare with
      * @param from the first slot to look at, 0..16384
-     * @return the slot, or -1 if there is none
+     * @return the slot, or 16384 if there is none
      * @throws IllegalArgumentException if {@code from} is out of range
      */
     public int nextDifference(SlotSet set, int from) {
