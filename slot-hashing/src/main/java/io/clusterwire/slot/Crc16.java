@@ -41,9 +41,14 @@ final class Crc16 {
 
     /** Returns the CRC of 16 bytes. */
     static int of(long high, long low) {
+        return of(fold(high, low));
+    }
+
+    /** Returns eight bytes that have the same CRC as these 16, whatever follows. */
+    static long fold(long high, long low) {
         long fold = high ^ high >>> 16 ^ high >>> 44;
         fold ^= fold >>> 32;
-        return of(low ^ fold << 48 ^ fold << 20 ^ fold);
+        return low ^ fold << 48 ^ fold << 20 ^ fold;
     }
 
     /** Returns the CRC of eight bytes and the first {@code bits} bits, 0 to 56, of eight more. */
@@ -75,13 +80,17 @@ final class Crc16 {
      * @param word the bytes, little-endian, with zeros after the last one
      */
     static int ofShortKey(long word, int length, boolean tagged) {
-        long open = tagged ? Words.find(word, '{') : 0;
-        if (open != 0) {
+        if (tagged && (byte) word == '{') {
+            int bits = Words.bitsBefore(word, '}');
+            if (bits > Byte.SIZE && bits < Long.SIZE) {
+                // The brace becomes a leading zero.
+                return of(Long.reverseBytes((word ^ '{') << -bits));
+            }
+        } else if (tagged && Words.find(word, '{') != 0) {
             // Two shifts, since a shift by 64 bits does nothing.
-            long rest = (byte) word == '{' ? word >>> Byte.SIZE : word >>> Long.numberOfTrailingZeros(open) >>> 1;
-            long close = Words.find(rest, '}');
-            int bits = Long.numberOfTrailingZeros(close) - 7;
-            if (close != 0 && bits > 0) {
+            long rest = word >>> Words.bitsBefore(word, '{') >>> Byte.SIZE;
+            int bits = Words.bitsBefore(rest, '}');
+            if (bits > 0 && bits < Long.SIZE) {
                 return of(Long.reverseBytes(rest << -bits));
             }
         }

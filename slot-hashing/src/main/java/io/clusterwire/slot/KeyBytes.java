@@ -85,18 +85,16 @@ final class KeyBytes {
      * word, the brace is replaced by a zero, which does not change a CRC: the tag need not be loaded again.
      */
     private static int crcOfLeadingTag(Object bytes, int start, int end, long first) {
-        long close = Words.find(first, '}');
-        if (close != 0) {
-            int bits = Long.numberOfTrailingZeros(close) - 7;
+        int bits = Words.bitsBefore(first, '}');
+        if (bits < Long.SIZE) {
             if (bits > Byte.SIZE) {
                 return Crc16.of(Long.reverseBytes(first << -bits));
             }
         } else if (end - start >= 16) {
             long second = word(bytes, start + 8);
-            close = Words.find(second, '}');
-            if (close != 0) {
-                return Crc16.of(
-                        Long.reverseBytes(first), Long.reverseBytes(second), Long.numberOfTrailingZeros(close) - 7);
+            bits = Words.bitsBefore(second, '}');
+            if (bits < Long.SIZE) {
+                return Crc16.of(Long.reverseBytes(first), Long.reverseBytes(second), bits);
             }
         }
         return crcOfTag(bytes, start, end, start + 1);

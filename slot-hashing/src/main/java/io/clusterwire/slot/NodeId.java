@@ -141,7 +141,7 @@ public final class NodeId implements Comparable<NodeId> {
      * @throws IndexOutOfBoundsException if the part is not within the array
      */
     public static int hashCode(byte[] array, int offset, int length) {
-        Objects.checkFromIndexSize(offset, length, array.length);
+        // Both fast paths read the first and the last byte, which checks the bounds.
         if (length == 5 * Long.BYTES) {
             // The ids of Redis and Valkey. A member of a large cluster looks up millions of them per second, and the
             // loop takes twice the time.
@@ -160,6 +160,7 @@ public final class NodeId implements Comparable<NodeId> {
     }
 
     private static int hashOfAnyLength(byte[] array, int offset, int length) {
+        Objects.checkFromIndexSize(offset, length, array.length);
         long hash = length;
         int last = offset + length - Long.BYTES;
         for (int at = offset; at < last; at += Long.BYTES) {

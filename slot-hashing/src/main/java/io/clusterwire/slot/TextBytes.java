@@ -10,12 +10,17 @@ final class TextBytes {
     /** The bits that no ASCII character has, in two characters. */
     private static final int NOT_ASCII = 0xff80_ff80;
 
+    /** From this length on, searching for a char is faster than searching for a string. */
+    private static final int SHORT = 64;
+
     private TextBytes() {}
 
     /** Returns the index of the first {@code brace} from {@code start} on, or -1. */
     static int indexOf(CharSequence text, char brace, int start) {
         if (text instanceof String string) {
-            return string.indexOf(brace, start);
+            // Most keys are searched to their end for an opening brace. HotSpot compares up to 15 last characters with
+            // a char one by one, but with a constant string all at once.
+            return brace == '{' && string.length() < SHORT ? string.indexOf("{", start) : string.indexOf(brace, start);
         }
         int end = text.length();
         for (int i = start; i < end; i++) {
@@ -55,30 +60,22 @@ final class TextBytes {
         }
         int at = start + (length - 1 & 7) + 1;
         long seen = first;
-        long a = 0;
-        long b = 0;
-        long c = 0;
-        long d = first >>> ((start - at) << 3);
+        long folded = first >>> ((start - at) << 3);
         for (; at < end; at += 8) {
             long word = word(text, at);
             seen |= word;
-            long top = a;
-            a = b ^ top;
-            b = c ^ top >>> 48;
-            c = d ^ top << 16;
-            d = word ^ top;
+            folded = Crc16.fold(folded, word);
         }
-        if (seen < 0) {
-            return crcOfAnyText(text, start, end);
-        }
-        return Crc16.of(a, b, c, d);
+        return seen >= 0 ? Crc16.of(folded) : crcOfAnyText(text, start, end);
     }
 
     /** Returns eight characters as a big-endian word; a negative number if they are not all ASCII. */
     private static long word(CharSequence text, int at) {
-        int first = four(text, at);
-        int second = four(text, at + 4);
-        return (first | second) >= 0 ? Long.reverseBytes((long) second << 32 | first) : -1;
+        int a = text.charAt(at) << 16 | text.charAt(at + 2);
+        int b = text.charAt(at + 1) << 16 | text.charAt(at + 3);
+        int c = text.charAt(at + 4) << 16 | text.charAt(at + 6);
+        int d = text.charAt(at + 5) << 16 | text.charAt(at + 7);
+        return ((a | b | c | d) & NOT_ASCII) == 0 ? (long) (a << 8 | b) << 32 | (c << 8 | d) : -1;
     }
 
     /**

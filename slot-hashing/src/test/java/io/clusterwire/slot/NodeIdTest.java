@@ -153,4 +153,15 @@ class NodeIdTest {
         assertThat(Integer.signum(left.compareTo(right))).isEqualTo(Integer.signum(Arrays.compareUnsigned(a, b)));
         assertThat(left.equals(right)).isEqualTo(left.compareTo(right) == 0);
     }
+
+    @Test
+    void shouldRefuseToHashOutsideTheArray() {
+        byte[] array = new byte[48];
+        for (int length : new int[] {-1, 0, 8, 9, 16, 17, 40}) {
+            for (int offset : new int[] {Integer.MIN_VALUE, -1, array.length - length + 1, Integer.MAX_VALUE}) {
+                assertThatExceptionOfType(IndexOutOfBoundsException.class)
+                        .isThrownBy(() -> NodeId.hashCode(array, offset, length));
+            }
+        }
+    }
 }

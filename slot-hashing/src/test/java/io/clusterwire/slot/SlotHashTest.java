@@ -11,6 +11,7 @@ import java.nio.ByteOrder;
 import java.nio.CharBuffer;
 import java.util.Arrays;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class SlotHashTest {
@@ -66,7 +67,8 @@ class SlotHashTest {
 
     @Test
     void shouldFindTagsInTextOfEveryLength() {
-        for (int length = 0; length <= 40; length++) {
+        for (int length : IntStream.concat(IntStream.rangeClosed(0, 40), IntStream.of(63, 64))
+                .toArray()) {
             for (int open = -1; open < length; open++) {
                 for (int close = open < 0 ? length : 0; close <= length; close++) {
                     for (char other : new char[] {0, 'é', '界'}) {
@@ -89,6 +91,24 @@ class SlotHashTest {
                         assertThat(SlotHash.slot(CharBuffer.wrap(text))).as(key).isEqualTo(expected);
                     }
                 }
+            }
+        }
+    }
+
+    @Test
+    void shouldAgreeWithModelOnEveryShortKeyOfBraces() {
+        byte[] alphabet = {'{', '}', '|', 0};
+        for (int length = 0; length <= 8; length++) {
+            byte[] key = new byte[length];
+            for (int choice = 0; choice < 1 << (2 * length); choice++) {
+                for (int i = 0; i < length; i++) {
+                    key[i] = alphabet[(choice >> (2 * i)) & 3];
+                }
+                String text = new String(key, US_ASCII);
+                assertThat(NaiveModel.slot(key))
+                        .as(text)
+                        .isEqualTo(SlotHash.slot(key))
+                        .isEqualTo(SlotHash.slot(text));
             }
         }
     }

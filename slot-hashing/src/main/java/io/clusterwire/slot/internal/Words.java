@@ -57,6 +57,19 @@ public final class Words {
     }
 
     /**
+     * Returns the number of bits before the first occurrence of a byte value. Faster than {@link #find} if it usually
+     * occurs.
+     *
+     * @param word the word
+     * @param value the byte to search for, 0..127
+     * @return a multiple of 8; 64 if there is none
+     */
+    public static int bitsBefore(long word, int value) {
+        long zeros = word ^ value * ONES;
+        return Long.numberOfTrailingZeros(zeros - ONES & ~zeros & HIGH) & -Byte.SIZE;
+    }
+
+    /**
      * Returns the index of the first occurrence of a byte value in a part of an array.
      *
      * @param array the array
@@ -130,11 +143,12 @@ public final class Words {
      * @return true if they are
      */
     public static boolean isNodeId(byte[] array, int index) {
-        return areIdCharacters(get(array, index))
-                && areIdCharacters(get(array, index + 8))
-                && areIdCharacters(get(array, index + 16))
-                && areIdCharacters(get(array, index + 24))
-                && areIdCharacters(get(array, index + 32));
+        long marks = idMarks(get(array, index))
+                & idMarks(get(array, index + 8))
+                & idMarks(get(array, index + 16))
+                & idMarks(get(array, index + 24))
+                & idMarks(get(array, index + 32));
+        return (marks & HIGH) == HIGH;
     }
 
     /**
@@ -145,13 +159,23 @@ public final class Words {
      * @return true if they are
      */
     public static boolean areIdCharacters(long word) {
-        // A byte above 127 is refused, so its carry into the next byte does not matter.
-        return ((inRange(word, '0', '9') | inRange(word, 'a', 'z')) & ~word & HIGH) == HIGH;
+        return (idMarks(word) & HIGH) == HIGH;
     }
 
-    /** For bytes up to 127 no sum carries, and its high bit says that the byte is at least the bound. */
+    private static long idMarks(long word) {
+        return inRange(word, '0', '9') | inRange(word, 'a', 'z');
+    }
+
+    /**
+     * Sets the high bit of each byte in a range. The first byte above 127 is not marked; its carry or borrow makes the marks of
+     * later bytes unspecified.
+     */
     private static long inRange(long word, int first, int last) {
-        return (word + atLeast(first)) ^ (word + atLeast(last + 1));
+        return (word + atLeast(first)) & (atMost(last) - word);
+    }
+
+    private static long atMost(int bound) {
+        return (0x80 + bound) * ONES;
     }
 
     private static long atLeast(int bound) {

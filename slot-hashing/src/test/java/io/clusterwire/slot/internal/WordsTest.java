@@ -2,6 +2,7 @@ package io.clusterwire.slot.internal;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +17,8 @@ class WordsTest {
                 long found = Words.find(withByte(NEIGHBOURS, index, value), '{');
                 assertThat(found != 0).isEqualTo(value == '{');
                 assertThat(Long.numberOfTrailingZeros(found) >>> 3).isEqualTo(value == '{' ? index : 8);
+                assertThat(Words.bitsBefore(withByte(NEIGHBOURS, index, value), '{'))
+                        .isEqualTo(value == '{' ? 8 * index : 64);
             }
         }
     }
@@ -41,6 +44,23 @@ class WordsTest {
                 assertThat(Words.areIdCharacters(withByte(valid, index, value)))
                         .as("%02x at %d", value, index)
                         .isEqualTo(expected);
+            }
+        }
+    }
+
+    /** Pairs, since a byte above 127 carries into its neighbour. */
+    @Test
+    void shouldJudgeEveryPairOfBytesAtEveryPlaceOfAnId() {
+        String valid = "0123456789abcdefghijklmnopqrstuvwxyz";
+        for (int at = 1; at < 40; at++) {
+            byte[] id = ("-" + valid + "09az-").getBytes(ISO_8859_1);
+            for (int pair = 0; pair <= 0xffff; pair++) {
+                id[at] = (byte) (pair >> 8);
+                id[at + 1] = (byte) pair;
+                boolean expected = valid.indexOf(pair >> 8) >= 0 && valid.indexOf(pair & 0xff) >= 0;
+                if (Words.isNodeId(id, 1) != expected) {
+                    fail("%04x at %d (expected: %b)", pair, at, expected);
+                }
             }
         }
     }
