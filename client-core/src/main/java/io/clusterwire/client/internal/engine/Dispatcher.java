@@ -59,7 +59,7 @@ final class Dispatcher implements Connections.Listener {
         resends = new Resends(timers, cluster, this, known.newParser(), options.isOrdered());
         liveness =
                 new Liveness(timers, cluster, topology, this, options.timeout().toMillis());
-        sessions = new SessionRouting(cluster, this, known.newParser());
+        sessions = new SessionRouting(timers, cluster, this, known.newParser());
     }
 
     /** Sends a call, or lets it wait for its turn. */

@@ -56,7 +56,9 @@ final class Fence extends Timer implements ReplyHandler {
             dispatcher.sendOnce(dispatcher.calls.internal(kill, this, Timers.NEVER), lost.node);
         }
         if (lost.node.replaced && now - lost.silentSince >= Liveness.REPLACED_SILENCE && now > start) {
-            end(null); // What a former primary executes does not reach its successor.
+            // What a former primary executes does not reach its successor, unless it is promoted again first.
+            // To exclude that, the slots would have to wait for ever for a node that has crashed.
+            end(null);
         } else if (address == null && !lost.node.replaced) {
             refuse("CLIENT INFO has not reported its address");
         } else if (now - start >= LONGEST_DELAY && !Arrays.stream(slots).allMatch(this::delaysNoOtherNode)) {

@@ -1,8 +1,8 @@
 package io.clusterwire.client.internal.engine;
 
 import io.clusterwire.client.ClientException.Reason;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +19,8 @@ final class Session {
     /** The node that imports the slot, if ASK has led the session there. */
     @Nullable
     Node importer;
-    /** The keys that the owner of the slot is known not to have. */
-    final Set<String> movedKeys = new HashSet<>();
+    /** The keys that the owner of the slot did not have, each with the time when it was last asked. */
+    final Map<String, Long> movedKeys = new HashMap<>();
 
     /** Commands that have been submitted and have not ended. */
     int unfinished;

@@ -10,11 +10,16 @@ import java.util.Set;
  * key that is still at the owner, and treat it as missing, so the owner is asked about each new key first.
  */
 final class SessionRouting {
+    /** After this time, the owner is asked about a key again: a session can outlast a migration that is reversed. */
+    private static final long LOCATION_TIME = 1_000;
+
+    private final Timers timers;
     private final Cluster cluster;
     private final Dispatcher dispatcher;
     private final CommandParser parser;
 
-    SessionRouting(Cluster cluster, Dispatcher dispatcher, CommandParser parser) {
+    SessionRouting(Timers timers, Cluster cluster, Dispatcher dispatcher, CommandParser parser) {
+        this.timers = timers;
         this.cluster = cluster;
         this.dispatcher = dispatcher;
         this.parser = parser;
@@ -27,13 +32,13 @@ final class SessionRouting {
         }
         if (call.asked != null) {
             session.importer = call.asked;
-            session.movedKeys.addAll(parser.footprint(call.command()).keys());
+            moved(parser.footprint(call.command()).keys(), session);
         }
         Shard owner = cluster.owner(session.slot);
         if (session.importer != null && owner != null && owner.primary() != session.importer) {
             Set<String> keys =
                     new LinkedHashSet<>(parser.footprint(call.command()).keys());
-            keys.removeAll(session.movedKeys);
+            keys.removeIf(key -> session.movedKeys.getOrDefault(key, Long.MIN_VALUE) > timers.now() - LOCATION_TIME);
             if (!keys.isEmpty()) {
                 locate(keys, owner.primary(), call, session);
                 return;
@@ -43,13 +48,19 @@ final class SessionRouting {
         proceed(call, session);
     }
 
+    private void moved(Iterable<String> keys, Session session) {
+        keys.forEach(key -> session.movedKeys.put(key, timers.now()));
+    }
+
     private void locate(Set<String> keys, Node owner, Call call, Session session) {
         long sequence = call.sequence;
         dispatcher.order.hold(call.slot);
         ReplyHandler handler = new ReplyHandler() {
             @Override
             public void reply(Call query, ReplyFrame reply) {
-                resume(reply.hasCode(ErrorReply.ASK));
+                resume(reply.hasCode(ErrorReply.ASK)
+                        || (reply.hasCode(ErrorReply.NOPERM)
+                                && session.movedKeys.keySet().containsAll(keys)));
             }
 
             @Override
@@ -61,7 +72,7 @@ final class SessionRouting {
             private void resume(boolean haveMoved) {
                 if (call.sequence == sequence && !call.isAbandoned()) {
                     if (haveMoved) {
-                        session.movedKeys.addAll(keys);
+                        moved(keys, session);
                         call.asked = session.importer;
                     }
                     proceed(call, session);
