@@ -192,7 +192,7 @@ final class ListingSplitter {
         }
         boolean continues = open != null
                 && !broken
-                && ((open.form == Form.NODES && NodesListing.isTruncatedVars(text))
+                && ((open.form == Form.NODES && endsNodesConf(open, text, next))
                         || (open.form == Form.INFO && KEY_OF_INFO.matcher(text).matches()));
         if (continues) {
             current().add(line);
@@ -203,6 +203,15 @@ final class ListingSplitter {
             broken = true;
         }
         return index + 1;
+    }
+
+    /** Whether a text is the incomplete last line of a nodes.conf. */
+    private static boolean endsNodesConf(Listing listing, String text, String next) {
+        return NodesListing.isTruncatedVars(text)
+                || (next.isEmpty()
+                        && NodesListing.isTruncatedNode(text)
+                        && NodesListing.hasAuxFields(listing)
+                        && listing.line(listing.size() - 1).kind == LineKind.NODE);
     }
 
     /** Whether a line is the rest of the last line of a listing: of a node with malformed fields, or of the slots that a tool lists. */

@@ -31,6 +31,26 @@ class PastedCheckTest {
     }
 
     @Test
+    void shouldReportANodesConfThatEndsBeforeTheLinkStateOfANode() {
+        String aux = "@16379,,tls-port=0,shard-id=" + "5".repeat(40);
+        String first = PRIMARY.replace("@16379", aux);
+        String last = REPLICA.replace("@16379", aux);
+        for (int length = 1; length <= last.length(); length++) {
+            String text = first + last.substring(0, length);
+
+            assertThat(codes(check(text)).contains(Finding.TRUNCATED))
+                    .as(text)
+                    .isEqualTo(length <= last.indexOf("connected"));
+        }
+        assertThat(codes(check(PRIMARY + REPLICA.substring(0, 60))))
+                .as("CLUSTER NODES")
+                .doesNotContain(Finding.TRUNCATED);
+        assertThat(codes(check(first + last.substring(0, 130) + "\nb" + last.substring(1, 130))))
+                .as("a narrow window")
+                .doesNotContain(Finding.TRUNCATED);
+    }
+
+    @Test
     void shouldCountClusterInfoAsPartOfTheView() {
         CheckReport report = check(PRIMARY + REPLICA + "\ncluster_state:ok\ncluster_known_nodes:2\n");
 
