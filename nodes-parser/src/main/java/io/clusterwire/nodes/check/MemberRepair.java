@@ -160,8 +160,8 @@ final class MemberRepair {
         return lacking.step(
                 Risk.DATA_LOSS,
                 "Only if " + node.address() + " returned " + node.id()
-                        + ": MEET with a node of another cluster merges the clusters, and keys are lost. A node that"
-                        + " was forgotten by mistake returns without a command after 60 seconds.",
+                        + ": MEET with a node of another cluster merges the clusters, and keys are lost. After a"
+                        + " mistaken CLUSTER FORGET, wait 60 seconds first.",
                 "CLUSTER MEET " + node.meetWords());
     }
 
