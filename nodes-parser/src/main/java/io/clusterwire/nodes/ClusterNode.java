@@ -111,6 +111,18 @@ public final class ClusterNode {
         return port;
     }
 
+    /** {@return the TLS port that nodes.conf and CLUSTER SHARDS have beside {@link #port()}, 0..65535; 0 if there is no valid one} */
+    public int tlsPort() {
+        String text = aux.getOrDefault("tls-port", "");
+        int tlsPort = !text.isEmpty() && text.matches("[0-9]{1,5}") ? Integer.parseInt(text) : 0;
+        return tlsPort <= 65_535 ? tlsPort : 0;
+    }
+
+    /** {@return {@link #port()}, or {@link #tlsPort()} for a node that accepts only TLS; 0 if it has neither} */
+    public int portOrTlsPort() {
+        return port == 0 ? tlsPort() : port;
+    }
+
     /** {@return the bus port, 0..65535; -1 if unspecified, as before 4.0 and in SLOTS and SHARDS} */
     public int busPort() {
         return busPort;

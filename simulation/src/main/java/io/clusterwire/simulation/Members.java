@@ -65,7 +65,7 @@ final class Members {
             if (node.hasFlag(ClusterNode.FAIL)
                     || node.hasFlag(ClusterNode.NOADDR)
                     || node.hasFlag(ClusterNode.HANDSHAKE)
-                    || node.port() == 0) {
+                    || node.portOrTlsPort() == 0) {
                 flags.add(ClusterNode.FAIL);
             }
             Stream.of(ClusterNode.SUSPECTED, ClusterNode.NOFAILOVER)
@@ -73,7 +73,7 @@ final class Members {
                     .forEach(flags::add);
             nodes.add(ClusterNode.builder(node.id())
                     .host(node.host())
-                    .port(node.port() == 0 ? PORT : node.port())
+                    .port(port(node))
                     .busPort(busPort(node))
                     .flags(flags)
                     .primaryId(node.primaryId())
@@ -87,11 +87,15 @@ final class Members {
         return view(nodes, Math.max(epoch, view.currentEpoch().orElse(0)));
     }
 
+    private static int port(ClusterNode node) {
+        return node.portOrTlsPort() == 0 ? PORT : node.portOrTlsPort();
+    }
+
     private static int busPort(ClusterNode node) {
         if (node.busPort() > 0) {
             return node.busPort();
         }
-        int port = node.port() == 0 ? PORT : node.port();
+        int port = port(node);
         return port <= 55_535 ? port + 10_000 : port;
     }
 

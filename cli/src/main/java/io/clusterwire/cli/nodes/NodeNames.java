@@ -26,8 +26,9 @@ final class NodeNames {
      */
     static ClusterNode find(ClusterView view, String option, String text) {
         List<ClusterNode> meant = view.nodes().stream()
-                .filter(node ->
-                        node.id().toString().startsWith(text) || address(node).equals(text))
+                .filter(node -> node.id().toString().startsWith(text)
+                        || address(node).equals(text)
+                        || (node.tlsPort() > 0 && text.equals(node.host() + ":" + node.tlsPort())))
                 .toList();
         List<ClusterNode> exact =
                 meant.stream().filter(node -> node.id().toString().equals(text)).toList();
@@ -48,7 +49,7 @@ final class NodeNames {
     }
 
     static String address(ClusterNode node) {
-        return (node.host() == null ? "" : node.host()) + ":" + node.port();
+        return (node.host() == null ? "" : node.host()) + ":" + node.portOrTlsPort();
     }
 
     /** Address and shortened id. */

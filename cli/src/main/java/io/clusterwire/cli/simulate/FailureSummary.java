@@ -183,6 +183,8 @@ final class FailureSummary {
     private static String name(@Nullable ClusterView view, NodeId id) {
         return view == null
                 ? id.toString()
-                : view.node(id).map(node -> node.host() + ":" + node.port()).orElse(id.toString());
+                : view.node(id)
+                        .map(node -> node.host() + ":" + node.portOrTlsPort())
+                        .orElse(id.toString());
     }
 }

@@ -139,8 +139,12 @@ final class Loss {
         return text.equals(node.id().toString())
                 || text.equals(host)
                 || text.equals(node.hostname())
-                || text.equals(host + ":" + node.port())
-                || text.equals("[" + host + "]:" + node.port());
+                || isAddress(text, host, node.port())
+                || (node.tlsPort() > 0 && isAddress(text, host, node.tlsPort()));
+    }
+
+    private static boolean isAddress(String text, @Nullable String host, int port) {
+        return text.equals(host + ":" + port) || text.equals("[" + host + "]:" + port);
     }
 
     /** Returns the numbers of the nodes that stop, fewer than requested if fewer of their kind are running. Throws a {@link CliException} if none is. */

@@ -47,7 +47,7 @@ final class SlotOwners {
     }
 
     private static void assign(SlotTable.Draft<Owner> draft, ClusterNode node) {
-        draft.assign(node.slots(), new Owner(node.id(), node.host(), node.port()));
+        draft.assign(node.slots(), new Owner(node.id(), node.host(), node.portOrTlsPort()));
     }
 
     private static void assign(SlotTable.Draft<Owner> draft, SlotEntry entry) {
@@ -65,7 +65,8 @@ final class SlotOwners {
 
     private static void assign(SlotTable.Draft<Owner> draft, SlotRange slots, @Nullable NodeId id, Endpoint endpoint) {
         String host = endpoint.ip() == null ? endpoint.host() : endpoint.ip();
-        draft.assign(slots.first(), slots.last(), new Owner(id, host, endpoint.port()));
+        int port = endpoint.port() == 0 && endpoint.tlsPort() > 0 ? endpoint.tlsPort() : endpoint.port();
+        draft.assign(slots.first(), slots.last(), new Owner(id, host, port));
     }
 
     /** Returns two columns: id and address, each a hyphen if unknown. */

@@ -47,7 +47,7 @@ final class TroubleCheck {
                 .flatMap(facts -> facts.view.nodes().stream())
                 .filter(node -> troubled.contains(node.id()))
                 .forEach(node -> troubledAddresses.add(
-                        Endpoint.of(node.host(), node.port()).toString()));
+                        Endpoint.of(node.host(), node.portOrTlsPort()).toString()));
     }
 
     /** Adds what lines of a tool report about open slots and about a truncated file. */
@@ -78,7 +78,7 @@ final class TroubleCheck {
     private static Map<String, NodeId> byAddress(ViewFacts facts) {
         Map<String, NodeId> nodes = new HashMap<>();
         for (ClusterNode node : facts.view.nodes()) {
-            nodes.putIfAbsent(Endpoint.of(node.host(), node.port()).toString(), node.id());
+            nodes.putIfAbsent(Endpoint.of(node.host(), node.portOrTlsPort()).toString(), node.id());
         }
         return nodes;
     }

@@ -173,7 +173,7 @@ public final class ViewDiff {
     }
 
     private static String address(ClusterNode node) {
-        return text(node.host()) + ":" + node.port();
+        return text(node.host()) + ":" + node.portOrTlsPort();
     }
 
     private static String flags(ClusterNode node) {

@@ -192,7 +192,7 @@ final class Observations {
         String primary = reply.values().get(NodeReply.PRIMARY_HOST) + ":"
                 + reply.values().get(NodeReply.PRIMARY_PORT);
         return nodes.view().nodes().stream().noneMatch(node -> {
-            String address = node.host() + ":" + node.port();
+            String address = node.host() + ":" + node.portOrTlsPort();
             return (address.equals(queried) && !node.isMyself())
                     || (address.equals(primary) && !Objects.equals(node.id(), myself.primaryId()));
         });

@@ -36,10 +36,8 @@ final class PlanScript {
     private static String words(ClusterView view, NodeId id) {
         ClusterNode node = view.node(id).orElse(null);
         String host = node == null ? null : node.host() == null ? node.hostname() : node.host();
-        String port = node == null
-                ? "0"
-                : node.port() > 0 ? String.valueOf(node.port()) : node.aux().getOrDefault("tls-port", "0");
-        if (host == null || !port.matches("[1-9][0-9]{0,4}") || !ShellWords.isPrintable(host + id)) {
+        int port = node == null ? 0 : node.portOrTlsPort();
+        if (host == null || port == 0 || !ShellWords.isPrintable(host + id)) {
             throw new IllegalArgumentException(
                     "view: no address for node " + id + " (expected: host and port, without control characters)");
         }

@@ -103,7 +103,7 @@ final class ShardsReplyWriter {
     }
 
     private void node(ClusterNode node) {
-        int tlsPort = tlsPort(node);
+        int tlsPort = node.tlsPort();
         String hostname = node.hostname();
         // 7.0.0 to 7.0.5 print an empty hostname too.
         boolean always = version.isAtLeast(7, 0, 0) && !version.isAtLeast(7, 0, 6);
@@ -145,10 +145,5 @@ final class ShardsReplyWriter {
         }
         boolean loading = node.role() == NodeRole.REPLICA && node.replicationOffset() == 0;
         return loading ? "loading" : "online";
-    }
-
-    private static int tlsPort(ClusterNode node) {
-        String port = node.aux().get("tls-port");
-        return port != null && port.matches("[0-9]{1,5}") ? Integer.parseInt(port) : 0;
     }
 }
