@@ -30,7 +30,8 @@ final class Advice {
             case Finding.STRAY_NODE ->
                 "Clients that connect to it get errors or old data. Bring it back with the script of --repair, which needs its address (see clusterwire nodes collect). Never give it all slots: that makes a second cluster.";
             case Finding.REPLICA_NOT_SYNCED ->
-                "Promoting it would lose keys. If this lasts, read its log, and check masterauth, tls-replication and that it reaches the client port of its primary.";
+                "Promoting it would lose keys. If this lasts, read its log, and check masterauth, tls-replication and that it reaches the client port of its primary."
+                        + " If it connects to an old address, send it CLUSTER REPLICATE with the same primary.";
             case Finding.SHARD_ON_ONE_HOST, Finding.SHARD_IN_ONE_ZONE ->
                 "One failure takes every copy of these slots. Repair other problems first; then exchange replicas between shards, or add a replica elsewhere.";
             case Finding.QUORUM_ON_ONE_HOST, Finding.QUORUM_IN_ONE_ZONE ->
@@ -67,7 +68,8 @@ final class Advice {
             case Finding.MANY_MYSELF -> "These are several views in one: check each separately.";
             case Finding.EXTRACT -> "No repair is suggested for an incomplete text: check the complete output.";
             case Finding.TRUNCATED ->
-                "Servers refuse to start with this file: delete its last line, then start the server.";
+                "Servers do not start with this file. If an earlier line has the flag myself, delete the last line, then start the server;"
+                        + " otherwise see the operator's handbook.";
             case Finding.SLOT_OWNER_DIFFERS ->
                 "Clients are redirected in a loop, or write to different nodes. The claim with the greatest epoch"
                         + " spreads within seconds; if it does not, check the links between the nodes.";
@@ -77,7 +79,8 @@ final class Advice {
                 "This lasts for seconds after a failover. If it remains, check the links between the nodes.";
             case Finding.HEALTH_DIFFERS -> "The network between the nodes may be partitioned: check their links.";
             case Finding.SEPARATE_CLUSTERS ->
-                "Do not let their nodes meet: that merges the clusters, and the keys of one are lost.";
+                "Do not let their nodes meet: that merges the clusters, and the keys of one are lost."
+                        + " If all nodes of one cluster lost their nodes.conf, see the operator's handbook.";
             case Finding.MEMBER_MISSING -> "It was never met there, or it was forgotten there and not everywhere.";
             default -> "";
         };
