@@ -57,6 +57,7 @@ class TlsOnlyClusterTest {
         String after = withTls(PLAIN.replace(":7004@", ":7003@"));
 
         assertThat(run(after, "nodes diff BEFORE DUMP").out()).contains("192.0.2.1:7004", "192.0.2.1:7003");
+        assertThat(run(after, "nodes check DUMP").out()).contains("duplicate-address");
     }
 
     @Test

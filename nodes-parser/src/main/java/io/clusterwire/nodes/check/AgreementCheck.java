@@ -41,7 +41,7 @@ final class AgreementCheck {
                     || node.configEpoch() != first.configEpoch()
                     || node.hasFlag(ClusterNode.FAIL) != first.hasFlag(ClusterNode.FAIL)
                     || !Objects.equals(node.host(), first.host())
-                    || ViewFacts.port(node) != ViewFacts.port(first);
+                    || node.portOrTlsPort() != first.portOrTlsPort();
         }
     }
 
@@ -157,7 +157,7 @@ final class AgreementCheck {
     /** The address that a view reports, null for none; a node need not know its own. */
     private static @Nullable String comparableAddress(ViewFacts view, ClusterNode node) {
         String host = node.host();
-        int port = ViewFacts.port(node);
+        int port = node.portOrTlsPort();
         boolean own = view.isQueried(node) && !view.moved;
         if (host == null || node.hasFlag(ClusterNode.NOADDR)) {
             return null;

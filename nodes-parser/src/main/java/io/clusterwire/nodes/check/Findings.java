@@ -120,7 +120,7 @@ final class Findings {
     /** A node by its address and the beginning of its id, such as {@code 10.0.0.1:6379 (07c37dfe)}. */
     static String name(ClusterNode node) {
         String host = node.host() != null ? node.host() : node.hostname();
-        int port = ViewFacts.port(node);
+        int port = node.portOrTlsPort();
         if (host == null && port == 0) {
             return shortId(node.id());
         }

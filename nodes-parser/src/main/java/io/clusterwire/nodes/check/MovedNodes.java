@@ -27,8 +27,8 @@ final class MovedNodes {
                 .map(facts -> facts.view
                         .myself()
                         .filter(own -> missed.contains(own.id())
-                                && tried.contains(
-                                        Endpoint.of(own.host(), own.port()).toString()))
+                                && tried.contains(Endpoint.of(own.host(), own.portOrTlsPort())
+                                        .toString()))
                         .map(own -> atQueriedAddress(facts, own))
                         .orElse(facts))
                 .toList();
@@ -36,7 +36,7 @@ final class MovedNodes {
 
     private static ViewFacts atQueriedAddress(ViewFacts facts, ClusterNode own) {
         Endpoint queried = facts.dump.context().queried();
-        String host = queried == null || queried.port() != own.port() ? null : queried.host();
+        String host = queried == null || queried.port() != own.portOrTlsPort() ? null : queried.host();
         if (host == null
                 || host.equals(own.host())
                 || !host.matches("[0-9.]++|[0-9a-f]*+:[0-9a-f:.]++")

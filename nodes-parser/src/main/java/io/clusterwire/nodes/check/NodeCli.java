@@ -41,7 +41,7 @@ final class NodeCli {
     static @Nullable NodeCli of(ViewFacts facts, ClusterNode node) {
         String host = node.host() == null ? node.hostname() : node.host();
 
-        int port = ViewFacts.port(node);
+        int port = node.portOrTlsPort();
         Endpoint queried = facts.dump.context().queried();
         if (host == null && node.isMyself() && queried != null) {
             host = queried.host();
@@ -79,7 +79,7 @@ final class NodeCli {
         boolean onlyTls = all.stream()
                 .flatMap(each -> each.dump().view().stream())
                 .flatMap(view -> view.nodes().stream())
-                .anyMatch(node -> node.port() == 0 && ViewFacts.tlsPort(node) > 0);
+                .anyMatch(node -> node.port() == 0 && node.tlsPort() > 0);
         return onlyTls ? cli + " --tls" : cli;
     }
 
@@ -99,7 +99,7 @@ final class NodeCli {
 
     /** Whether a view has the node at this address. */
     boolean hasAddressOf(ClusterNode known) {
-        return host.equals(known.host()) && port == ViewFacts.port(known);
+        return host.equals(known.host()) && port == known.portOrTlsPort();
     }
 
     /** A call of redis-cli with this command. */

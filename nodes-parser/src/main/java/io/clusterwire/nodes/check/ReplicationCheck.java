@@ -30,9 +30,9 @@ final class ReplicationCheck {
         for (ViewFacts facts : views) {
             for (ClusterNode node : facts.view.nodes()) {
                 if (members.putIfAbsent(node.id(), node) == null) {
-                    byAddress.put(node.host() + ":" + ViewFacts.port(node), node);
+                    byAddress.put(node.host() + ":" + node.portOrTlsPort(), node);
                     if (node.hostname() != null) {
-                        byAddress.put(node.hostname() + ":" + ViewFacts.port(node), node);
+                        byAddress.put(node.hostname() + ":" + node.portOrTlsPort(), node);
                     }
                 }
             }

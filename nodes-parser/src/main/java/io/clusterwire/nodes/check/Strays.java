@@ -111,7 +111,7 @@ final class Strays {
         Map<String, ClusterNode> members = new HashMap<>();
         for (ClusterNode node : cluster.view.nodes()) {
             if (!node.hasFlag(ClusterNode.HANDSHAKE)) {
-                members.put(node.host() + ":" + ViewFacts.port(node), node);
+                members.put(node.host() + ":" + node.portOrTlsPort(), node);
             }
         }
         for (ViewFacts facts : alone) {

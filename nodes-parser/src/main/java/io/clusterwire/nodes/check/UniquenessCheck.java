@@ -70,8 +70,8 @@ final class UniquenessCheck {
     private void checkSharedAddresses() {
         SharedValues<Address> addresses = new SharedValues<>(facts.view.nodes().size());
         for (ClusterNode node : facts.view.nodes()) {
-            if (node.host() != null && node.port() != 0) {
-                addresses.add(new Address(node.host(), node.port()), node.id());
+            if (node.host() != null && node.portOrTlsPort() != 0) {
+                addresses.add(new Address(node.host(), node.portOrTlsPort()), node.id());
             }
         }
         addresses.get().forEach((address, sharing) -> {

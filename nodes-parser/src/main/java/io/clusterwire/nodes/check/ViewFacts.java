@@ -241,18 +241,7 @@ final class ViewFacts {
             return false;
         }
         boolean reply = format() == TopologyFormat.SLOTS || format() == TopologyFormat.SHARDS;
-        return node.hasFlag(ClusterNode.NOADDR) || (reply && port(node) == 0);
-    }
-
-    /** The port of a node; of a node that has only a TLS port, that. */
-    static int port(ClusterNode node) {
-        return node.port() == 0 ? tlsPort(node) : node.port();
-    }
-
-    /** The TLS port that nodes.conf and CLUSTER SHARDS have beside the port; 0 for none. */
-    static int tlsPort(ClusterNode node) {
-        String port = node.aux().getOrDefault("tls-port", "0");
-        return port.matches("[0-9]{1,5}") ? Integer.parseInt(port) : 0;
+        return node.hasFlag(ClusterNode.NOADDR) || (reply && node.portOrTlsPort() == 0);
     }
 
     /** The slots that have no owner, or whose owners are all unavailable. */
