@@ -3,91 +3,87 @@ package io.clusterwire.examples.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.examples.EmbeddedCluster;
-import io.clusterwire.examples.ServerNode;
+import io.clusterwire.examples.LiveServers;
 import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.HashTag;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.testing.Programs;
-import java.io.IOException;
+import io.clusterwire.testkit.TestCluster;
+import io.clusterwire.testkit.TestNode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Operates a cluster with {@code redis-cli --cluster}. */
-@ExtendWith(MixedNodes.class)
 class ClusterToolIT {
     private static final int KEYS = 600;
 
     @Test
     void createMoveAddRepairAndRemove() throws Exception {
         Programs.cli();
-        try (EmbeddedCluster cluster = EmbeddedCluster.unformed(7, Map.of("cluster-node-timeout", "5000"))) {
-            List<ServerNode> nodes = cluster.nodes();
+        try (TestCluster cluster = LiveServers.mixed()
+                .unformed(7)
+                .nodeTimeout(Duration.ofSeconds(5))
+                .start()) {
+            List<TestNode> nodes = cluster.nodes();
             List<String> create = new ArrayList<>(List.of("create"));
-            nodes.subList(0, 6).forEach(node -> create.add(node.address().toString()));
+            nodes.subList(0, 6).forEach(node -> create.add(node.toString()));
             create.addAll(List.of("--cluster-replicas", "1"));
             run(create.toArray(String[]::new));
-            awaitAgreement(nodes.subList(0, 6));
+            awaitAgreement(cluster, nodes.subList(0, 6));
+            ClusterView view = nodes.get(0).view();
             for (int i = 0; i < KEYS; i++) {
-                owner(nodes, i).text("SET", key(i), "" + i);
+                owner(nodes, view, i).text("SET", key(i), "" + i);
             }
-            String seed = nodes.get(0).address().toString();
+            String seed = nodes.get(0).toString();
             move(nodes.get(0), nodes.get(1));
             move(nodes.get(1), nodes.get(0));
             assertReadable(nodes);
 
-            ServerNode added = nodes.get(6);
-            run("add-node", added.address().toString(), seed);
-            awaitAgreement(nodes);
+            TestNode added = nodes.get(6);
+            run("add-node", added.toString(), seed);
+            awaitAgreement(cluster, nodes);
             run(
                     "rebalance",
                     seed,
                     "--cluster-use-empty-masters",
                     "--cluster-weight",
                     added.id() + "=0.05"); // 268 slots
-            awaitAgreement(nodes);
-            assertThat(Scene.self(added).slotCount()).isGreaterThan(250);
+            awaitAgreement(cluster, nodes);
+            assertThat(Scenarios.self(added).slotCount()).isGreaterThan(250);
             assertReadable(nodes);
 
             interruptMove(nodes, added, nodes.get(1));
             run("fix", seed);
-            awaitAgreement(nodes);
+            awaitAgreement(cluster, nodes);
             run("check", seed);
             run("call", seed, "PING");
             assertReadable(nodes);
 
             run("rebalance", seed, "--cluster-weight", added.id() + "=0");
-            awaitAgreement(nodes);
+            awaitAgreement(cluster, nodes);
             run("del-node", seed, added.id().toString());
-            awaitAgreement(nodes.subList(0, 6));
+            awaitAgreement(cluster, nodes.subList(0, 6));
             assertReadable(nodes.subList(0, 6));
         }
     }
 
-    private static void move(ServerNode from, ServerNode to) throws Exception {
+    private static void move(TestNode from, TestNode to) throws Exception {
         String source = from.id().toString();
         String target = to.id().toString();
-        run(
-                "reshard",
-                from.address().toString(),
-                "--cluster-from",
-                source,
-                "--cluster-to",
-                target,
-                "--cluster-slots",
-                "100");
+        run("reshard", from.toString(), "--cluster-from", source, "--cluster-to", target, "--cluster-slots", "100");
     }
 
     /** Leaves a slot with a key open at both sides. */
-    private static void interruptMove(List<ServerNode> nodes, ServerNode from, ServerNode to) throws IOException {
+    private static void interruptMove(List<TestNode> nodes, TestNode from, TestNode to) {
+        ClusterView view = nodes.get(0).view();
         int number = 0;
-        while (owner(nodes, number) != from) {
+        while (owner(nodes, view, number) != from) {
             number++;
         }
         String slot = "" + slot(number);
@@ -107,12 +103,12 @@ class ClusterToolIT {
         assertThat(process.waitFor()).as("%s%n%s", command, output).isZero();
     }
 
-    private static void awaitAgreement(List<ServerNode> nodes) {
-        Scene.await("agreement", () -> {
-            for (ServerNode node : nodes) {
+    private static void awaitAgreement(TestCluster cluster, List<TestNode> nodes) {
+        cluster.await("agreement", () -> {
+            for (TestNode node : nodes) {
                 List<ClusterNode> known = node.view().nodes();
                 if (known.size() != nodes.size()
-                        || !node.clusterInfo("cluster_state").equals("ok")
+                        || !node.isServing()
                         || known.stream().mapToInt(ClusterNode::slotCount).sum() != SlotHash.SLOT_COUNT
                         || !owners(node).equals(owners(nodes.get(0)))) {
                     return false;
@@ -122,7 +118,7 @@ class ClusterToolIT {
         });
     }
 
-    private static String owners(ServerNode node) throws IOException {
+    private static String owners(TestNode node) {
         return node.view().nodes().stream()
                 .map(each -> each.id() + " " + each.slots())
                 .sorted()
@@ -139,17 +135,18 @@ class ClusterToolIT {
         return "{" + HashTag.forSlot(slot(number)) + "}" + number;
     }
 
-    private static ServerNode owner(List<ServerNode> nodes, int number) throws IOException {
-        NodeId owner = nodes.get(0).view().owner(slot(number)).orElseThrow().id();
+    private static TestNode owner(List<TestNode> nodes, ClusterView view, int number) {
+        NodeId owner = view.owner(slot(number)).orElseThrow().id();
         return nodes.stream()
                 .filter(node -> node.id().equals(owner))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private static void assertReadable(List<ServerNode> nodes) throws IOException {
+    private static void assertReadable(List<TestNode> nodes) {
+        ClusterView view = nodes.get(0).view();
         for (int i = 0; i < KEYS; i++) {
-            assertThat(owner(nodes, i).text("GET", key(i))).isEqualTo("" + i);
+            assertThat(owner(nodes, view, i).text("GET", key(i))).isEqualTo("" + i);
         }
     }
 }

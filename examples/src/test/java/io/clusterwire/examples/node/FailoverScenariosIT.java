@@ -1,137 +1,140 @@
 package io.clusterwire.examples.node;
 
+import static io.clusterwire.examples.node.Scenarios.awaitFlag;
+import static io.clusterwire.examples.node.Scenarios.awaitPrimary;
+import static io.clusterwire.examples.node.Scenarios.awaitReplica;
+import static io.clusterwire.examples.node.Scenarios.awaitState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.examples.Connection;
-import io.clusterwire.examples.ServerNode;
+import io.clusterwire.examples.LiveServers;
 import io.clusterwire.nodes.ClusterNode;
-import io.clusterwire.resp.RespScalar;
+import io.clusterwire.testkit.TestCluster;
+import io.clusterwire.testkit.TestNode;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Scenarios of the servers' own tests with five primaries and five replicas. */
 @Tag("long")
-@ExtendWith(MixedNodes.class)
 class FailoverScenariosIT {
-    private static Scene scene;
+    @AutoClose
+    private static TestCluster cluster;
 
     @BeforeAll
-    static void start() throws IOException {
-        scene = Scene.start(5, 1);
-    }
-
-    @AfterAll
-    static void end() {
-        scene.close();
+    static void start() {
+        cluster = Scenarios.builder().primaries(5).start();
     }
 
     @AfterEach
     void heal() {
-        scene.heal();
+        List<TestNode> frozen = new ArrayList<>(cluster.nodes());
+        frozen.removeAll(Scenarios.reachable(cluster));
+        Scenarios.resumeTogether(frozen);
+        cluster.awaitStable();
     }
 
-    private static ServerNode replica(ServerNode primary) throws IOException {
-        return scene.replicas(primary).get(0);
-    }
-
-    @Test
-    void twoReplicasStop() throws IOException {
-        List<ServerNode> primaries = scene.primaries();
-        ServerNode one = replica(primaries.get(0));
-        ServerNode other = replica(primaries.get(1));
-        scene.stop(one, other);
-        scene.awaitFlag(one, ClusterNode.FAIL);
-        scene.awaitFlag(other, ClusterNode.FAIL);
-        assertThat(scene.areAll("ok")).isTrue();
+    private static TestNode replica(TestNode primary) {
+        return primary.replicas().get(0);
     }
 
     @Test
-    void aPrimaryStops() throws IOException {
-        ServerNode primary = scene.primaryWith(1);
-        ServerNode replica = replica(primary);
-        String key = Scene.key(primary);
+    void twoReplicasStop() {
+        List<TestNode> primaries = cluster.primaries();
+        TestNode one = replica(primaries.get(0));
+        TestNode other = replica(primaries.get(1));
+        one.freeze();
+        other.freeze();
+        awaitFlag(cluster, one, ClusterNode.FAIL);
+        awaitFlag(cluster, other, ClusterNode.FAIL);
+        assertThat(Scenarios.reachable(cluster)).allMatch(TestNode::isServing);
+    }
+
+    @Test
+    void aPrimaryStops() {
+        TestNode primary = cluster.primaries().get(0);
+        TestNode replica = replica(primary);
+        String key = Scenarios.key(primary);
         primary.text("SET", key, "value");
         awaitCopy(primary);
-        long epoch = Scene.self(primary).configEpoch();
-        scene.stop(primary);
-        scene.awaitPrimary(replica);
-        scene.awaitState("ok");
-        assertThat(Scene.self(replica).configEpoch()).isGreaterThan(epoch);
+        long epoch = Scenarios.self(primary).configEpoch();
+        primary.freeze();
+        awaitPrimary(cluster, replica);
+        awaitState(cluster, "ok");
+        assertThat(Scenarios.self(replica).configEpoch()).isGreaterThan(epoch);
         assertThat(replica.text("GET", key)).isEqualTo("value");
-        scene.resume(primary);
-        scene.awaitReplica(primary, replica);
+        primary.resume();
+        awaitReplica(cluster, primary, replica);
     }
 
-    private static void awaitCopy(ServerNode primary) throws IOException {
-        try (Connection connection = primary.connect()) {
-            Scene.await("a copy", () -> !connection.call("WAIT", "1", "1000").equals(RespScalar.of(0)));
-        }
-    }
-
-    @Test
-    void twoPrimariesStop() throws IOException {
-        List<ServerNode> primaries = scene.primaries().subList(0, 2);
-        ServerNode one = replica(primaries.get(0));
-        ServerNode other = replica(primaries.get(1));
-        scene.stop(primaries.toArray(ServerNode[]::new));
-        scene.awaitPrimary(one);
-        scene.awaitPrimary(other);
-        scene.awaitState("ok");
+    private static void awaitCopy(TestNode primary) {
+        cluster.awaitReplication();
+        cluster.await("a copy", () -> "1".equals(primary.text("WAIT", "1", "1000")));
     }
 
     @Test
-    void randomNodesRestart() throws IOException {
+    void twoPrimariesStop() {
+        List<TestNode> primaries = cluster.primaries().subList(0, 2);
+        TestNode one = replica(primaries.get(0));
+        TestNode other = replica(primaries.get(1));
+        primaries.forEach(TestNode::freeze);
+        awaitPrimary(cluster, one);
+        awaitPrimary(cluster, other);
+        awaitState(cluster, "ok");
+    }
+
+    @Test
+    void randomNodesRestart() {
         Random random = new Random(5);
         for (int i = 0; i < 5; i++) {
-            ServerNode primary = scene.primaryWith(1);
-            String key = Scene.key(primary);
+            TestNode primary = cluster.primaries().get(0);
+            String key = Scenarios.key(primary);
             String value = "value" + i;
             primary.text("SET", key, value);
             awaitCopy(primary);
-            ServerNode restarted = random.nextBoolean() ? primary : replica(primary);
-            ServerNode owner = restarted == primary ? replica(primary) : primary;
+            TestNode restarted = random.nextBoolean() ? primary : replica(primary);
+            TestNode owner = restarted == primary ? replica(primary) : primary;
             restarted.kill();
-            scene.awaitPrimary(owner);
-            Scene.await("the value", () -> owner.text("GET", key).equals(value));
-            restarted.start();
-            scene.heal();
-            long current = Long.parseLong(restarted.clusterInfo("cluster_current_epoch"));
-            assertThat(current).isGreaterThanOrEqualTo(Scene.self(restarted).configEpoch());
+            awaitPrimary(cluster, owner);
+            cluster.await("the value", () -> owner.text("GET", key).equals(value));
+            restarted.restart();
+            cluster.awaitStable();
+            long current = Long.parseLong(restarted.info("cluster_current_epoch"));
+            assertThat(current).isGreaterThanOrEqualTo(Scenarios.self(restarted).configEpoch());
         }
     }
 
     @Test
-    void aPrimaryAndItsSuccessorStop() throws IOException {
-        ServerNode primary = scene.primaryWith(1);
-        ServerNode successor = replica(primary);
-        scene.stop(primary);
-        scene.awaitPrimary(successor);
-        scene.awaitState("ok");
-        scene.stop(successor);
-        scene.awaitState("fail");
-        scene.resume(primary);
-        scene.awaitReplica(primary, successor); // Others send it an UPDATE.
-        scene.resume(successor);
-        scene.awaitState("ok");
+    void aPrimaryAndItsSuccessorStop() {
+        TestNode primary = cluster.primaries().get(0);
+        TestNode successor = replica(primary);
+        primary.freeze();
+        awaitPrimary(cluster, successor);
+        awaitState(cluster, "ok");
+        successor.freeze();
+        awaitState(cluster, "fail");
+        primary.resume();
+        awaitReplica(cluster, primary, successor); // Others send it an UPDATE.
+        successor.resume();
+        awaitState(cluster, "ok");
     }
 
     @Test
     void manualFailoverUnderLoad() throws Exception {
-        ServerNode primary = scene.primaryWith(1);
-        ServerNode replica = replica(primary);
-        String key = Scene.key(primary) + ":counter";
+        TestNode primary = cluster.primaries().get(0);
+        TestNode replica = replica(primary);
+        String key = Scenarios.key(primary) + ":counter";
         primary.text("SET", key, "0");
         int[] confirmed = {0};
         Thread writer = new Thread(() -> {
-            try (Connection connection = primary.connect()) {
+            try (Connection connection = LiveServers.connect(primary)) {
                 while (!connection.call("INCR", key).isError()) {
                     confirmed[0]++;
                 }
@@ -143,15 +146,15 @@ class FailoverScenariosIT {
         failOver(replica, "");
         writer.join();
         assertThat(confirmed[0]).isPositive();
-        Scene.await("all writes", () -> replica.text("GET", key).equals("" + confirmed[0]));
+        cluster.await("all writes", () -> replica.text("GET", key).equals("" + confirmed[0]));
         failOver(primary, "");
         failOver(replica, "");
     }
 
     /** Requests a failover until it succeeds: some voters refuse it for two node timeouts after the last one. */
-    private static void failOver(ServerNode replica, String mode) {
+    private static void failOver(TestNode replica, String mode) {
         long[] requested = {0};
-        Scene.await("the failover to " + replica, () -> {
+        cluster.await("the failover to " + replica, () -> {
             boolean isReplica = !replica.info("role").equals("master");
             if (isReplica && System.nanoTime() - requested[0] > TimeUnit.SECONDS.toNanos(6)) {
                 requested[0] = System.nanoTime();
@@ -166,55 +169,51 @@ class FailoverScenariosIT {
 
     @Test
     void failoverWhileThePrimaryIsBlocked() throws Exception {
-        ServerNode primary = scene.primaryWith(1);
-        ServerNode replica = replica(primary);
-        scene.stop(primary);
+        TestNode primary = cluster.primaries().get(0);
+        TestNode replica = replica(primary);
+        primary.freeze();
         replica.text("CLUSTER", "FAILOVER");
         TimeUnit.SECONDS.sleep(1);
         assertThat(replica.info("role")).isEqualTo("slave");
         replica.text("CLUSTER", "FAILOVER", "FORCE");
-        scene.awaitPrimary(replica);
-        scene.resume(primary);
-        scene.awaitReplica(primary, replica);
+        awaitPrimary(cluster, replica);
+        primary.resume();
+        awaitReplica(cluster, primary, replica);
     }
 
     @Test
-    void takeoverWithoutAMajority() throws IOException {
-        List<ServerNode> primaries = scene.primaries().subList(0, 3);
-        List<ServerNode> replicas =
+    void takeoverWithoutAMajority() {
+        List<TestNode> primaries = cluster.primaries().subList(0, 3);
+        List<TestNode> replicas =
                 List.of(replica(primaries.get(0)), replica(primaries.get(1)), replica(primaries.get(2)));
-        scene.stop(primaries.toArray(ServerNode[]::new));
-        scene.awaitState("fail");
-        for (ServerNode replica : replicas) {
+        primaries.forEach(TestNode::freeze);
+        awaitState(cluster, "fail");
+        for (TestNode replica : replicas) {
             assertThat(replica.info("role")).isEqualTo("slave");
         }
-        for (ServerNode replica : replicas) {
-            try (Connection connection = replica.connect()) {
-                connection.call(
-                        "CLUSTER",
-                        "FAILOVER",
-                        "TAKEOVER"); // An error if it has been elected: the first takeover restores the majority.
-            }
-            scene.awaitPrimary(replica);
+        for (TestNode replica : replicas) {
+            // An error if it has been elected: the first takeover restores the majority.
+            replica.call("CLUSTER", "FAILOVER", "TAKEOVER");
+            awaitPrimary(cluster, replica);
         }
-        scene.awaitState("ok");
-        scene.resume(primaries.toArray(ServerNode[]::new));
+        awaitState(cluster, "ok");
+        Scenarios.resumeTogether(primaries);
         for (int i = 0; i < 3; i++) {
-            scene.awaitReplica(primaries.get(i), replicas.get(i));
+            awaitReplica(cluster, primaries.get(i), replicas.get(i));
         }
     }
 
     /** Another primary claims a slot with a newer epoch: its former owner deletes the keys. */
     @Test
-    void aSlotIsClaimed() throws IOException {
-        ServerNode from = scene.primaryWith(1);
-        ServerNode replica = replica(from);
-        ServerNode to = scene.primaries().stream()
+    void aSlotIsClaimed() {
+        TestNode from = cluster.primaries().get(0);
+        TestNode replica = replica(from);
+        TestNode to = cluster.primaries().stream()
                 .filter(node -> node != from)
                 .findFirst()
                 .orElseThrow();
-        String key = Scene.key(from);
-        String slot = "" + Scene.self(from).slots().nextSet(0);
+        String key = Scenarios.key(from);
+        String slot = "" + from.slots().nextSet(0);
         from.text("SET", key, "value");
         to.text("CLUSTER", "BUMPEPOCH");
         to.text("CLUSTER", "SETSLOT", slot, "NODE", to.id().toString());
@@ -224,11 +223,7 @@ class FailoverScenariosIT {
         }
     }
 
-    private static void awaitNoKey(ServerNode node, String slot) throws IOException {
-        try (Connection connection = node.connect()) {
-            Scene.await(
-                    "no key at " + node,
-                    () -> connection.call("CLUSTER", "COUNTKEYSINSLOT", slot).equals(RespScalar.of(0)));
-        }
+    private static void awaitNoKey(TestNode node, String slot) {
+        cluster.await("no key at " + node, () -> "0".equals(node.text("CLUSTER", "COUNTKEYSINSLOT", slot)));
     }
 }

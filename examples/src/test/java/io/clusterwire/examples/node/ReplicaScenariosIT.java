@@ -1,58 +1,58 @@
 package io.clusterwire.examples.node;
 
+import static io.clusterwire.examples.node.Scenarios.awaitPrimary;
+import static io.clusterwire.examples.node.Scenarios.awaitReplica;
+import static io.clusterwire.examples.node.Scenarios.awaitState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.examples.Connection;
-import io.clusterwire.examples.ServerNode;
+import io.clusterwire.examples.LiveServers;
 import io.clusterwire.resp.RespScalar;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
+import io.clusterwire.testkit.TestCluster;
+import io.clusterwire.testkit.TestNode;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Scenarios of the servers' own tests with three primaries and six replicas. */
 @Tag("long")
-@ExtendWith(MixedNodes.class)
 class ReplicaScenariosIT {
     /** The better replica starts its election a fifteenth of this earlier: enough on a busy machine. */
-    private static final long NODE_TIMEOUT = 15_000;
+    private static final Duration NODE_TIMEOUT = Duration.ofSeconds(15);
 
     private static final int WRITES = 3000;
     private static final String LONG_VALUE = "x".repeat(10_000);
 
-    private Scene scene;
+    @AutoClose
+    private TestCluster cluster;
 
     @BeforeEach
-    void start() throws IOException {
-        scene = Scene.start(3, 2, NODE_TIMEOUT);
-    }
-
-    @AfterEach
-    void end() {
-        scene.close();
+    void start() {
+        cluster = LiveServers.mixed().replicas(2).nodeTimeout(NODE_TIMEOUT).start();
     }
 
     /** The successor stops as soon as it is elected: the third node of the shard takes over. */
     @Test
-    void aPrimaryAndItsSuccessorStop() throws IOException {
-        ServerNode primary = scene.primaryWith(2);
-        List<ServerNode> replicas = scene.replicas(primary);
-        scene.stop(primary);
-        ServerNode first = awaitSuccessor(replicas);
-        scene.stop(first);
-        scene.awaitPrimary(replicas.get(first == replicas.get(0) ? 1 : 0));
-        scene.awaitState("ok");
+    void aPrimaryAndItsSuccessorStop() {
+        TestNode primary = cluster.primaries().get(0);
+        List<TestNode> replicas = primary.replicas();
+        primary.freeze();
+        TestNode first = awaitSuccessor(replicas);
+        first.freeze();
+        awaitPrimary(cluster, replicas.get(first == replicas.get(0) ? 1 : 0));
+        awaitState(cluster, "ok");
     }
 
-    private static ServerNode awaitSuccessor(List<ServerNode> replicas) {
-        ServerNode[] successor = new ServerNode[1];
-        Scene.await("a successor", () -> {
-            for (ServerNode replica : replicas) {
+    private TestNode awaitSuccessor(List<TestNode> replicas) {
+        TestNode[] successor = new TestNode[1];
+        cluster.await("a successor", () -> {
+            for (TestNode replica : replicas) {
                 successor[0] = replica.info("role").equals("master") ? replica : successor[0];
             }
             return successor[0] != null;
@@ -63,53 +63,55 @@ class ReplicaScenariosIT {
     /** A replica stops reading: more is written than the buffers of its connection hold. */
     @Test
     void theReplicaWithMoreDataWins() throws Exception {
-        ServerNode primary = scene.primaryWith(2);
-        List<ServerNode> replicas = scene.replicas(primary);
-        ServerNode late = replicas.get(0);
-        ServerNode current = replicas.get(1);
-        scene.stop(late);
-        String key = Scene.key(primary);
-        try (Connection connection = primary.connect()) {
+        TestNode primary = cluster.primaries().get(0);
+        List<TestNode> replicas = primary.replicas();
+        TestNode late = replicas.get(0);
+        TestNode current = replicas.get(1);
+        late.freeze();
+        String key = Scenarios.key(primary);
+        try (Connection connection = LiveServers.connect(primary)) {
             for (int i = 0; i < WRITES; i++) {
                 connection.text("SET", key, LONG_VALUE + i);
             }
             assertThat(connection.call("WAIT", "1", "10000")).isEqualTo(RespScalar.of(1));
         }
-        scene.stop(primary);
-        scene.resume(late);
+        primary.freeze();
+        late.resume();
         assertThat(awaitSuccessor(replicas)).isEqualTo(current);
-        scene.awaitState("ok");
+        awaitState(cluster, "ok");
         assertThat(current.text("GET", key)).isEqualTo(LONG_VALUE + (WRITES - 1));
     }
 
     @Test
-    void bothReplicasOfAPrimaryStop() throws IOException {
-        ServerNode primary = scene.primaryWith(2);
-        List<ServerNode> replicas = scene.replicas(primary);
-        scene.stop(replicas.toArray(ServerNode[]::new));
-        Scene.await(
-                "a replica of another primary", () -> scene.replicas(primary).size() == 1);
-        for (ServerNode each : scene.primaries()) {
-            assertThat(scene.replicas(each)).isNotEmpty();
+    void bothReplicasOfAPrimaryStop() {
+        TestNode primary = cluster.primaries().get(0);
+        List<TestNode> replicas = primary.replicas();
+        replicas.forEach(TestNode::freeze);
+        cluster.await(
+                "a replica of another primary",
+                () -> primary.replicas().size() == 1
+                        && primary.view().replicasOf(primary.id()).size() == replicas.size() + 1);
+        for (TestNode each : cluster.primaries()) {
+            assertThat(each.replicas()).isNotEmpty();
         }
     }
 
     /** Another primary claims all slots of a node, which then replicates it. */
     @Test
     void aPrimaryLosesItsLastSlot() throws IOException {
-        ServerNode from = scene.primaryWith(1);
-        List<ServerNode> replicas = scene.replicas(from);
-        ServerNode to = scene.primaries().get(from == scene.primaries().get(0) ? 1 : 0);
-        SlotSet slots = Scene.self(from).slots();
+        TestNode from = cluster.primaries().get(0);
+        List<TestNode> replicas = from.replicas();
+        TestNode to = cluster.primaries().get(1);
+        SlotSet slots = from.slots();
         to.text("CLUSTER", "BUMPEPOCH");
-        try (Connection connection = to.connect()) {
+        try (Connection connection = LiveServers.connect(to)) {
             for (int slot = slots.nextSet(0); slot < SlotHash.SLOT_COUNT; slot = slots.nextSet(slot + 1)) {
                 connection.text("CLUSTER", "SETSLOT", "" + slot, "NODE", to.id().toString());
             }
         }
-        scene.awaitReplica(from, to);
-        for (ServerNode replica : replicas) {
-            scene.awaitReplica(replica, to);
+        awaitReplica(cluster, from, to);
+        for (TestNode replica : replicas) {
+            awaitReplica(cluster, replica, to);
         }
     }
 }
