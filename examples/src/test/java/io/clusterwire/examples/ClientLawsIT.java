@@ -6,8 +6,12 @@ import io.clusterwire.examples.client.Clients;
 import io.clusterwire.examples.client.Disturbance;
 import io.clusterwire.examples.client.Laws;
 import io.clusterwire.netty.client.ClusterClient;
-import java.io.IOException;
+import io.clusterwire.testkit.TestCluster;
+import io.clusterwire.testkit.TestNode;
 import java.net.InetSocketAddress;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -15,15 +19,23 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Pipelined writes while something happens to the cluster. The system property {@code live.seconds} makes the runs longer. */
 @Live
 class ClientLawsIT {
+    @AutoClose
+    private static TestCluster cluster;
+
     @RegisterExtension
-    static final LiveCluster LIVE = new LiveCluster(3, 1);
+    static final AfterTestExecutionCallback REPORT = test -> test.getExecutionException()
+            .ifPresent(failure -> failure.addSuppressed(new IllegalStateException(cluster.describe())));
+
+    @BeforeAll
+    static void start() {
+        cluster = LiveServers.builder().start();
+    }
 
     @ParameterizedTest
     @EnumSource(Disturbance.class)
     void shouldKeepOrderAndNeverRepeatAnIncrement(Disturbance disturbance) throws Exception {
-        assumeTrue(disturbance.isPossible(LIVE.get()), "a release that can do " + disturbance);
-        Laws.Result result =
-                Laws.run(LIVE.get(), disturbance, Clients.CLUSTERWIRE, Integer.getInteger("live.seconds", 1));
+        assumeTrue(disturbance.isPossible(cluster), "a release that can do " + disturbance);
+        Laws.Result result = Laws.run(cluster, disturbance, Clients.CLUSTERWIRE, Integer.getInteger("live.seconds", 1));
         result.assertLawful(disturbance);
     }
 
@@ -31,25 +43,17 @@ class ClientLawsIT {
     @ParameterizedTest
     @EnumSource(names = {"RESHARD", "FAILOVER", "CLIENT_KILL", "PAUSE"})
     void shouldDoSoWithoutDangerousCommands(Disturbance disturbance) throws Exception {
-        assumeTrue(disturbance.isPossible(LIVE.get()), "a release that can do " + disturbance);
-        for (ServerNode node : LIVE.get().nodes()) {
+        assumeTrue(disturbance.isPossible(cluster), "a release that can do " + disturbance);
+        for (TestNode node : cluster.nodes()) {
             assumeTrue(addUser(node), "a server with ACL users");
         }
-        Laws.run(
-                        LIVE.get(),
-                        disturbance,
-                        "limited",
-                        ClientLawsIT::connectLimited,
-                        Integer.getInteger("live.seconds", 1))
+        Laws.run(cluster, disturbance, "limited", ClientLawsIT::connectLimited, Integer.getInteger("live.seconds", 1))
                 .assertSafe(disturbance);
     }
 
-    private static boolean addUser(ServerNode node) throws IOException {
-        try (Connection connection = node.connect()) {
-            return !connection
-                    .call("ACL", "SETUSER", "limited", "on", ">secret", "~*", "+@all", "-@dangerous")
-                    .isError();
-        }
+    private static boolean addUser(TestNode node) {
+        return !node.call("ACL", "SETUSER", "limited", "on", ">secret", "~*", "+@all", "-@dangerous")
+                .isError();
     }
 
     private static Laws.Client connectLimited(InetSocketAddress seed) {

@@ -12,28 +12,39 @@ import io.clusterwire.resp.RespLimits;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.slot.HashTag;
 import io.clusterwire.slot.SlotHash;
-import java.io.IOException;
+import io.clusterwire.slot.SlotSet;
+import io.clusterwire.testkit.HeldMove;
+import io.clusterwire.testkit.TestCluster;
+import io.clusterwire.testkit.TestNode;
+import java.time.Duration;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The guarantees of the client core that depend on how real servers behave. */
-@Live
 @SuppressWarnings("FutureReturnValueIgnored") // Later replies show the effects.
 class ClientPromisesIT {
-    @RegisterExtension
-    static final LiveCluster LIVE = new LiveCluster(2, 0, Map.of("cluster-node-timeout", "60000"));
+    @AutoClose
+    private static TestCluster cluster;
 
-    private final ServerNode first = LIVE.get().node(0);
-    private final ServerNode second = LIVE.get().node(1);
-    private final ClusterClient client = ClusterClient.builder("redis://" + first.host() + ":" + first.port())
+    private final TestNode first = cluster.node(0);
+    private final ClusterClient client = ClusterClient.builder(cluster.uris().get(0))
             .options(ClientOptions.DEFAULT.withLimits(RespLimits.DEFAULT.withBulk(100_000)))
             .connect();
+
+    @BeforeAll
+    static void start() {
+        cluster = LiveServers.builder()
+                .primaries(2)
+                .replicas(0)
+                .nodeTimeout(Duration.ofMinutes(1))
+                .start();
+    }
 
     @BeforeEach
     void empty() {
@@ -47,19 +58,6 @@ class ClientPromisesIT {
 
     private static String key(int slot) {
         return "{" + HashTag.forSlot(slot) + "}";
-    }
-
-    /** Opens a slot, and moves its key. */
-    private static void open(int slot, ServerNode from, ServerNode to) throws IOException {
-        to.text("CLUSTER", "SETSLOT", "" + slot, "IMPORTING", from.id().toString());
-        from.text("CLUSTER", "SETSLOT", "" + slot, "MIGRATING", to.id().toString());
-        from.text("MIGRATE", to.host(), "" + to.port(), key(slot), "0", "60000");
-    }
-
-    private static void assign(int slot, ServerNode from, ServerNode to) throws IOException {
-        to.text("CLUSTER", "SETSLOT", "" + slot, "NODE", to.id().toString());
-        from.text("CLUSTER", "SETSLOT", "" + slot, "NODE", to.id().toString());
-        LIVE.get().awaitAgreement();
     }
 
     @Test
@@ -80,7 +78,7 @@ class ClientPromisesIT {
     }
 
     @Test
-    void shouldTellTheErrorsOfAScriptFromThoseOfTheServer() throws IOException {
+    void shouldTellTheErrorsOfAScriptFromThoseOfTheServer() {
         String script = "return redis.error_reply('TRYAGAIN run ' .. redis.call('INCR', KEYS[1]))";
         String digest = client.call("SCRIPT", "LOAD", script).join().text();
         first.text("SCRIPT", "FLUSH");
@@ -96,7 +94,7 @@ class ClientPromisesIT {
     }
 
     @Test
-    void shouldScanAKeyThatMovesToANodeWhichWasScanned() throws IOException {
+    void shouldScanAKeyThatMovesToANodeWhichWasScanned() {
         int slot = SlotHash.SLOT_COUNT - 1;
         client.call("MSET", key(0), "x", key(slot), "x").join();
         Set<String> keys = new HashSet<>();
@@ -107,19 +105,19 @@ class ClientPromisesIT {
             cursor = page.child(0).text();
             ((RespAggregate) page.child(1)).children().forEach(key -> keys.add(key.text()));
             if (step == 0) {
-                open(slot, second, first);
+                cluster.holdMove(key(slot));
             } else if (step == 2) {
-                assign(slot, second, first);
+                cluster.moveSlots(SlotSet.of(slot), first);
             }
         }
         assertThat(keys).containsExactlyInAnyOrder(key(0), key(slot));
     }
 
     @Test
-    void shouldWatchInAnOpenSlot() throws IOException {
+    void shouldWatchInAnOpenSlot() {
         String key = key(1);
         client.call("SET", key, "1").join();
-        open(1, first, second);
+        HeldMove move = cluster.holdMove(key);
         try (Session session = client.session(key)) {
             session.call("WATCH", key);
             assertThat(session.call("GET", key + "missing").join().isNull()).isTrue();
@@ -133,7 +131,7 @@ class ClientPromisesIT {
             assertThatThrownBy(session.transaction(new Batch().add("INCR", key))::join)
                     .hasMessageContaining("a watched key has changed");
         } finally {
-            assign(1, first, second);
+            move.finish();
         }
     }
 }

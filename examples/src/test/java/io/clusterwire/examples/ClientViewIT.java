@@ -13,39 +13,43 @@ import io.clusterwire.nodes.reply.ReplyWriter.PreferredEndpoint;
 import io.clusterwire.nodes.text.NodesTextReader;
 import io.clusterwire.resp.RespWriter;
 import io.clusterwire.slot.SlotHash;
-import io.clusterwire.testing.Certificates;
 import io.clusterwire.testing.Programs;
+import io.clusterwire.testkit.TestCluster;
+import io.clusterwire.testkit.TestNode;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A core that starts from the nodes.conf of a server tells plain and TLS clients what this server tells them. */
 class ClientViewIT {
     @Test
     @Timeout(180)
-    void shouldNameTheEndpointsThatAServerNames(@TempDir Path folder) throws Exception {
-        Programs.tlsServer();
-        Certificates certificates = Certificates.create(folder);
-        try (EmbeddedCluster cluster = EmbeddedCluster.start(3, 0, certificates.serverSettings())) {
-            ServerNode server = cluster.node(1);
+    void shouldNameTheEndpointsThatAServerNames() throws Exception {
+        try (TestCluster cluster = LiveServers.mutualTls(LiveServers.direct(LiveServers.builder()))
+                .replicas(0)
+                .start()) {
+            int plainPort = LiveServers.addPlainPorts(cluster).get(1);
+            TestNode server = cluster.node(1);
             ServerVersion version = server.version();
             announce(cluster.node(0), version);
-            while (!server.text("CLUSTER", "NODES").contains("first.example")) {
-                Thread.sleep(50);
-            }
+            cluster.await(
+                    "the hostname", () -> server.call("CLUSTER", "NODES").text().contains("first.example"));
             server.text("CLUSTER", "SAVECONFIG");
-            ClusterView saved = NodesTextReader.NODES_CONF.parse(Files.readAllBytes(server.nodesConf()));
-            NodeOptions options =
-                    NodeOptions.of(version).tls(true).ports(server.tlsPort(), server.port(), server.busPort());
+            ClusterView saved = NodesTextReader.NODES_CONF.parse(
+                    Files.readAllBytes(LiveServers.folder(server).resolve("nodes.conf")));
+            NodeOptions options = NodeOptions.of(version)
+                    .tls(true)
+                    .ports(
+                            server.port(),
+                            plainPort,
+                            server.view().myself().orElseThrow().busPort());
 
             for (PreferredEndpoint type : PreferredEndpoint.values()) {
                 server.text(
@@ -57,8 +61,8 @@ class ClientViewIT {
                 core.advance(4000);
                 for (boolean tls : new boolean[] {false, true}) {
                     List<String> cli = new ArrayList<>(List.of(Programs.cli().toString(), "-h", server.host(), "-p"));
-                    cli.add(String.valueOf(tls ? server.tlsPort() : server.port()));
-                    cli.addAll(tls ? certificates.cliOptions() : List.of());
+                    cli.add(String.valueOf(tls ? server.port() : plainPort));
+                    cli.addAll(tls ? LiveServers.cliOptions(cluster) : List.of());
                     compare(core.state().forClient(tls, false), version, type, cli);
                 }
             }
@@ -66,7 +70,7 @@ class ClientViewIT {
     }
 
     /** Nobody connects to these addresses. */
-    private static void announce(ServerNode node, ServerVersion version) throws IOException {
+    private static void announce(TestNode node, ServerVersion version) {
         if (version.isValkey(9, 0)) {
             node.text("CONFIG", "SET", "cluster-announce-client-ipv4", "127.0.0.9");
             node.text("CONFIG", "SET", "cluster-announce-client-port", "7298");

@@ -19,7 +19,8 @@ import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespType;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.slot.HashTag;
-import java.io.IOException;
+import io.clusterwire.testkit.ClusterExtension;
+import io.clusterwire.testkit.TestNode;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -46,7 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SuppressWarnings("FutureReturnValueIgnored") // Later calls show the effect.
 class ClusterClientIT {
     @RegisterExtension
-    static final LiveCluster LIVE = new LiveCluster(3, 0);
+    static final ClusterExtension LIVE = LiveServers.extension(3, 0);
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -55,9 +56,8 @@ class ClusterClientIT {
 
     @BeforeEach
     void connect() {
-        address = "redis://" + LIVE.get().node(0).address();
+        address = LIVE.cluster().uris().get(0);
         other = ClusterClient.connect(address);
-        assertThat(other.call("FLUSHALL").join().text()).isEqualTo("OK");
     }
 
     @AfterEach
@@ -155,7 +155,7 @@ class ClusterClientIT {
     }
 
     @Test
-    void shouldInvalidateACache() throws IOException {
+    void shouldInvalidateACache() {
         Map<String, CompletableFuture<RespValue>> cache = new ConcurrentHashMap<>();
         ClientBuilder builder = ClusterClient.builder(address)
                 .options(ClientOptions.DEFAULT.withSetup("CLIENT", "TRACKING", "ON"))
@@ -177,16 +177,14 @@ class ClusterClientIT {
             assertThat(price.get().isNull()).isTrue();
             other.call("SET", "price", "7").join();
             Await.until("the new value", LIMIT, () -> price.get().equals(RespText.bulk("7")));
-            for (ServerNode node : LIVE.get().nodes()) {
-                node.killClients();
-            }
+            LIVE.cluster().nodes().forEach(TestNode::closeClients);
             Await.until("an empty cache", LIMIT, cache::isEmpty);
         }
     }
 
     @Test
     void shouldNotTakeAnElementForACancelledCall() {
-        ServerNode owner = LIVE.get().node(0);
+        TestNode owner = LIVE.cluster().node(0);
         String key = "{" + HashTag.forSlot(0) + "}";
         CompletableFuture<RespValue> pop = other.call("BLPOP", key, "0");
         Await.until(

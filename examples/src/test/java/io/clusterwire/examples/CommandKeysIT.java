@@ -6,6 +6,7 @@ import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.command.CommandCursor;
 import io.clusterwire.resp.command.CommandTable;
+import io.clusterwire.testkit.ClusterExtension;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class CommandKeysIT {
 
     @RegisterExtension
-    static final LiveCluster LIVE = new LiveCluster(1, 0);
+    static final ClusterExtension LIVE = LiveServers.extension(1, 0);
 
     private static final String NONE = "[]";
     private static final String BAD = "bad arguments";
@@ -56,10 +57,8 @@ class CommandKeysIT {
 
     @Test
     void serversFindTheSameKeys() throws IOException {
-        // Before, servers had no key specifications, and COMMAND GETKEYS was not exact.
-        LIVE.assumeRelease(7, 0);
         Random random = new Random(8);
-        try (Connection connection = LIVE.get().node(0).connect()) {
+        try (Connection connection = LiveServers.connect(LIVE.cluster().node(0))) {
             RespValue commands = connection.call("COMMAND");
             CommandCursor builtIn = new CommandCursor(CommandTable.builtIn());
             CommandCursor extended = new CommandCursor(CommandTable.builtIn().extendedBy(commands));

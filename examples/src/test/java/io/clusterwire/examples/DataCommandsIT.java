@@ -9,6 +9,7 @@ import io.clusterwire.resp.RespType;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespValueReader;
 import io.clusterwire.resp.RespWriter;
+import io.clusterwire.testkit.ClusterExtension;
 import io.clusterwire.testkit.internal.data.DataCommands;
 import io.clusterwire.testkit.internal.data.Entry;
 import io.clusterwire.testkit.internal.data.Keyspace;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Live
 class DataCommandsIT {
     @RegisterExtension
-    static final LiveCluster LIVE = new LiveCluster(1, 0);
+    static final ClusterExtension LIVE = LiveServers.extension(1, 0);
 
     private static final int COMMANDS = Integer.getInteger("data.commands", 30_000);
     private static final int BATCH = 100;
@@ -156,11 +157,10 @@ class DataCommandsIT {
 
     @Test
     void repliesAreThoseOfServerInBothProtocols() throws IOException {
-        LIVE.assumeRelease(7, 0);
-        commands.release(LIVE.get().node(0).version());
+        commands.release(LIVE.cluster().node(0).version());
         List<String> differences = new ArrayList<>();
         for (int protocol = 2; protocol <= 3; protocol++) {
-            try (Connection server = LIVE.get().node(0).connect()) {
+            try (Connection server = LiveServers.connect(LIVE.cluster().node(0))) {
                 server.hello(protocol);
                 server.call("FLUSHALL");
                 keyspace.clear();
@@ -188,7 +188,7 @@ class DataCommandsIT {
                 "ab".repeat(40),
                 "abcdefghijklmnopqrstuvwxyz0123456789".repeat(500) + random.nextLong(),
                 "x".repeat(100_000));
-        try (Connection server = LIVE.get().node(0).connect()) {
+        try (Connection server = LiveServers.connect(LIVE.cluster().node(0))) {
             for (String value : values) {
                 assertThat(server.text("SET", "k", value)).isEqualTo("OK");
                 RespText payload = (RespText) server.call("DUMP", "k");

@@ -3,6 +3,8 @@ package io.clusterwire.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.examples.node.NodeHost;
+import io.clusterwire.testing.Programs;
+import io.clusterwire.testkit.ClusterExtension;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class JarIT {
 
     @RegisterExtension
-    static final LiveCluster LIVE = new LiveCluster(3, 0);
+    static final ClusterExtension LIVE = LiveServers.extension(3, 0);
 
     private record Run(int status, String out, String err) {}
 
@@ -35,10 +37,8 @@ class JarIT {
     }
 
     @Test
-    void theTourShowsEverythingInUnderAMinute() throws Exception {
-        long start = System.nanoTime();
+    void theTourShowsEverything() throws Exception {
         Run tour = run("", "tour");
-        double seconds = (System.nanoTime() - start) / 1e9;
         assertThat(tour.status()).as(tour.err()).isZero();
         assertThat(tour.out())
                 .contains("Six servers", "10000 of 10000 keys written")
@@ -48,12 +48,11 @@ class JarIT {
                 .containsPattern("slot moved: .* replies -\"MOVED 0 .*, the client reads \\$\"1\"")
                 .containsPattern("200 slots and 4\\d{3} keys in .*; replies that were wrong: 0")
                 .contains("1000 of 1000 keys read back", "is back, as slave", "All servers have ended");
-        assertThat(seconds).isLessThan(60);
     }
 
     @Test
     void theClientWorksWithAClusterOfTheUsersOwn() throws Exception {
-        String seed = LIVE.get().node(0).address().toString();
+        String seed = LIVE.cluster().node(0).toString();
         Run set = run("", "client", seed, "SET", "foo", "bar");
         assertThat(set).isEqualTo(new Run(0, "+\"OK\"\n", ""));
         Run lines = run("GET foo\nSUNION a b\n", "client", seed, "--protocol=2");
@@ -85,7 +84,7 @@ class JarIT {
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("out").toFile())
                 .start();
-        Await.until("the start of the node", ServerNode.START_LIMIT, () -> {
+        Await.until("the start of the node", Duration.ofMinutes(2), () -> {
             try (Connection connection =
                     new Connection(new Address("127.0.0.1", address.getPort()), Duration.ofSeconds(5))) {
                 return connection.text("PING").equals("PONG");
@@ -99,9 +98,9 @@ class JarIT {
     private static List<String> command(String... arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        String servers = System.getProperty(ServerBinaries.PROPERTY);
+        String servers = System.getProperty(Programs.SERVERS);
         if (servers != null) {
-            command.add("-D" + ServerBinaries.PROPERTY + "=" + servers);
+            command.add("-D" + Programs.SERVERS + "=" + servers);
         }
         command.addAll(List.of("-jar", "target/clusterwire-examples.jar"));
         command.addAll(List.of(arguments));

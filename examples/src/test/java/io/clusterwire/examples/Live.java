@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.ClassTemplateInvocationContextProvider;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Marks a class of tests against real servers: it is run as often as the system property {@code live.repeat} says, each time anew. */
+/** Marks a class of tests against real servers: it is run as often as the system property {@code live.repeat} says. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ClassTemplate

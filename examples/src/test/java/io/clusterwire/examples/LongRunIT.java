@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterwire.examples.client.Clients;
 import io.clusterwire.examples.client.Disturbance;
 import io.clusterwire.examples.client.Laws;
-import java.io.IOException;
+import io.clusterwire.testkit.ClusterExtension;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @EnabledIfSystemProperty(named = "live.minutes", matches = "\\d+", disabledReason = "run it with .ci/long-run MINUTES")
 class LongRunIT {
     @RegisterExtension
-    static final LiveCluster LIVE = new LiveCluster(3, 1);
+    static final ClusterExtension LIVE = LiveServers.extension(3, 1);
 
     private static final int LONGEST_SECONDS = 15;
 
@@ -36,7 +36,7 @@ class LongRunIT {
         for (int number = 1; System.nanoTime() - start < limit.toNanos(); number++) {
             Disturbance disturbance = possible.get(random.nextInt(possible.size()));
             Laws.Result result =
-                    Laws.run(LIVE.get(), disturbance, Clients.CLUSTERWIRE, 1 + random.nextInt(LONGEST_SECONDS));
+                    Laws.run(LIVE.cluster(), disturbance, Clients.CLUSTERWIRE, 1 + random.nextInt(LONGEST_SECONDS));
             commands += result.commands();
             System.out.printf(
                     "%d s, %d %s: %s; %d commands so far (seed %d)%n",
@@ -51,11 +51,11 @@ class LongRunIT {
         assertThat(commands).isPositive();
     }
 
-    private static List<Disturbance> possible() throws IOException {
+    private static List<Disturbance> possible() {
         List<Disturbance> possible = new ArrayList<>();
         String chosen = System.getProperty("live.disturbance", "");
         for (Disturbance disturbance : Disturbance.values()) {
-            if ((chosen.isEmpty() || chosen.equals(disturbance.name())) && disturbance.isPossible(LIVE.get())) {
+            if ((chosen.isEmpty() || chosen.equals(disturbance.name())) && disturbance.isPossible(LIVE.cluster())) {
                 possible.add(disturbance);
             }
         }

@@ -7,24 +7,29 @@ import io.clusterwire.cli.nodes.NodesCommand;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
-import io.clusterwire.testing.Certificates;
 import io.clusterwire.testing.Programs;
+import io.clusterwire.testkit.ClusterBuilder;
+import io.clusterwire.testkit.TestCluster;
+import io.clusterwire.testkit.TestNode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.net.SocketFactory;
+import redis.clients.jedis.Jedis;
 
 /** A cluster with keys, and the path of the handbook: collect, check, run the script, collect again. */
 final class Operator implements AutoCloseable {
@@ -46,7 +51,8 @@ final class Operator implements AutoCloseable {
         exec sleep 600
         """;
 
-    final EmbeddedCluster cluster;
+    private final TestCluster cluster;
+    private final List<TestCluster> spares = new ArrayList<>();
     private final Path folder;
     private final boolean secure;
     private final String cli;
@@ -54,61 +60,90 @@ final class Operator implements AutoCloseable {
     private String dump = "";
     private int interruptions;
 
-    /** Starts a cluster; if {@code secure}, with TLS and a password. The settings are names and values. */
-    Operator(Path folder, int primaries, int replicas, boolean secure, String... more) throws IOException {
+    /** Starts a cluster; if {@code secure}, with TLS and a password. */
+    Operator(Path folder, ClusterBuilder builder, boolean secure) throws IOException {
         this.folder = folder;
         this.secure = secure;
         List<String> words =
                 new ArrayList<>(List.of("sh", "wrapper", Programs.cli().toString()));
-        Map<String, String> settings = new HashMap<>();
-        for (int i = 0; i < more.length; i += 2) {
-            settings.put(more[i], more[i + 1]);
-        }
+        Files.writeString(folder.resolve("wrapper"), WRAPPER);
+        cluster = (secure ? LiveServers.mutualTls(builder).password(PASSWORD) : builder).start();
         if (secure) {
-            Certificates certificates = Certificates.create(folder);
-            settings.putAll(certificates.serverSettings());
-            settings.put("requirepass", PASSWORD);
-            words.addAll(certificates.cliOptions());
+            words.addAll(LiveServers.cliOptions(cluster));
         }
         cli = "'" + String.join("' '", words) + "'";
-        Files.writeString(folder.resolve("wrapper"), WRAPPER);
-        cluster = EmbeddedCluster.start(primaries, replicas, settings);
         write(IntStream.range(0, 100).mapToObj(i -> "key:" + i));
     }
 
-    ServerNode node(int index) {
+    /** Returns a builder for servers with the usual bus ports and users. */
+    static ClusterBuilder servers(int primaries, int replicas) {
+        return LiveServers.direct(LiveServers.builder())
+                .primaries(primaries)
+                .replicas(replicas)
+                .waitLimit(LIMIT);
+    }
+
+    /** The same with one replica each, which starts no election by itself. */
+    static ClusterBuilder withoutElections(int primaries) {
+        return servers(primaries, 1).setting("cluster-replica-no-failover", "yes");
+    }
+
+    /** Starts a server that knows no other, without TLS and password. */
+    TestNode addSpare() {
+        TestCluster spare = servers(1, 0).unformed(1).start();
+        spares.add(spare);
+        return spare.node(0);
+    }
+
+    TestNode node(int index) {
         return cluster.node(index);
     }
 
     /** Writes keys, with one byte for each character, and waits for the replicas. */
     void write(Stream<String> names) throws IOException {
-        ClusterView view = node(0).view();
-        for (String name : names.toList()) {
-            byte[] key = name.getBytes(StandardCharsets.ISO_8859_1);
-            keys.add(key);
-            owner(view, key).ask(Command.of("SET".getBytes(StandardCharsets.US_ASCII), key, key)::writeTo);
-        }
+        List<byte[]> added =
+                names.map(name -> name.getBytes(StandardCharsets.ISO_8859_1)).toList();
+        keys.addAll(added);
+        atOwners(added, (owner, key) -> owner.set(key, key));
         awaitCopies();
     }
 
-    private ServerNode owner(ClusterView view, byte[] key) {
-        return withId(view.owner(SlotHash.slot(key)).orElseThrow().id());
+    /** Uses each key on a connection to its owner, which follows no redirection. */
+    private void atOwners(List<byte[]> some, BiConsumer<Jedis, byte[]> action) throws IOException {
+        ClusterView view = node(0).view();
+        Map<NodeId, List<byte[]>> owned = some.stream()
+                .collect(Collectors.groupingBy(
+                        key -> view.owner(SlotHash.slot(key)).orElseThrow().id()));
+        SocketFactory sockets = secure ? cluster.sslContext().getSocketFactory() : SocketFactory.getDefault();
+        for (Map.Entry<NodeId, List<byte[]>> share : owned.entrySet()) {
+            TestNode node = withId(share.getKey());
+            try (Socket socket = sockets.createSocket(node.host(), node.port());
+                    Jedis owner = new Jedis(() -> socket)) {
+                socket.setSoTimeout((int) LIMIT.toMillis());
+                if (secure) {
+                    owner.auth(PASSWORD);
+                }
+                share.getValue().forEach(key -> action.accept(owner, key));
+            }
+        }
     }
 
-    private ServerNode withId(NodeId id) {
+    private TestNode withId(NodeId id) {
         return living().stream()
                 .filter(node -> node.id().equals(id))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private List<ServerNode> living() {
-        return cluster.nodes().stream().filter(ServerNode::isAlive).toList();
+    private List<TestNode> living() {
+        return Stream.concat(cluster.nodes().stream(), spares.stream().map(spare -> spare.node(0)))
+                .filter(TestNode::isRunning)
+                .toList();
     }
 
     private void awaitCopies() {
-        for (ServerNode node : living()) {
-            Await.until("a copy at " + node, LIMIT, () -> {
+        for (TestNode node : living()) {
+            cluster.await("a copy at " + node, () -> {
                 NodeId primary = node.view().myself().orElseThrow().primaryId();
                 return primary == null
                         || node.info("db0").equals(withId(primary).info("db0"));
@@ -118,10 +153,9 @@ final class Operator implements AutoCloseable {
 
     /** Waits until every other running member lists a node with this flag. */
     void awaitFlag(NodeId id, String flag) {
-        for (ServerNode node : living()) {
-            Await.until(
+        for (TestNode node : living()) {
+            cluster.await(
                     flag + " at " + node,
-                    LIMIT,
                     () -> node.view().node(id).stream()
                             .allMatch(
                                     member -> member.isMyself() || member.hasFlag(flag) || member.hasFlag(flag + "?")));
@@ -141,9 +175,9 @@ final class Operator implements AutoCloseable {
     }
 
     /** Collects from the first node and these, and returns the report. */
-    String check(ServerNode... more) throws Exception {
+    String check(TestNode... more) throws Exception {
         String addresses = Stream.concat(Stream.of(node(0)), Stream.of(more))
-                .map(node -> " " + node.host() + ":" + (secure ? node.tlsPort() : node.port()))
+                .map(node -> " " + node)
                 .collect(Collectors.joining());
         dump = run(nodes("collect" + addresses));
         assertThat(nodes("check --format json")).contains("\"problems\":[]");
@@ -151,7 +185,7 @@ final class Operator implements AutoCloseable {
     }
 
     /** Collects until the report matches an expression, and returns it. */
-    String awaitReport(String expression, ServerNode... more) {
+    String awaitReport(String expression, TestNode... more) {
         Await.until(expression, LIMIT, () -> {
             String report = check(more);
             if (!Pattern.compile(expression, Pattern.DOTALL).matcher(report).find()) {
@@ -224,21 +258,19 @@ final class Operator implements AutoCloseable {
 
     /** Asserts that the running servers are one cluster with every key, and that a new report has no other warnings than these. */
     void assertWhole(String... warnings) throws IOException {
-        cluster.awaitAgreement();
+        cluster.await("agreement", () -> LiveServers.agree(living()));
         awaitReport("^(ok|degraded): (?!.*\n(error|warning) (?!(" + String.join("|", warnings) + ")\n))");
-        ClusterView view = node(0).view();
-        for (byte[] key : keys) {
-            assertThat(owner(view, key)
-                            .ask(Command.of("STRLEN".getBytes(StandardCharsets.US_ASCII), key)::writeTo)
-                            .longValue())
-                    .as(new String(key, StandardCharsets.ISO_8859_1))
-                    .isEqualTo(key.length);
-        }
+        atOwners(
+                keys,
+                (owner, key) -> assertThat(owner.get(key))
+                        .as(new String(key, StandardCharsets.ISO_8859_1))
+                        .isEqualTo(key));
         awaitCopies();
     }
 
     @Override
     public void close() {
+        spares.forEach(TestCluster::close);
         cluster.close();
     }
 }

@@ -9,11 +9,11 @@ import io.clusterwire.resp.RespText;
 import io.clusterwire.slot.HashTag;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
+import io.clusterwire.testkit.ClusterExtension;
+import io.clusterwire.testkit.TestNode;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
@@ -30,26 +30,21 @@ import redis.clients.jedis.util.JedisClusterCRC16;
 class PeersIT {
 
     @RegisterExtension
-    static final LiveCluster LIVE = new LiveCluster(3, 1);
+    static final ClusterExtension LIVE = LiveServers.extension(3, 1);
 
     private static final int KEYS = 500;
 
     @Test
     @NeedsNetty42
-    void othersReadTheSameAndAgreeOnSlotsAndOwners() throws IOException {
-        ServerNode seed = LIVE.get().node(0);
+    void othersReadTheSameAndAgreeOnSlotsAndOwners() {
+        TestNode seed = LIVE.cluster().node(0);
         // Not only the even shares that a new cluster has.
-        SlotSet moved = SlotSet.parse("1-3 500 5000");
-        try (Reshard reshard = new Reshard(seed.address(), (slot, step, keys) -> {})) {
-            reshard.run(List.of(new Reshard.Move(
-                    moved, LIVE.get().node(0).id(), LIVE.get().node(2).id())));
-        }
-        LIVE.get().awaitAgreement();
+        LIVE.cluster().moveSlots(SlotSet.parse("1-3 500 5000"), LIVE.cluster().node(2));
         HostAndPort jedisSeed = new HostAndPort(seed.host(), seed.port());
         io.lettuce.core.cluster.RedisClusterClient lettuce =
                 io.lettuce.core.cluster.RedisClusterClient.create(RedisURI.create(seed.host(), seed.port()));
         ClusterView view = seed.view();
-        try (BlockingClient ours = BlockingClient.connect(seed.address().toSocketAddress());
+        try (BlockingClient ours = BlockingClient.connect(seed.address());
                 RedisClusterClient jedis = RedisClusterClient.create(jedisSeed);
                 ClusterConnectionProvider jedisTable = new ClusterConnectionProvider(
                         Set.of(jedisSeed), DefaultJedisClientConfig.builder().build());

@@ -3,6 +3,7 @@ package io.clusterwire.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.slot.HashTag;
+import io.clusterwire.testkit.TestNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -34,7 +35,7 @@ class PlanScriptIT {
     @ValueSource(booleans = {false, true})
     void everyKeyArrivesAlthoughTheScriptIsKilledAfterEachChange(boolean keyByKey) throws Exception {
         try (Operator operator =
-                new Operator(folder, 3, keyByKey ? 0 : 1, keyByKey, "cluster-replica-no-failover", "yes")) {
+                new Operator(folder, Operator.withoutElections(3).replicas(keyByKey ? 0 : 1), keyByKey)) {
             operator.write(Stream.of(0, 5461)
                     .flatMap(slot -> STARTS.stream().map(start -> start + "{" + HashTag.forSlot(slot) + "}")));
             operator.write(IntStream.range(0, 250).mapToObj(i -> "{" + HashTag.forSlot(0) + "}" + i));
@@ -45,27 +46,25 @@ class PlanScriptIT {
             operator.runInterrupted((keyByKey ? "KEY_BY_KEY=1\n" : "") + script);
 
             operator.assertWhole("no-replica");
-            assertThat(operator.node(2).view().myself().orElseThrow().slots().toString(","))
-                    .isEqualTo("0,5461,10922-16383");
+            assertThat(operator.node(2).slots().toString(",")).isEqualTo("0,5461,10922-16383");
         }
     }
 
     @Test
     void aPrimaryThatGivesAwayItsLastSlotKeepsNoMark() throws Exception {
-        try (Operator operator = new Operator(folder, 1, 0, false)) {
+        try (Operator operator = new Operator(folder, Operator.servers(1, 0), false)) {
             operator.write(Stream.of("{" + HashTag.forSlot(0) + "}"));
-            operator.cluster
-                    .addNode()
+            List<TestNode> targets = List.of(operator.addSpare(), operator.node(0));
+            targets.get(0)
                     .text(
                             "CLUSTER",
                             "MEET",
                             operator.node(0).host(),
                             "" + operator.node(0).port());
-            for (int to : new int[] {1, 0}) {
+            for (TestNode to : targets) {
                 operator.assertWhole("no-replica");
-                operator.runInterrupted("KEY_BY_KEY=1\n"
-                        + operator.nodes("plan --slots 1 --format commands --to "
-                                + operator.node(to).id()));
+                operator.runInterrupted(
+                        "KEY_BY_KEY=1\n" + operator.nodes("plan --slots 1 --format commands --to " + to.id()));
             }
             operator.assertWhole();
         }

@@ -8,6 +8,8 @@ import io.clusterwire.examples.proxy.ClusterProxy;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.slot.HashTag;
 import io.clusterwire.slot.SlotSet;
+import io.clusterwire.testkit.TestCluster;
+import io.clusterwire.testkit.TestNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -21,9 +23,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Response;
@@ -33,8 +36,8 @@ import redis.clients.jedis.exceptions.JedisDataException;
 @Live
 class ProxyIT {
 
-    @RegisterExtension
-    static final LiveCluster LIVE = new LiveCluster(3, 0);
+    @AutoClose
+    private static TestCluster cluster;
 
     /** Longer than the proxy tries a command. */
     private static final int TIMEOUT_MILLIS = 30_000;
@@ -42,9 +45,14 @@ class ProxyIT {
     private ClusterProxy proxy;
     private Jedis client;
 
+    @BeforeAll
+    static void start() {
+        cluster = LiveServers.builder().replicas(0).start();
+    }
+
     @BeforeEach
     void connect() throws IOException {
-        proxy = new ClusterProxy(0, List.of(LIVE.get().node(0).address()));
+        proxy = new ClusterProxy(0, List.of(LiveServers.address(cluster.node(0))));
         client = new Jedis("127.0.0.1", proxy.port(), TIMEOUT_MILLIS);
         client.flushAll();
     }
@@ -98,11 +106,9 @@ class ProxyIT {
     }
 
     @Test
-    void aReadSurvivesALostConnection() throws IOException {
+    void aReadSurvivesALostConnection() {
         client.set("key", "value");
-        for (ServerNode node : LIVE.get().nodes()) {
-            node.killClients();
-        }
+        cluster.nodes().forEach(TestNode::closeClients);
         assertThat(client.get("key")).isEqualTo("value");
     }
 
@@ -150,13 +156,13 @@ class ProxyIT {
     @Test
     void slotsMayMoveMeanwhile() throws Exception {
         SlotSet slots = SlotSet.parse("0-19");
-        ServerNode from = LIVE.get().node(0);
-        ServerNode to = LIVE.get().node(1);
+        TestNode from = cluster.node(0);
+        TestNode to = cluster.node(1);
         AtomicBoolean moved = new AtomicBoolean();
         ExecutorService thread = Executors.newSingleThreadExecutor();
         try {
             Future<Integer> rounds = thread.submit(() -> count(slots, moved));
-            try (Reshard reshard = new Reshard(from.address(), (slot, step, keys) -> {})) {
+            try (Reshard reshard = new Reshard(LiveServers.address(from), (slot, step, keys) -> {})) {
                 reshard.run(List.of(new Reshard.Move(slots, from.id(), to.id())));
             } finally {
                 moved.set(true);

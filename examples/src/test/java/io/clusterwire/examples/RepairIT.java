@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.slot.HashTag;
 import io.clusterwire.slot.NodeId;
+import io.clusterwire.testkit.ClusterBuilder;
+import io.clusterwire.testkit.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -18,24 +21,24 @@ import org.junit.jupiter.api.io.TempDir;
 /** Breaks clusters and repairs them as the handbook says. Scripts are killed after each change and run again; then every key must be there. */
 @Tag("long")
 class RepairIT {
-    private static final String[] NO_ELECTIONS = {"cluster-replica-no-failover", "yes"};
     private static final String OUTAGE = "--allow=outage";
     private static final String DATA_LOSS = "--allow=data-loss";
 
     @TempDir
     private Path folder;
 
-    private static void loseNodesConf(Operator operator, ServerNode node) throws IOException {
+    private static void loseNodesConf(Operator operator, TestNode node) throws IOException {
         NodeId former = node.id();
+        Path nodesConf = LiveServers.folder(node).resolve("nodes.conf");
         node.kill();
-        Files.delete(node.nodesConf());
+        Files.delete(nodesConf);
         node.start();
         operator.awaitFlag(former, "noaddr");
     }
 
     @Test
     void aPrimaryAndThenAReplicaLoseTheirNodesConfBehindTlsAndAPassword() throws Exception {
-        try (Operator operator = new Operator(folder, 3, 1, true, NO_ELECTIONS)) {
+        try (Operator operator = new Operator(folder, Operator.withoutElections(3), true)) {
             operator.node(1).text("SAVE");
             loseNodesConf(operator, operator.node(1));
             assertThat(operator.awaitReport("stray-node", operator.node(1)))
@@ -55,7 +58,7 @@ class RepairIT {
 
     @Test
     void aPrimaryWithoutReplicaLosesItsNodesConf() throws Exception {
-        try (Operator operator = new Operator(folder, 3, 0, false)) {
+        try (Operator operator = new Operator(folder, Operator.servers(3, 0), false)) {
             operator.node(1).text("SAVE");
             loseNodesConf(operator, operator.node(1));
             operator.awaitReport("stray-node", operator.node(1));
@@ -63,14 +66,14 @@ class RepairIT {
             operator.assertWhole("no-replica");
 
             // It returns at another address, as a pod does.
-            ServerNode moved = operator.cluster.addNode();
+            TestNode moved = operator.addSpare();
+            Path from = LiveServers.folder(operator.node(2));
+            Path to = LiveServers.folder(moved);
             moved.kill();
-            Files.delete(moved.nodesConf());
+            Files.delete(to.resolve("nodes.conf"));
             operator.node(2).text("SAVE");
             operator.node(2).kill();
-            Files.copy(
-                    operator.node(2).log().resolveSibling("dump.rdb"),
-                    moved.log().resolveSibling("dump.rdb"));
+            Files.copy(from.resolve("dump.rdb"), to.resolve("dump.rdb"));
             moved.start();
             operator.awaitFlag(operator.node(2).id(), "fail");
             operator.awaitReport("stray-node", moved);
@@ -81,7 +84,7 @@ class RepairIT {
 
     @Test
     void aLostQuorumIsRestoredAndThenTheOtherPrimaryIsReplacedByVote() throws Exception {
-        try (Operator operator = new Operator(folder, 3, 1, false, NO_ELECTIONS)) {
+        try (Operator operator = new Operator(folder, Operator.withoutElections(3), false)) {
             operator.node(1).kill();
             operator.node(2).kill();
             operator.awaitFlag(operator.node(1).id(), "fail");
@@ -101,7 +104,7 @@ class RepairIT {
 
     @Test
     void slotsOfAForgottenPrimaryAreTakenOverByItsReplica() throws Exception {
-        try (Operator operator = new Operator(folder, 3, 1, false, NO_ELECTIONS)) {
+        try (Operator operator = new Operator(folder, Operator.withoutElections(3), false)) {
             NodeId gone = operator.node(1).id();
             operator.node(1).kill();
             operator.awaitFlag(gone, "fail");
@@ -116,7 +119,7 @@ class RepairIT {
 
     @Test
     void slotsWithoutAnOwnerGoToTheKeysAndANewNodeBecomesAReplica() throws Exception {
-        try (Operator operator = new Operator(folder, 3, 0, false)) {
+        try (Operator operator = new Operator(folder, Operator.servers(3, 0), false)) {
             operator.node(1).text("CLUSTER", "DELSLOTSRANGE", "6000", "8000");
             operator.awaitReport("uncovered-slots");
             operator.repair(DATA_LOSS);
@@ -127,7 +130,7 @@ class RepairIT {
             operator.repair(DATA_LOSS);
             operator.assertWhole("no-replica");
 
-            ServerNode spare = operator.cluster.addNode();
+            TestNode spare = operator.addSpare();
             operator.awaitReport("member-missing", spare);
             operator.repair(DATA_LOSS);
             operator.assertWhole("no-replica");
@@ -137,15 +140,15 @@ class RepairIT {
         }
     }
 
-    private static void setSlot(ServerNode at, int slot, String state, ServerNode other) throws IOException {
+    private static void setSlot(TestNode at, int slot, String state, TestNode other) {
         at.text("CLUSTER", "SETSLOT", "" + slot, state, other.id().toString());
     }
 
     @Test
     void interruptedMovesAreFinishedWhereverTheKeysAre() throws Exception {
-        try (Operator operator = new Operator(folder, 2, 1, false, NO_ELECTIONS)) {
-            ServerNode source = operator.node(0);
-            ServerNode target = operator.node(1);
+        try (Operator operator = new Operator(folder, Operator.withoutElections(2), false)) {
+            TestNode source = operator.node(0);
+            TestNode target = operator.node(1);
             for (int slot = 0; slot < 3; slot++) { // none, half and all of the keys have moved
                 String tag = "{" + HashTag.forSlot(slot) + "}";
                 operator.write(IntStream.range(0, 24).mapToObj(i -> tag + i));
@@ -165,16 +168,17 @@ class RepairIT {
             operator.awaitReport("^(?!.*Slots? [02] ).*Slot 1 ");
             operator.repair(OUTAGE);
             operator.assertWhole();
-            assertThat(target.view().myself().orElseThrow().slots().toString(","))
-                    .isEqualTo("1-4,8192-16383");
+            assertThat(target.slots().toString(",")).isEqualTo("1-4,8192-16383");
         }
     }
 
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
     void spreadShardsAndVotesSurviveTheLossOfAHost() throws Exception {
-        try (Operator operator = new Operator(
-                folder, 3, 1, false, "bind", "127.0.0.1 127.0.0.2 127.0.0.3", "cluster-node-timeout", "5000")) {
+        ClusterBuilder servers = Operator.servers(3, 1)
+                .setting("bind", "127.0.0.1 127.0.0.2 127.0.0.3")
+                .nodeTimeout(Duration.ofSeconds(5));
+        try (Operator operator = new Operator(folder, servers, false)) {
             int[] hosts = {1, 2, 2, 1, 3, 3};
             for (int i = 0; i < hosts.length; i++) {
                 operator.node(i).text("CONFIG", "SET", "cluster-announce-ip", "127.0.0." + hosts[i]);
@@ -201,12 +205,13 @@ class RepairIT {
 
     @Test
     void aReplicaWithoutLinkAndAFrozenNodeAreReported() throws Exception {
-        try (Operator operator = new Operator(folder, 1, 1, false, "cluster-node-timeout", "60000")) {
+        try (Operator operator =
+                new Operator(folder, Operator.servers(1, 1).nodeTimeout(Duration.ofMinutes(1)), false)) {
             operator.node(1).text("CONFIG", "SET", "masterauth", "wrong");
-            operator.node(0).ask(Command.of("CLIENT", "KILL", "TYPE", "replica")::writeTo);
+            operator.node(0).text("CLIENT", "KILL", "TYPE", "replica");
             assertThat(operator.awaitReport("replica-not-synced")).startsWith("degraded");
 
-            operator.node(1).stop();
+            operator.node(1).freeze();
             assertThat(operator.check())
                     .startsWith("degraded")
                     .contains(operator.node(1).port() + ": no reply within 5 s");

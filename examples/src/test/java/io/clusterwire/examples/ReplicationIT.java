@@ -8,6 +8,7 @@ import io.clusterwire.resp.RespRequestReader;
 import io.clusterwire.resp.RespScalar;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespWriter;
+import io.clusterwire.testing.Programs;
 import io.clusterwire.testkit.internal.data.DataCommands;
 import io.clusterwire.testkit.internal.data.Entry;
 import io.clusterwire.testkit.internal.data.Keyspace;
@@ -70,8 +71,7 @@ class ReplicationIT {
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
         }
-        List<String> command =
-                new ArrayList<>(List.of(ServerBinaries.find(folder).of(0).toString()));
+        List<String> command = new ArrayList<>(List.of(Programs.server().toString()));
         command.addAll(List.of("--port", Integer.toString(port), "--save", "", "--dir", folder.toString()));
         command.addAll(List.of(options));
         processes.add(new ProcessBuilder(command)

@@ -9,6 +9,7 @@ import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.command.CommandTable;
+import io.clusterwire.testkit.ClusterExtension;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Live
 class ResendRuleIT {
     @RegisterExtension
-    static final LiveCluster LIVE = new LiveCluster(1, 0);
+    static final ClusterExtension LIVE = LiveServers.extension(1, 0);
 
     /** Words with @ are keys; @n is missing. */
     private static final List<String> DATA = List.of(
@@ -85,7 +86,7 @@ class ResendRuleIT {
     void shouldRepeatOnlyWhatASecondExecutionLeavesTheSame() throws IOException {
         List<String> wrong = new ArrayList<>();
         Set<String> tried = new HashSet<>();
-        try (Connection server = LIVE.get().node(0).connect()) {
+        try (Connection server = LiveServers.connect(LIVE.cluster().node(0))) {
             run(server, DATA);
             dump = ((RespText) run(server, List.of("DUMP @k")).get(0)).toByteArray();
             for (String command : COMMANDS.lines().flatMap(ResendRuleIT::expand).toList()) {

@@ -6,13 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterwire.examples.Reshard.Step;
 import io.clusterwire.examples.client.BlockingClient;
 import io.clusterwire.nodes.ClusterNode;
-import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.resp.RespScalar;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.slot.HashTag;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotRange;
 import io.clusterwire.slot.SlotSet;
+import io.clusterwire.testkit.TestCluster;
+import io.clusterwire.testkit.TestNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -26,18 +27,24 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@Live
+/** The tests share a cluster, and each moves other slots. */
 class ReshardIT {
 
-    @RegisterExtension
-    static final LiveCluster LIVE = new LiveCluster(3, 0);
+    @AutoClose
+    private static TestCluster cluster;
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
+
+    @BeforeAll
+    static void start() {
+        cluster = LiveServers.builder().replicas(0).start();
+    }
 
     /** Two clients count up keys of the moving slots, and would notice any step that is lost, or done twice, or an old value. */
     @Test
@@ -51,7 +58,7 @@ class ReshardIT {
                 String name = "client" + i;
                 counted.add(threads.submit(() -> count(name, slots, moved)));
             }
-            move(slots, LIVE.get().node(0), LIVE.get().node(1), (slot, step, keys) -> {});
+            move(slots, cluster.node(0), cluster.node(1), (slot, step, keys) -> {});
             moved.set(true);
             for (Future<Long> asked : counted) {
                 assertThat(asked.get(LIMIT.toSeconds(), TimeUnit.SECONDS)).isPositive();
@@ -61,15 +68,15 @@ class ReshardIT {
             assertThat(threads.awaitTermination(LIMIT.toSeconds(), TimeUnit.SECONDS))
                     .isTrue();
         }
-        assertMoved(slots, LIVE.get().node(0), LIVE.get().node(1));
+        assertMoved(slots, cluster.node(0), cluster.node(1));
     }
 
     @ParameterizedTest
     @EnumSource(Step.class)
     void itMayEndAfterAnyStepAndIsResumed(Step last) throws IOException {
         int slot = 100 + List.of(Step.values()).indexOf(last);
-        ServerNode from = LIVE.get().node(0);
-        ServerNode to = LIVE.get().node(2);
+        TestNode from = cluster.node(0);
+        TestNode to = cluster.node(2);
         try (BlockingClient client = client()) {
             fill(client, slot, 250);
             Reshard.Progress crash = (moving, step, keys) -> {
@@ -100,10 +107,10 @@ class ReshardIT {
     @Test
     void ofTwoCopiesTheOneAtTheSourceIsTaken() throws IOException {
         int slot = 120;
-        ServerNode from = LIVE.get().node(0);
-        ServerNode to = LIVE.get().node(2);
+        TestNode from = cluster.node(0);
+        TestNode to = cluster.node(2);
         try (BlockingClient client = client();
-                Connection target = to.connect()) {
+                Connection target = LiveServers.connect(to)) {
             client.call("SET", key(slot, 1), "new");
             to.text(
                     "CLUSTER",
@@ -123,8 +130,8 @@ class ReshardIT {
     @Test
     void aKilledProcessIsResumed() throws Exception {
         SlotSet slots = SlotSet.ofRange(200, 599);
-        ServerNode from = LIVE.get().node(0);
-        ServerNode to = LIVE.get().node(1);
+        TestNode from = cluster.node(0);
+        TestNode to = cluster.node(1);
         try (BlockingClient client = client()) {
             for (SlotRange range : slots.ranges()) {
                 for (int slot = range.first(); slot <= range.last(); slot++) {
@@ -137,12 +144,12 @@ class ReshardIT {
                     System.getProperty("java.class.path"),
                     Main.class.getName(),
                     "reshard",
-                    from.address().toString(),
+                    from.toString(),
                     "--from=" + from.id(),
                     "--to=" + to.id(),
                     "--slots=" + slots);
             killAfter(reshard, "slot 210");
-            SlotSet atTarget = myself(to).slots().intersect(slots);
+            SlotSet atTarget = to.slots().intersect(slots);
             assertThat(atTarget.size()).isBetween(10, 399);
 
             Process again =
@@ -158,18 +165,17 @@ class ReshardIT {
 
     @Test
     void aSlotOfAThirdNodeIsRefused() {
-        assertThatThrownBy(() ->
-                        move(SlotSet.of(16_000), LIVE.get().node(0), LIVE.get().node(1), (slot, step, keys) -> {}))
+        assertThatThrownBy(() -> move(SlotSet.of(16_000), cluster.node(0), cluster.node(1), (slot, step, keys) -> {}))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("slot 16000 is owned by neither");
     }
 
     @Test
     void aTargetThatIsNoMemberIsRefused() {
-        ServerNode from = LIVE.get().node(0);
+        TestNode from = cluster.node(0);
         Reshard.Move move = new Reshard.Move(SlotSet.of(1), from.id(), NodeId.parse("0".repeat(40)));
         assertThatThrownBy(() -> {
-                    try (Reshard reshard = new Reshard(from.address(), (slot, step, keys) -> {})) {
+                    try (Reshard reshard = new Reshard(LiveServers.address(from), (slot, step, keys) -> {})) {
                         reshard.run(List.of(move));
                     }
                 })
@@ -229,39 +235,29 @@ class ReshardIT {
         return "{" + HashTag.forSlot(slot) + "}key:" + index;
     }
 
-    private static void move(SlotSet slots, ServerNode from, ServerNode to, Reshard.Progress progress)
-            throws IOException {
-        try (Reshard reshard = new Reshard(from.address(), progress)) {
+    private static void move(SlotSet slots, TestNode from, TestNode to, Reshard.Progress progress) throws IOException {
+        try (Reshard reshard = new Reshard(LiveServers.address(from), progress)) {
             reshard.run(List.of(new Reshard.Move(slots, from.id(), to.id())));
         }
     }
 
-    private static void assertMoved(SlotSet slots, ServerNode from, ServerNode to) throws IOException {
-        for (ServerNode node : LIVE.get().nodes()) {
-            ClusterNode myself = myself(node);
+    private static void assertMoved(SlotSet slots, TestNode from, TestNode to) {
+        for (TestNode node : cluster.nodes()) {
+            ClusterNode myself = node.view().myself().orElseThrow();
             assertThat(myself.migrating()).isEmpty();
             assertThat(myself.importing()).isEmpty();
-            Await.until(
+            cluster.await(
                     "all to agree",
-                    LIMIT,
-                    () -> view(node).node(to.id()).orElseThrow().slots().containsAll(slots));
+                    () -> node.view().node(to.id()).orElseThrow().slots().containsAll(slots));
         }
-        assertThat(myself(from).slots().intersects(slots)).isFalse();
+        assertThat(from.slots().intersects(slots)).isFalse();
         for (int slot = slots.nextSet(0); slot < 16_384; slot = slots.nextSet(slot + 1)) {
-            assertThat(from.ask(Command.of("CLUSTER", "COUNTKEYSINSLOT", String.valueOf(slot))::writeTo))
+            assertThat(from.call("CLUSTER", "COUNTKEYSINSLOT", String.valueOf(slot)))
                     .isEqualTo(RespScalar.of(0));
         }
     }
 
-    private static ClusterNode myself(ServerNode node) throws IOException {
-        return view(node).myself().orElseThrow();
-    }
-
-    private static ClusterView view(ServerNode node) throws IOException {
-        return node.view();
-    }
-
     private static BlockingClient client() {
-        return BlockingClient.connect(LIVE.get().node(0).address().toSocketAddress());
+        return BlockingClient.connect(cluster.node(0).address());
     }
 }

@@ -11,7 +11,8 @@ import io.clusterwire.examples.client.Laws;
 import io.clusterwire.netty.client.ClientBuilder;
 import io.clusterwire.netty.client.ClusterClient;
 import io.clusterwire.netty.client.Credentials;
-import io.clusterwire.testing.Certificates;
+import io.clusterwire.testkit.TestCluster;
+import io.clusterwire.testkit.TestNode;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.File;
@@ -19,11 +20,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLException;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,32 +33,27 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The laws of {@link ClientLawsIT} through TLS with a client certificate, while the password changes. */
 @Timeout(300)
 class SecureClientIT {
-    private static Certificates certificates;
     private static Path users;
-    private static EmbeddedCluster cluster;
+
+    @AutoClose
+    private static TestCluster cluster;
+
     private static final AtomicInteger GENERATION = new AtomicInteger();
 
     private final AtomicInteger supplied = new AtomicInteger();
 
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
-        certificates = Certificates.create(folder);
-        users = Files.createFile(folder.resolve("users.acl"));
-        Map<String, String> settings = new HashMap<>(certificates.serverSettings());
-        // The disturbances use the plain ports, also for MIGRATE.
-        settings.putAll(Map.of("tls-cluster", "no", "tls-replication", "no", "aclfile", users.toString()));
-        cluster = EmbeddedCluster.start(3, 1, settings);
+        users = Files.createFile(folder.resolve("users.conf"));
+        // With an aclfile, the kit could not isolate a node.
+        cluster = LiveServers.mutualTls(LiveServers.builder())
+                .setting("include", "'" + users + "'")
+                .start();
         assumeTrue(
                 cluster.node(0).version().isAtLeast(7, 2, 0),
                 "release 7.2, which reports the port that suits each client");
+        LiveServers.addPlainPorts(cluster);
         accept(GENERATION.get());
-    }
-
-    @AfterAll
-    static void stop() {
-        if (cluster != null) {
-            cluster.close();
-        }
     }
 
     @ParameterizedTest
@@ -73,7 +67,7 @@ class SecureClientIT {
                             cluster,
                             disturbance,
                             "TLS",
-                            plain -> Clients.of(client::call, () -> {}),
+                            seed -> Clients.of(client::call, () -> {}),
                             Integer.getInteger("live.seconds", 1))
                     .assertLawful(disturbance);
         }
@@ -89,7 +83,7 @@ class SecureClientIT {
                     .hasMessageNotContaining("revoked");
         }
         builder.tls(SslContextBuilder.forClient()
-                .trustManager(certificates.certificate().toFile())
+                .trustManager(cluster.certificate().toFile())
                 .build());
         try (ClusterClient client = builder.connect()) {
             assertThatThrownBy(client.ready()::join).hasMessageContaining("certificate");
@@ -97,10 +91,10 @@ class SecureClientIT {
     }
 
     private ClientBuilder builder(Duration interval) throws SSLException {
-        String address = "rediss://localhost:" + cluster.node(1).tlsPort();
-        File authority = certificates.certificate().toFile();
-        File certificate = certificates.certificate().toFile();
-        File key = certificates.key().toFile();
+        String address = "rediss://localhost:" + cluster.node(1).port();
+        File authority = cluster.certificate().toFile();
+        File certificate = cluster.certificate().toFile();
+        File key = cluster.privateKey().toFile();
         SslContext tls = SslContextBuilder.forClient()
                 .trustManager(authority)
                 .keyManager(certificate, key)
@@ -133,7 +127,7 @@ class SecureClientIT {
         }
         // For nodes that restart.
         Files.writeString(users, "user " + rules + "\n");
-        for (ServerNode node : cluster.nodes()) {
+        for (TestNode node : cluster.nodes()) {
             node.text(("ACL SETUSER " + rules).split(" ", -1));
         }
     }

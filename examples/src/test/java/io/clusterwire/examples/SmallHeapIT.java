@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterwire.examples.proxy.ClusterProxy;
 import io.clusterwire.netty.client.ClusterClient;
+import io.clusterwire.testkit.ClusterExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Live
 class SmallHeapIT {
     @RegisterExtension
-    static final LiveCluster LIVE = new LiveCluster(1, 0);
+    static final ClusterExtension LIVE = LiveServers.extension(1, 0);
 
     @Test
     void shouldFailOnlyTheCallsWhoseRepliesDoNotFit(@TempDir Path folder) throws Exception {
@@ -32,7 +33,7 @@ class SmallHeapIT {
                         "-cp",
                         System.getProperty("java.class.path"),
                         User.class.getName(),
-                        LIVE.get().node(0).address().toString())
+                        LIVE.cluster().node(0).toString())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();

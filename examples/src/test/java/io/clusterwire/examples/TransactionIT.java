@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterwire.examples.node.LocalCluster;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.resp.RespValue;
+import io.clusterwire.testkit.TestCluster;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -12,16 +13,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends the same transactions, passwords and settings to a server and to a Java node, and compares all replies. */
 @Live
 class TransactionIT {
-    @RegisterExtension
-    static final LiveCluster LIVE = new LiveCluster(1, 0);
+    @AutoClose
+    private static TestCluster cluster;
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final int COMMANDS = 2000;
@@ -52,7 +53,8 @@ class TransactionIT {
 
     @BeforeAll
     static void start() throws IOException {
-        local = LocalCluster.start(1, 0, NodeOptions.of(LIVE.get().node(0).version()));
+        cluster = LiveServers.builder().primaries(1).replicas(0).start();
+        local = LocalCluster.start(1, 0, NodeOptions.of(cluster.node(0).version()));
     }
 
     @AfterAll
@@ -66,7 +68,7 @@ class TransactionIT {
         private final Connection node;
 
         Pair(int protocol) throws IOException {
-            server = LIVE.get().node(0).connect();
+            server = LiveServers.connect(cluster.node(0));
             InetSocketAddress address = local.addresses().get(0);
             node = new Connection(new Address(address.getHostString(), address.getPort()), LIMIT);
             if (protocol == 3) {

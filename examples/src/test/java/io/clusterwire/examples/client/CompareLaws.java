@@ -1,6 +1,7 @@
 package io.clusterwire.examples.client;
 
-import io.clusterwire.examples.EmbeddedCluster;
+import io.clusterwire.examples.LiveServers;
+import io.clusterwire.testkit.TestCluster;
 import java.util.Arrays;
 import java.util.List;
 
@@ -25,7 +26,7 @@ final class CompareLaws {
     }
 
     private static void compare(Disturbance disturbance, Clients kind, int seconds) throws Exception {
-        try (EmbeddedCluster cluster = EmbeddedCluster.start(3, 1)) {
+        try (TestCluster cluster = LiveServers.builder().start()) {
             if (disturbance.isPossible(cluster)) {
                 print(disturbance, kind, Laws.run(cluster, disturbance, kind, seconds));
             }

@@ -1,38 +1,35 @@
 package io.clusterwire.examples.client;
 
-import io.clusterwire.examples.Await;
-import io.clusterwire.examples.Connection;
-import io.clusterwire.examples.EmbeddedCluster;
-import io.clusterwire.examples.Reshard;
-import io.clusterwire.examples.ServerNode;
+import io.clusterwire.examples.LiveServers;
 import io.clusterwire.slot.SlotSet;
-import java.io.IOException;
+import io.clusterwire.testing.Programs;
+import io.clusterwire.testkit.TestCluster;
+import io.clusterwire.testkit.TestNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /** What can happen to a cluster of three primaries with one replica each while clients use it. */
 public enum Disturbance {
     /** Slots move key by key, there and back. */
     RESHARD(true, true) {
         @Override
-        void run(EmbeddedCluster cluster) throws IOException {
-            ServerNode from = cluster.node(0);
-            ServerNode to = cluster.node(1);
+        void run(TestCluster cluster) {
+            TestNode from = cluster.node(0);
+            TestNode to = cluster.node(1);
             move(cluster, from, to);
             move(cluster, to, from);
         }
 
         /** On a slow machine, a replica may take over unasked, and servers refuse MIGRATE until all agree. Then the move goes on. */
-        private void move(EmbeddedCluster cluster, ServerNode from, ServerNode to) {
-            Await.until("the move of slots to " + to, LIMIT, () -> {
+        private void move(TestCluster cluster, TestNode from, TestNode to) {
+            cluster.await("the move of slots to " + to, () -> {
                 awaitPrimary(cluster, from);
                 awaitPrimary(cluster, to);
-                try (Reshard reshard = new Reshard(from.address(), (slot, step, keys) -> {})) {
-                    reshard.run(List.of(new Reshard.Move(MOVED, from.id(), to.id())));
-                }
+                cluster.moveSlots(MOVED, to);
                 return true;
             });
         }
@@ -40,17 +37,17 @@ public enum Disturbance {
     /** Slots move at once with all their keys, there and back: Valkey 9. */
     ATOMIC_MIGRATION(true, true) {
         @Override
-        public boolean isPossible(EmbeddedCluster cluster) throws IOException {
+        public boolean isPossible(TestCluster cluster) {
             return cluster.node(0).version().isValkey(9, 0);
         }
 
         @Override
-        void run(EmbeddedCluster cluster) throws IOException {
-            migrate(cluster.node(0), cluster.node(1));
-            migrate(cluster.node(1), cluster.node(0));
+        void run(TestCluster cluster) {
+            migrate(cluster, cluster.node(0), cluster.node(1));
+            migrate(cluster, cluster.node(1), cluster.node(0));
         }
 
-        private void migrate(ServerNode from, ServerNode to) throws IOException {
+        private void migrate(TestCluster cluster, TestNode from, TestNode to) {
             from.text(
                     "CLUSTER",
                     "MIGRATESLOTS",
@@ -59,9 +56,8 @@ public enum Disturbance {
                     "999",
                     "NODE",
                     to.id().toString());
-            Await.until(
+            cluster.await(
                     "the migration to " + to,
-                    LIMIT,
                     () -> from.view().node(to.id()).orElseThrow().slots().contains(0));
         }
     },
@@ -72,12 +68,10 @@ public enum Disturbance {
          * epoch, and discards them when it is demoted. That is no planned failover.
          */
         @Override
-        boolean isReady(EmbeddedCluster cluster) throws IOException {
-            for (ServerNode node : List.of(cluster.node(1), cluster.node(4))) {
+        boolean isReady(TestCluster cluster) {
+            for (TestNode node : List.of(cluster.node(1), cluster.node(4))) {
                 Long elected = ELECTED.get(node);
-                if (elected != null
-                        && System.nanoTime() - elected < ELECTION_EXPIRY.toNanos()
-                        && !node.version().isValkey(9, 0)) {
+                if (elected != null && System.nanoTime() - elected < ELECTION_EXPIRY.toNanos()) {
                     return false;
                 }
             }
@@ -85,7 +79,7 @@ public enum Disturbance {
         }
 
         @Override
-        void run(EmbeddedCluster cluster) throws IOException {
+        void run(TestCluster cluster) {
             replace(cluster, 4, "");
             replace(cluster, 1, "");
         }
@@ -93,22 +87,15 @@ public enum Disturbance {
     /** All client connections are closed, a few times each second. */
     CLIENT_KILL(false, true) {
         @Override
-        public boolean isPossible(EmbeddedCluster cluster) throws IOException {
-            return accept(cluster, "CLIENT", "KILL", "TYPE", "normal");
-        }
-
-        @Override
-        void run(EmbeddedCluster cluster) throws IOException {
-            for (ServerNode node : cluster.nodes()) {
-                node.killClients();
-            }
+        void run(TestCluster cluster) {
+            cluster.nodes().forEach(TestNode::closeClients);
             LockSupport.parkNanos(BETWEEN_KILLS.toNanos());
         }
     },
     /** A replica takes over without asking anybody. Writes that it did not have yet are lost. */
     TAKEOVER(false, false) {
         @Override
-        void run(EmbeddedCluster cluster) throws IOException {
+        void run(TestCluster cluster) {
             replace(cluster, 5, "TAKEOVER");
             replace(cluster, 2, "TAKEOVER");
         }
@@ -116,35 +103,29 @@ public enum Disturbance {
     /** A primary dies, its replica is elected, and the old one comes back as a replica. */
     CRASH(false, false) {
         @Override
-        void run(EmbeddedCluster cluster) throws IOException {
-            loseForAWhile(cluster, 0, ServerNode::kill, ServerNode::start);
+        void run(TestCluster cluster) {
+            loseForAWhile(cluster, 0, TestNode::kill, TestNode::restart);
         }
     },
     /** The same with a primary that stops and goes on as if nothing had happened. */
     PAUSE(false, false) {
         @Override
-        void run(EmbeddedCluster cluster) throws IOException {
-            loseForAWhile(cluster, 1, ServerNode::stop, ServerNode::goOn);
+        void run(TestCluster cluster) {
+            loseForAWhile(cluster, 1, TestNode::freeze, TestNode::resume);
         }
     },
     /** The same with a primary that clients reach and other nodes do not. */
     PARTITION(false, false) {
         @Override
-        public boolean isPossible(EmbeddedCluster cluster) throws IOException {
-            return accept(cluster, "CONFIG", "SET", "cluster-announce-bus-port", "0");
+        public boolean isPossible(TestCluster cluster) {
+            return !Programs.servers().contains("java");
         }
 
         @Override
-        void run(EmbeddedCluster cluster) throws IOException {
-            try (BusPartition partition = new BusPartition(cluster)) {
-                loseForAWhile(cluster, 2, partition::isolate, primary -> partition.heal());
-            }
+        void run(TestCluster cluster) {
+            loseForAWhile(cluster, 2, TestNode::isolate, TestNode::heal);
         }
     };
-
-    private interface Change {
-        void apply(ServerNode node) throws IOException;
-    }
 
     /** The slots that move, from the first node to the second and back. */
     static final SlotSet MOVED = SlotSet.ofRange(0, 5);
@@ -152,9 +133,7 @@ public enum Disturbance {
     /** Four node timeouts. */
     private static final Duration ELECTION_EXPIRY = Duration.ofSeconds(8);
 
-    private static final Map<ServerNode, Long> ELECTED = new WeakHashMap<>();
-
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Map<TestNode, Long> ELECTED = new WeakHashMap<>();
 
     private static final Duration BETWEEN_KILLS = Duration.ofMillis(200);
     private static final Duration GIVEN_UP = Duration.ofSeconds(6);
@@ -178,35 +157,26 @@ public enum Disturbance {
     }
 
     /** Whether these servers can do it. */
-    public boolean isPossible(EmbeddedCluster cluster) throws IOException {
+    public boolean isPossible(TestCluster cluster) {
         return true;
     }
 
     /** Whether the servers can do it now. */
-    boolean isReady(EmbeddedCluster cluster) throws IOException {
+    boolean isReady(TestCluster cluster) {
         return true;
     }
 
-    abstract void run(EmbeddedCluster cluster) throws IOException;
+    abstract void run(TestCluster cluster);
 
-    /** Whether all servers know a command. */
-    private static boolean accept(EmbeddedCluster cluster, String... command) throws IOException {
-        for (ServerNode node : cluster.nodes()) {
-            try (Connection connection = node.connect()) {
-                if (connection.call(command).isError()) {
-                    return false;
-                }
-            }
-        }
-        return true;
-    }
-
-    /** Lets a replica take over when it has the data of its primary. Servers accept TAKEOVER earlier, even while they load the data. */
-    private static void replace(EmbeddedCluster cluster, int number, String how) throws IOException {
-        ServerNode replica = cluster.node(number);
+    /**
+     * Lets a replica take over when it has the data of its primary. Servers accept TAKEOVER earlier, even while they load the data. {@link TestNode#failOver}
+     * would choose the kind itself, and give clients time to catch up before the next one.
+     */
+    private static void replace(TestCluster cluster, int number, String how) {
+        TestNode replica = cluster.node(number);
         awaitReplica(cluster, replica);
         long[] asked = {0};
-        Await.until("the failover to " + replica, LIMIT, () -> {
+        cluster.await("the failover to " + replica, () -> {
             // A server gives up a manual failover after 5 seconds.
             if (System.nanoTime() - asked[0] > GIVEN_UP.toNanos()) {
                 asked[0] = System.nanoTime();
@@ -215,28 +185,33 @@ public enum Disturbance {
                                 ? new String[] {"CLUSTER", "FAILOVER"}
                                 : new String[] {"CLUSTER", "FAILOVER", how});
             }
-            return replica.info("role").equals("master");
+            if (!replica.isPrimary()) {
+                return false;
+            }
+            if (!replica.version().isValkey(9, 0)) {
+                ELECTED.put(replica, System.nanoTime());
+            }
+            return true;
         });
-        ELECTED.put(replica, System.nanoTime());
     }
 
-    private static void awaitPrimary(EmbeddedCluster cluster, ServerNode node) throws IOException {
-        if (!node.info("role").equals("master")) {
+    private static void awaitPrimary(TestCluster cluster, TestNode node) {
+        if (!node.isPrimary()) {
             replace(cluster, cluster.nodes().indexOf(node), "");
         }
     }
 
     /** Waits for the election of the replica while a primary is away. In the end the primary has its role again. */
-    private static void loseForAWhile(EmbeddedCluster cluster, int number, Change away, Change back)
-            throws IOException {
-        ServerNode primary = cluster.node(number);
-        ServerNode replica = cluster.node(number + 3);
+    private static void loseForAWhile(
+            TestCluster cluster, int number, Consumer<TestNode> away, Consumer<TestNode> back) {
+        TestNode primary = cluster.node(number);
+        TestNode replica = cluster.node(number + 3);
         awaitReplica(cluster, replica);
-        away.apply(primary);
+        away.accept(primary);
         try {
-            Await.until("the election", LIMIT, () -> replica.info("role").equals("master"));
+            cluster.await("the election", replica::isPrimary);
         } finally {
-            back.apply(primary);
+            back.accept(primary);
         }
         replace(cluster, number, "");
     }
@@ -245,12 +220,9 @@ public enum Disturbance {
      * Waits until a node has the data of its primary, or is one itself: on a slow machine, servers also fail over unasked. Before all agree on the owners, a
      * node that was replaced still reports that it is a primary.
      */
-    private static void awaitReplica(EmbeddedCluster cluster, ServerNode node) {
-        cluster.awaitAgreement();
-        Await.until(
-                "replication to " + node,
-                LIMIT,
-                () -> node.info("master_link_status").equals("up")
-                        || node.info("role").equals("master"));
+    private static void awaitReplica(TestCluster cluster, TestNode node) {
+        cluster.await("agreement", () -> LiveServers.agree(cluster.nodes()));
+        cluster.await(
+                "replication to " + node, () -> node.info("master_link_status").equals("up") || node.isPrimary());
     }
 }

@@ -3,10 +3,8 @@ package io.clusterwire.examples.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.client.ClientException;
-import io.clusterwire.examples.Await;
-import io.clusterwire.examples.EmbeddedCluster;
-import io.clusterwire.examples.ServerNode;
 import io.clusterwire.slot.HashTag;
+import io.clusterwire.testkit.TestCluster;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,28 +110,21 @@ public final class Laws {
     }
 
     /** Repeats a disturbance for some seconds while a client writes, and checks what the servers hold then. */
-    public static Result run(EmbeddedCluster cluster, Disturbance disturbance, Clients kind, int seconds)
-            throws Exception {
+    public static Result run(TestCluster cluster, Disturbance disturbance, Clients kind, int seconds) throws Exception {
         return run(cluster, disturbance, kind.name(), kind::connect, seconds);
     }
 
     /** The same with any client, which is connected once to write and once to read. */
     public static Result run(
-            EmbeddedCluster cluster,
+            TestCluster cluster,
             Disturbance disturbance,
             String kind,
             Function<InetSocketAddress, Client> connect,
             int seconds)
             throws Exception {
-        for (ServerNode node : cluster.nodes()) {
-            if (node.info("role").equals("master")) {
-                node.text("FLUSHALL");
-            }
-        }
-        Await.until(
-                "servers that can do " + disturbance, EmbeddedCluster.AGREE_LIMIT, () -> disturbance.isReady(cluster));
-        ServerNode seed = cluster.node(1);
-        InetSocketAddress address = new InetSocketAddress(seed.host(), seed.port());
+        cluster.primaries().forEach(node -> node.text("FLUSHALL"));
+        cluster.await("servers that can do " + disturbance, () -> disturbance.isReady(cluster));
+        InetSocketAddress address = cluster.node(1).address();
         AtomicBoolean over = new AtomicBoolean();
         try (Client client = connect.apply(address)) {
             Laws laws = new Laws(client, disturbance + "-" + kind);
@@ -148,7 +139,7 @@ public final class Laws {
                 over.set(true);
                 writer.join();
             }
-            cluster.awaitAgreement();
+            cluster.awaitStable();
             try (Client reader = connect.apply(address)) {
                 return laws.check(reader);
             }
