@@ -86,6 +86,7 @@
     <library.rules.skip>true</library.rules.skip>
     <!-- Libraries that do I/O set this to true: see the enforcer rule "library-dependencies". -->
     <library.dependencies.skip>${library.rules.skip}</library.dependencies.skip>
+    <osgi.optional>org.jspecify.*</osgi.optional>
     <!-- The least percentage of killed mutants: see the profile mutation. -->
     <mutation.threshold>90</mutation.threshold>
     <mutation.classes>io.clusterwire.*</mutation.classes>
@@ -494,7 +495,7 @@
             <configuration>
               <bnd><![CDATA[
 -exportcontents: !*.internal.*,!*.internal,io.clusterwire.*
-Import-Package: org.jspecify.*;org.junit.*;org.opentest4j;resolution:=optional;version=!, io.netty.*;resolution:=optional;version="[4.1,5)", *
+Import-Package: ${osgi.optional};resolution:=optional, io.netty.*;resolution:=optional;version="[4.1,5)", *
 -noextraheaders: true
 -noimportjava: true
 -reproducible: true

@@ -15,6 +15,7 @@
   <properties>
     <library.rules.skip>false</library.rules.skip>
     <library.dependencies.skip>true</library.dependencies.skip>
+    <osgi.optional>org.jspecify.*;org.junit.*;org.opentest4j;version=!</osgi.optional>
     <!-- The API of JUnit would be on the module path, and its engine on the class path. -->
     <surefire.useModulePath>false</surefire.useModulePath>
     <failsafe.useModulePath>false</failsafe.useModulePath>

@@ -30,6 +30,9 @@ class ClusterExtensionTest {
                         LauncherDiscoveryRequestBuilder.request()
                                 .selectors(selectClass(tests))
                                 .configurationParameter("junit.jupiter.conditions.deactivate", "*DisabledCondition")
+                                // JUnit's default. The pool of the enclosing run cannot be nested.
+                                .configurationParameter(
+                                        "junit.jupiter.execution.parallel.config.executor-service", "FORK_JOIN_POOL")
                                 .build(),
                         listener);
         assertThat(USED).flatMap(TestCluster::nodes).isNotEmpty().noneMatch(TestNode::isRunning);
