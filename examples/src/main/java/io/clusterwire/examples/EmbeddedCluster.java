@@ -1,19 +1,22 @@
 package io.clusterwire.examples;
 
+import io.clusterwire.testkit.internal.backend.ServerProcess;
+import io.clusterwire.testkit.internal.backend.Setup;
+import io.clusterwire.testkit.internal.control.Cluster;
+import io.clusterwire.testkit.internal.control.Formation;
+import io.clusterwire.testkit.internal.control.Goals;
+import io.clusterwire.testkit.internal.control.Survey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.Stream;
 
 /**
  * Real servers in cluster mode, on free ports of the loopback address, with their files in a temporary
@@ -21,6 +24,8 @@ import java.util.stream.Stream;
  *
  * <p>The servers come from the system property {@code live.server} or from the path; without any, Java nodes run. They write a log and
  * {@code nodes.conf} but no data. Linux and macOS. Thread-safe.
+ *
+ * <p>For tests, use {@link io.clusterwire.testkit.TestCluster}: it is published and has more faults.
  */
 public final class EmbeddedCluster implements AutoCloseable {
 
@@ -33,24 +38,27 @@ public final class EmbeddedCluster implements AutoCloseable {
     /** How long a cluster may take to form, or to agree after a change. */
     public static final Duration AGREE_LIMIT = Duration.ofSeconds(60);
 
-    // Both ports are below the range that Linux uses for outgoing connections.
-    private static final int LOWEST_PORT = 10_500;
-    private static final int HIGHEST_PORT = 22_500;
-    private static final int PORT_TRIES = 50;
+    private static final String PING_PERIOD = "repl-ping-replica-period";
 
-    private final Path folder;
-    private final ServerBinaries binaries;
-    private final Map<String, String> settings;
-    private final Watchdog watchdog;
-    private final Thread atExit = new Thread(this::end, "end of embedded cluster");
+    /** The defaults of servers, where the test kit has others. */
+    private static final Map<String, String> DEFAULTS = Map.of("cluster-announce-bus-port", "0", PING_PERIOD, "10");
+
+    /** Read at each start of a server. A later line replaces an earlier one. */
+    private final List<Map.Entry<String, String>> configuration = new CopyOnWriteArrayList<>(DEFAULTS.entrySet());
+
     private final List<ServerNode> nodes = new CopyOnWriteArrayList<>();
+    private final Cluster cluster;
 
     private EmbeddedCluster(Map<String, String> settings) throws IOException {
-        folder = Files.createTempDirectory("clusterwire-").toRealPath();
-        watchdog = new Watchdog(folder);
-        Runtime.getRuntime().addShutdownHook(atExit);
-        this.settings = settings;
-        binaries = ServerBinaries.find(folder);
+        settings.forEach((name, value) -> configuration.add(Map.entry(name, value)));
+        List<Path> programs = new ArrayList<>();
+        cluster = new Cluster(new Setup(programs, configuration, Duration.ofSeconds(2), "", false, AGREE_LIMIT));
+        try {
+            programs.addAll(ServerBinaries.find(cluster.backend.folder()));
+        } catch (IOException | RuntimeException e) {
+            cluster.close();
+            throw e;
+        }
     }
 
     /**
@@ -68,13 +76,39 @@ public final class EmbeddedCluster implements AutoCloseable {
 
     /** Starts a cluster as {@link #start(int, int)} does, with additional settings of {@code redis.conf}, which replace the defaults. */
     public static EmbeddedCluster start(int primaries, int replicas, Map<String, String> settings) throws IOException {
-        EmbeddedCluster cluster = unformed(primaries * (1 + replicas), settings);
+        EmbeddedCluster cluster = new EmbeddedCluster(settings);
         try {
-            ClusterFormation.form(cluster.nodes, primaries);
+            cluster.form(primaries * (1 + replicas), primaries);
             return cluster;
         } catch (IOException | RuntimeException e) {
             cluster.close();
             throw e;
+        }
+    }
+
+    /** CLUSTER SLOTS lists a replica only after the first ping of its primary, so pings are frequent until then. */
+    private void form(int servers, int primaries) throws IOException {
+        if (primaries < 1 || servers < primaries) {
+            throw new IllegalArgumentException(
+                    primaries + " primaries among " + servers + " servers (expected: at least 1, at most all)");
+        }
+        String period = configuration.stream()
+                .filter(line -> line.getKey().matches("(?i)repl-ping-(replica|slave)-period"))
+                .reduce((earlier, later) -> later)
+                .orElseThrow()
+                .getValue();
+        configuration.add(Map.entry(PING_PERIOD, "1"));
+        try {
+            Formation.start(cluster, servers, primaries);
+        } catch (UncheckedIOException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+        configuration.remove(configuration.size() - 1);
+        cluster.nodes().forEach(node -> nodes.add(new ServerNode((ServerProcess) node)));
+        for (ServerNode node : nodes) {
+            try (Connection connection = node.connect()) {
+                connection.call("CONFIG", "SET", PING_PERIOD, period); // A Java node lacks the setting.
+            }
         }
     }
 
@@ -104,22 +138,9 @@ public final class EmbeddedCluster implements AutoCloseable {
 
     /** Starts one more server, which does not belong to the cluster yet. */
     public ServerNode addNode() throws IOException {
-        for (int tries = 0; ; tries++) {
-            int port = freePort();
-            Path own = Files.createDirectories(folder.resolve(String.valueOf(port)));
-            ServerNode node = new ServerNode(this, binaries.of(nodes.size()), own, port, configuration(port));
-            nodes.add(node);
-            try {
-                node.start();
-                return node;
-            } catch (IOException e) {
-                nodes.remove(node);
-                // Another process may have taken the port in the meantime.
-                if (tries == PORT_TRIES || !node.endOfLog().contains("TCP listening socket")) {
-                    throw e;
-                }
-            }
-        }
+        ServerNode node = new ServerNode((ServerProcess) cluster.add());
+        nodes.add(node);
+        return node;
     }
 
     /**
@@ -128,7 +149,18 @@ public final class EmbeddedCluster implements AutoCloseable {
      */
     public void awaitAgreement() {
         List<ServerNode> living = nodes.stream().filter(ServerNode::isAlive).toList();
-        ClusterFormation.awaitAgreement(living);
+        if (living.isEmpty()) {
+            return;
+        }
+        cluster.run(control -> {
+            Goals goals = new Goals(control);
+            control.await("agreement of " + living, () -> {
+                Survey survey = control.survey();
+                return survey.withRole(true).size() + survey.withRole(false).size() < living.size()
+                        ? Optional.of("a server is suspended or has not joined")
+                        : goals.agreed();
+            });
+        });
     }
 
     /** Copies the logs and {@code nodes.conf} of all servers into a new folder. */
@@ -147,83 +179,6 @@ public final class EmbeddedCluster implements AutoCloseable {
     /** Ends all servers and removes their folder. A second call has no effect. */
     @Override
     public void close() {
-        end();
-        try {
-            Runtime.getRuntime().removeShutdownHook(atExit);
-        } catch (IllegalStateException e) {
-            // The JVM is ending and runs the hook itself.
-        }
-    }
-
-    /** Sends the current processes to the watchdog. */
-    void processesChanged() {
-        watchdog.watch(
-                nodes.stream().map(ServerNode::pidOrNone).filter(pid -> pid > 0).toList());
-    }
-
-    private void end() {
-        watchdog.close();
-        Await.until(
-                "the end of the servers",
-                ServerNode.START_LIMIT,
-                () -> nodes.stream().noneMatch(ServerNode::isAlive));
-        remove(folder);
-    }
-
-    private static void remove(Path folder) {
-        if (!Files.exists(folder)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted((a, b) -> b.compareTo(a)).toList()) {
-                Files.deleteIfExists(file);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private Map<String, String> configuration(int port) throws IOException {
-        Map<String, String> all = new LinkedHashMap<>();
-        all.put("port", String.valueOf(port));
-        all.put("bind", HOST);
-        all.put("cluster-enabled", "yes");
-        all.put("cluster-config-file", "nodes.conf");
-        all.put("cluster-node-timeout", "2000");
-        all.put("save", "\"\"");
-        all.put("repl-diskless-sync", "yes");
-        all.put("repl-diskless-sync-delay", "0");
-        if (settings.containsKey("tls-cert-file")) {
-            all.put("tls-port", String.valueOf(freePort()));
-            all.put("cluster-port", String.valueOf(port + BUS_PORT_OFFSET));
-        }
-        if (settings.containsKey("requirepass")) {
-            all.put("masterauth", settings.get("requirepass"));
-        }
-        all.putAll(settings);
-        return all;
-    }
-
-    private int freePort() throws IOException {
-        for (int tries = 0; tries < 10 * PORT_TRIES; tries++) {
-            int port = ThreadLocalRandom.current().nextInt(LOWEST_PORT, HIGHEST_PORT);
-            if (nodes.stream()
-                            .noneMatch(node -> node.port() == port
-                                    || node.busPort() == port
-                                    || node.port() == port + BUS_PORT_OFFSET)
-                    && isFree(port)
-                    && isFree(port + BUS_PORT_OFFSET)) {
-                return port;
-            }
-        }
-        throw new IOException("no free port between " + LOWEST_PORT + " and " + HIGHEST_PORT);
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException e) {
-            return false;
-        }
+        cluster.close();
     }
 }

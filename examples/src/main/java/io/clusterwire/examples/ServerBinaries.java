@@ -21,35 +21,28 @@ import java.util.stream.Stream;
 final class ServerBinaries {
 
     /** The system property that names the paths of {@code redis-server} or {@code valkey-server} programs. */
-    static final String PROPERTY = "live.server";
+    private static final String PROPERTY = "live.server";
 
     /** Starts a Java node with the settings of redis.conf that it supports. */
     @SuppressWarnings("InlineFormatString") // Read like a file.
     private static final String JAVA_NODE = """
             #!/bin/sh
-            setting() { sed -n "s/^$1 //p" "$conf"; }
+            setting() { sed -n "s/^$1 //p" "$conf" | tail -n 1; }
             conf=$1
             exec 'JAVA' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx300m -cp 'CLASSES' io.clusterwire.examples.Main node --dir . \\
                 --port "$(setting port)" --node-timeout "$(setting cluster-node-timeout)"
             """;
 
-    private final List<Path> programs;
-
-    private ServerBinaries(List<Path> programs) {
-        this.programs = List.copyOf(programs);
-    }
+    private ServerBinaries() {}
 
     /**
      * Finds the programs. The script that starts Java nodes is written into {@code directory}.
      *
      * @throws IOException if it cannot be written, or if a named file is not executable
      */
-    static ServerBinaries find(Path directory) throws IOException {
+    static List<Path> find(Path directory) throws IOException {
         String named = System.getProperty(PROPERTY, "");
-        if (named.isBlank()) {
-            return new ServerBinaries(List.of(installed(directory)));
-        }
-        return new ServerBinaries(find(List.of(named.split(",", -1)), directory));
+        return named.isBlank() ? List.of(installed(directory)) : find(List.of(named.split(",", -1)), directory);
     }
 
     /** Finds the programs with given names. */
@@ -67,11 +60,6 @@ final class ServerBinaries {
             programs.add(program);
         }
         return programs;
-    }
-
-    /** The program of the server with this index in its cluster. */
-    Path of(int index) {
-        return programs.get(index % programs.size());
     }
 
     private static Path javaNode(Path directory) throws IOException {

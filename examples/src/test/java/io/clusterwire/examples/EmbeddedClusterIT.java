@@ -3,38 +3,22 @@ package io.clusterwire.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterwire.testing.Certificates;
-import java.io.BufferedReader;
+import io.clusterwire.resp.RespAggregate;
+import io.clusterwire.testing.Programs;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
+/** What this layer promises beyond the test kit. */
 @Live
 class EmbeddedClusterIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
-
-    @Test
-    void formsWithTlsAndAPassword(@TempDir Path folder) throws Exception {
-        Map<String, String> settings = new HashMap<>(Certificates.create(folder).serverSettings());
-        settings.put("requirepass", "secret");
-        try (EmbeddedCluster cluster = EmbeddedCluster.start(1, 1, settings)) {
-            assertThat(cluster.node(1).info("master_port"))
-                    .isEqualTo("" + cluster.node(0).tlsPort());
-        }
-    }
 
     @Test
     void formsAClusterOfPrimariesAndReplicas() throws IOException {
@@ -44,6 +28,9 @@ class EmbeddedClusterIT {
                 assertThat(node.busPort()).isEqualTo(node.port() + 10_000);
                 assertThat(node.clusterInfo("cluster_slots_ok")).isEqualTo("16384");
                 assertThat(node.clusterInfo("cluster_known_nodes")).isEqualTo("6");
+                assertThat(setting(node, "repl-ping-replica-period")).isEqualTo("10");
+                assertThat(setting(node, "cluster-allow-replica-migration")).isEqualTo("yes");
+                assertThat(setting(node, "appendonly")).isEqualTo("no");
                 assertThat(node.info("process_id")).isEqualTo(String.valueOf(node.pid()));
             });
             assertThat(cluster.node(1).info("role")).isEqualTo("master");
@@ -59,7 +46,10 @@ class EmbeddedClusterIT {
             ServerNode node = cluster.node(1);
             node.stop();
             assertThat(node.isAlive()).isTrue();
-            awaitFlag(cluster.node(0), node, "fail");
+            Await.until(
+                    "the failure",
+                    LIMIT,
+                    () -> cluster.node(0).view().node(node.id()).orElseThrow().hasFlag("fail"));
             node.goOn();
             cluster.awaitAgreement();
 
@@ -67,7 +57,10 @@ class EmbeddedClusterIT {
             node.kill();
             assertThat(node.isAlive()).isFalse();
             assertThatThrownBy(() -> node.text("PING")).isInstanceOf(IOException.class);
+            assertThatThrownBy(node::goOn).isInstanceOf(IllegalStateException.class);
             node.start();
+            assertThat(setting(node, "cluster-node-timeout")).isEqualTo("1000");
+            assertThat(setting(node, "repl-ping-replica-period")).isEqualTo("10");
             assertThat(node.pid()).isNotEqualTo(pid);
             cluster.awaitAgreement();
 
@@ -104,89 +97,29 @@ class EmbeddedClusterIT {
 
     @Test
     void aSettingThatTheServerRefusesIsToldWithItsLog() {
-        assertThatThrownBy(() -> EmbeddedCluster.unformed(1, Map.of("no-such-setting", "1")))
+        assertThatThrownBy(() -> EmbeddedCluster.start(1, 0, Map.of("no-such-setting", "1")))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("no-such-setting");
     }
 
     @Test
-    void aServerThatIsTakenForOursButIsNotIsFound() throws IOException {
-        try (EmbeddedCluster cluster = EmbeddedCluster.unformed(1, Map.of())) {
-            ServerNode node = cluster.node(0);
-            ServerNode rival = new ServerNode(
-                    cluster,
-                    ServerBinaries.find(Files.createDirectories(node.log().resolveSibling("rival")))
-                            .of(0),
-                    Files.createDirectories(node.log().resolveSibling("rival-data")),
-                    node.port(),
-                    Map.of(
-                            "port",
-                            String.valueOf(node.port()),
-                            "bind",
-                            EmbeddedCluster.HOST,
-                            "cluster-enabled",
-                            "yes"));
-            assertThatThrownBy(rival::start)
-                    .isInstanceOf(IOException.class)
-                    .hasMessageContaining("TCP listening socket");
-            assertThat(node.text("PING")).isEqualTo("PONG");
-        }
-    }
-
-    /** Another JVM starts servers and ends: by itself, asked to, or killed. */
-    @ParameterizedTest
-    @ValueSource(strings = {"exit", "SIGTERM", "SIGKILL"})
-    void serversEndWithTheJvm(String how) throws Exception {
-        Process jvm = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Starter.class.getName())
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        try (BufferedReader output =
-                        new BufferedReader(new InputStreamReader(jvm.getInputStream(), StandardCharsets.UTF_8));
-                OutputStream input = jvm.getOutputStream()) {
-            String started = output.readLine();
-            assertThat(started).as("what the other JVM has started").isNotNull();
-            List<String> words = List.of(started.split(" ", -1));
-            List<Long> pids = words.subList(1, 3).stream().map(Long::valueOf).toList();
-            assertThat(pids).allMatch(EmbeddedClusterIT::lives);
-            switch (how) {
-                case "exit" -> input.write('\n');
-                case "SIGTERM" -> jvm.destroy();
-                default -> jvm.destroyForcibly();
-            }
-            input.flush();
-            Await.until("the end of the servers", LIMIT, () -> pids.stream().noneMatch(EmbeddedClusterIT::lives));
-            Await.until("the end of their files", LIMIT, () -> !Files.exists(Path.of(words.get(0))));
+    void javaNodesGetTheirTimeoutFromAScriptThatIsRemoved() throws IOException {
+        String servers = System.setProperty(Programs.SERVERS, "java");
+        Path script;
+        try (EmbeddedCluster cluster = EmbeddedCluster.start(1, 0, Map.of("cluster-node-timeout", "3000"))) {
+            assertThat(setting(cluster.node(0), "cluster-node-timeout")).isEqualTo("3000");
+            script = cluster.node(0).log().getParent().resolveSibling("java-node");
+            assertThat(script).isExecutable();
         } finally {
-            jvm.destroyForcibly();
+            System.setProperty(Programs.SERVERS, servers);
         }
+        assertThat(script).doesNotExist();
     }
 
-    /** Starts two servers, says where, and goes on until it reads something. */
-    static final class Starter {
-
-        private Starter() {}
-
-        public static void main(String[] args) throws IOException {
-            EmbeddedCluster cluster = EmbeddedCluster.unformed(2, Map.of());
-            System.out.println(cluster.node(0).log().getParent().getParent() + " "
-                    + cluster.node(0).pid() + " " + cluster.node(1).pid());
-            System.exit(System.in.read());
-        }
-    }
-
-    private static void awaitFlag(ServerNode asked, ServerNode about, String flag) {
-        Await.until(
-                flag,
-                LIMIT,
-                () -> asked.text("CLUSTER", "NODES")
-                        .lines()
-                        .filter(line -> line.startsWith(about.id().toString()))
-                        .flatMap(line -> Stream.of(line.split(" ", -1)[2].split(",", -1)))
-                        .anyMatch(flag::equals));
+    private static String setting(ServerNode node, String name) throws IOException {
+        return ((RespAggregate) node.ask(Command.of("CONFIG", "GET", name)::writeTo))
+                .child(1)
+                .text();
     }
 
     private static boolean lives(long pid) {
