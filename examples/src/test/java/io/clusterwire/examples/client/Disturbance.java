@@ -38,7 +38,8 @@ public enum Disturbance {
     ATOMIC_MIGRATION(true, true) {
         @Override
         public boolean isPossible(TestCluster cluster) {
-            return cluster.node(0).version().isValkey(9, 0);
+            return !Programs.servers().contains("java")
+                    && cluster.node(0).version().isValkey(9, 0);
         }
 
         @Override
