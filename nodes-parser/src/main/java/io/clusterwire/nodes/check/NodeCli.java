@@ -125,16 +125,28 @@ final class NodeCli {
                 : "for slot in " + shellWords(slots) + "; do " + commands.apply("$slot") + "; done";
     }
 
-    /** Counts the keys that the node has in these slots. */
+    /** Counts the keys in these slots, and adds how many the node hides in any slot: only INFO counts those. */
     RepairStep countKeys(SlotSet slots, String note) {
+        String end = "local h = redis.call('INFO', 'keyspace'):match('db0:keys=(%d+)') or 0"
+                + " for s = 0, 16383 do h = h - redis.call('CLUSTER', 'COUNTKEYSINSLOT', s) end"
+                + " return h > 0 and n .. ', and ' .. h .. ' hidden' or n";
+        return count(slots, note + " Keys that it reports as hidden can be in these slots too.", end);
+    }
+
+    /** Counts the keys in these slots; Redis leaves out the slots that the node neither owns nor imports. */
+    RepairStep countVisibleKeys(SlotSet slots, String note) {
         if (slots.size() == 1) {
             return step(RepairStep.Risk.NONE, note, "CLUSTER COUNTKEYSINSLOT " + slots);
         }
+        return count(slots, note, "return n");
+    }
+
+    private RepairStep count(SlotSet slots, String note, String end) {
         String ranges = slots.ranges().stream()
                 .map(range -> "{" + range.first() + "," + range.last() + "}")
                 .collect(Collectors.joining(","));
         String script = "local n = 0 for _, r in ipairs({" + ranges
-                + "}) do for s = r[1], r[2] do n = n + redis.call('CLUSTER', 'COUNTKEYSINSLOT', s) end end return n";
+                + "}) do for s = r[1], r[2] do n = n + redis.call('CLUSTER', 'COUNTKEYSINSLOT', s) end end " + end;
         return step(RepairStep.Risk.NONE, note, "EVAL \"" + script + "\" 0");
     }
 

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /** Repairs of slot ownership. Each starts with counting the keys, because the text does not show where they are. */
 final class SlotRepair {
     private static final String COUNT = "The number of keys that this node has in these slots.";
+    private static final String HIDDEN =
+            " If a node has hidden keys, use the script of --repair, which finds their slots.";
 
     private final ViewFacts facts;
 
@@ -49,7 +51,8 @@ final class SlotRepair {
         steps.add(primary.step(
                 Risk.DATA_LOSS,
                 "Send this to the node that has the keys; to this one only if none has any. If the former owner is"
-                        + " started later, the keys of one side are lost: look for it and for its replicas first.",
+                        + " started later, the keys of one side are lost: look for it and for its replicas first."
+                        + HIDDEN,
                 "CLUSTER ADDSLOTS " + NodeCli.shellWords(slots)));
         String summary = "Give " + Findings.slots(slots) + " to the primary that has the keys; without keys to "
                 + primary.address() + ".";
@@ -98,19 +101,25 @@ final class SlotRepair {
         String owner = "NODE " + target.idWord();
         String finish = NodeCli.forEach(
                 slots, slot -> setSlot(source, slot, owner) + " | grep ^OK && " + setSlot(target, slot, owner));
+        // Redis counts the keys of the target only with the mark, which a failover loses.
         String cancel = NodeCli.forEach(
                 slots,
-                slot -> target.call("CLUSTER COUNTKEYSINSLOT " + slot) + " | grep -qx 0 && "
+                slot -> setSlot(target, slot, "IMPORTING " + source.idWord()) + " | grep -q ^OK && "
+                        + target.call("CLUSTER COUNTKEYSINSLOT " + slot) + " | grep -qx 0 && "
                         + setSlot(source, slot, "STABLE") + " && " + setSlot(target, slot, "STABLE"));
+        String atSource = "The keys at the source. Do nothing while a tool is still moving the slot.";
         List<RepairStep> steps = List.of(
-                source.countKeys(slots, "The keys at the source. Do nothing while a tool is still moving the slot."),
-                target.countKeys(
-                        slots, "The keys at the target. If both have keys, the script of --repair moves the rest."),
+                source.node.slots().containsAll(slots)
+                        ? source.countVisibleKeys(slots, atSource)
+                        : source.countKeys(slots, atSource),
+                target.countVisibleKeys(
+                        slots,
+                        "The keys at the target; without its mark, Redis replies 0 even if it has some. If both have keys, the script of --repair moves the rest."),
                 new RepairStep(finish, Risk.OUTAGE, "If the source has no keys: finish the move."),
                 new RepairStep(
                         cancel,
                         Risk.DATA_LOSS,
-                        "If the source has keys and the target has none: cancel the move. A key that is created at this moment becomes unreachable."));
+                        "If the source has keys and the target has none: cancel the move. This marks the target, counts again, and prints nothing if it cannot cancel. A key that is created at this moment becomes unreachable."));
         String summary = "Finish the move of " + Findings.slots(slots) + " from " + source.address() + " to "
                 + target.address() + ", with all keys.";
         return List.of(Repair.of(
@@ -148,7 +157,8 @@ final class SlotRepair {
 
     /** The mark makes the node take a new epoch, which all nodes accept at once. */
     private static List<RepairStep> claim(NodeCli node, NodeId other, SlotSet slots) {
-        String note = "Only if " + node.address() + " has the keys. Keys at the other node stay there, unreachable.";
+        String note =
+                "Only if " + node.address() + " has the keys. Keys at the other node stay there, unreachable." + HIDDEN;
         return List.of(
                 step(node, slots, Risk.DATA_LOSS, note, "IMPORTING " + ShellWords.quote(other.toString())),
                 step(

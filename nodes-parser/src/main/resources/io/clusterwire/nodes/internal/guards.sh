@@ -132,6 +132,59 @@ databases() {
     [ "$keys" = 0 ] || say "$reply" | sed -n 's/^db\([0-9]*\):.*/\1/p'
 }
 
+# filled_slots NODE SLOTS: sets $filled to those of the slots in which the node has keys. Redis hides the keys of slots that a node
+# neither owns nor imports, except from INFO. A replica cannot tell their slots: $hidden is their number there, and otherwise 0.
+filled_slots() {
+    filled='' hidden=0
+    [ -n "$2" ] || return 0
+    keyspace "$1"
+    for database in $(databases); do
+        list_filled "$1" "$database" visible
+    done
+    if [ "$hidden" != 0 ] && look "$1" && flagged master "$me"; then
+        permit "find the slots of $hidden hidden keys at $called, with marks that it removes at once"
+        list_filled "$1" 0 all
+    fi
+    filled=$(slots_of "$2" in "$filled")
+}
+
+# list_filled NODE DATABASE visible|all: adds to $filled, and sets $hidden. No client sees the marks, and no interruption leaves one.
+# A slot that cannot be marked counts as filled while keys are missing. Valkey hides nothing, and can crash on SETSLOT in a script.
+list_filled() {
+    ask "$1" -n "$2" EVAL "local filled, shown, unsure = {}, {}, {}
+        local hidden = tonumber(redis.call('INFO', 'keyspace'):match('db$2:keys=(%d+)') or 0)
+        local function count(slot)
+            local n = redis.call('CLUSTER', 'COUNTKEYSINSLOT', slot)
+            if n > 0 then filled[#filled + 1], shown[slot], hidden = slot, true, hidden - n end
+        end
+        for slot = 0, 16383 do count(slot) end
+        if redis.call('INFO', 'server'):find('valkey_version:') then hidden = 0 end
+        if hidden > 0 and ARGV[1] == 'all' then
+            local id, marks = redis.call('CLUSTER', 'MYID'), {}
+            local slots = redis.call('CLUSTER', 'NODES'):match(' myself,%C* connected(%C*)')
+            for slot, way in slots:gmatch('(%d+)%-([<>])') do marks[tonumber(slot)] = way end
+            for first, last in slots:gmatch(' (%d+)%-?(%d*)') do
+                for slot = tonumber(first), tonumber(last) or tonumber(first) do shown[slot] = true end
+            end
+            for slot = 0, 16383 do
+                if hidden > 0 and not shown[slot] and marks[slot] ~= '<' then
+                    if marks[slot] or redis.pcall('CLUSTER', 'SETSLOT', slot, 'IMPORTING', id).err then
+                        unsure[#unsure + 1] = slot
+                    else
+                        count(slot)
+                        redis.call('CLUSTER', 'SETSLOT', slot, 'STABLE')
+                    end
+                end
+            end
+            if hidden > 0 then filled[#filled + 1], hidden = table.concat(unsure, ','), 0 end
+        end
+        return hidden .. ',' .. table.concat(filled, ',')" 0 "$3"
+    case $reply in
+        '' | *[!0-9,]*) stop "$called: $reply" ;;
+    esac
+    hidden=${reply%%,*} filled=$filled,${reply#*,}
+}
+
 # survey NODE ID [FLAGS]: looks at a node and asks the members that it lists, except those with the flags. Sets $live to those that
 # reply with their id, $own to their own lines, and $seen to the lines that they have for ID.
 survey() {

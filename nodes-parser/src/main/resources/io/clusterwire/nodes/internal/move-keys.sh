@@ -54,11 +54,8 @@ finish_slot() {
             *) stop "${1#*@} moves it to another node, $peer. Collect and check again" ;;
         esac
     elif flagged master "$me"; then
-        keyspace "$1"
-        for database in $(databases); do
-            ask "$1" -n "$database" CLUSTER COUNTKEYSINSLOT "$3"
-            [ "$reply" = 0 ] || stop "$called does not own the slot, but has keys in it: $reply"
-        done
+        filled_slots "$1" "$3"
+        [ -z "$filled" ] || stop "${1#*@} does not own the slot, but has keys in it"
         send "$1" CLUSTER SETSLOT "$3" NODE "${2%%@*}"
         send "$2" CLUSTER SETSLOT "$3" NODE "${2%%@*}"
     else # A source becomes a replica of the target with its last slot.

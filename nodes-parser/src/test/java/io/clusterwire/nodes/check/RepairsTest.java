@@ -131,14 +131,21 @@ class RepairsTest {
         assertThat(repair(report, Finding.UNCOVERED_SLOTS)).isEmpty();
     }
 
+    private static String countWithHidden(int slot) {
+        return "EVAL \"local n = 0 for _, r in ipairs({{" + slot + "," + slot
+                + "}}) do for s = r[1], r[2] do n = n + redis.call('CLUSTER', 'COUNTKEYSINSLOT', s) end end"
+                + " local h = redis.call('INFO', 'keyspace'):match('db0:keys=(%d+)') or 0 for s = 0, 16383 do h = h - redis.call('CLUSTER', 'COUNTKEYSINSLOT', s) end"
+                + " return h > 0 and n .. ', and ' .. h .. ' hidden' or n\" 0 # none";
+    }
+
     @Test
     void shouldCountKeysBeforeASlotGetsAnOwner() {
         CheckReport report = check(line(1, "myself,master", 0, "0-8191") + line(2, "master", 0, "8193-16383"));
 
         assertThat(repair(report, Finding.UNCOVERED_SLOTS))
                 .containsExactly(
-                        "1 -p 7001 CLUSTER COUNTKEYSINSLOT 8192 # none",
-                        "2 -p 7002 CLUSTER COUNTKEYSINSLOT 8192 # none",
+                        "1 -p 7001 " + countWithHidden(8192),
+                        "2 -p 7002 " + countWithHidden(8192),
                         "1 -p 7001 CLUSTER ADDSLOTS 8192 # data-loss");
     }
 
@@ -152,7 +159,7 @@ class RepairsTest {
                         "1 -p 7001 CLUSTER COUNTKEYSINSLOT 5 # none",
                         "2 -p 7002 CLUSTER COUNTKEYSINSLOT 5 # none",
                         "1 -p 7001 CLUSTER SETSLOT 5 NODE c | grep ^OK && 2 -p 7002 CLUSTER SETSLOT 5 NODE c # outage",
-                        "2 -p 7002 CLUSTER COUNTKEYSINSLOT 5 | grep -qx 0 && 1 -p 7001 CLUSTER SETSLOT 5 STABLE && 2 -p 7002 CLUSTER SETSLOT 5 STABLE # data-loss");
+                        "2 -p 7002 CLUSTER SETSLOT 5 IMPORTING b | grep -q ^OK && 2 -p 7002 CLUSTER COUNTKEYSINSLOT 5 | grep -qx 0 && 1 -p 7001 CLUSTER SETSLOT 5 STABLE && 2 -p 7002 CLUSTER SETSLOT 5 STABLE # data-loss");
     }
 
     @Test
@@ -173,8 +180,8 @@ class RepairsTest {
         assertThat(report.slotsNotServed()).hasValue(1);
         assertThat(repair(report, Finding.SLOT_OWNER_DIFFERS))
                 .containsExactly(
-                        "1 -p 7001 CLUSTER COUNTKEYSINSLOT 100 # none",
-                        "2 -p 7002 CLUSTER COUNTKEYSINSLOT 100 # none",
+                        "1 -p 7001 " + countWithHidden(100),
+                        "2 -p 7002 " + countWithHidden(100),
                         "1 -p 7001 CLUSTER SETSLOT 100 IMPORTING c # data-loss",
                         "1 -p 7001 CLUSTER SETSLOT 100 NODE b # data-loss",
                         "2 -p 7002 CLUSTER SETSLOT 100 IMPORTING b # data-loss",

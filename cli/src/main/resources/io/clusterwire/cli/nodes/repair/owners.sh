@@ -1,19 +1,7 @@
-# filled_slots NODE SLOTS: sets $filled to those of the slots in which the node has keys.
-filled_slots() {
-    keyspace "$1"
-    filled=
-    for database in $(databases); do
-        ask "$1" -n "$database" EVAL "local filled = {}
-            for slot = 0, 16383 do
-                if redis.call('CLUSTER', 'COUNTKEYSINSLOT', slot) > 0 then filled[#filled + 1] = slot end
-            end
-            return table.concat(filled, ',')" 0
-        case $reply in
-            *[!0-9,]*) stop "$called: $reply" ;;
-        esac
-        filled=$filled,$reply
-    done
-    filled=$(slots_of "$2" in "$filled")
+# is_copy REPLICA: after a survey, whether it is synchronised with a primary that has replied.
+is_copy() {
+    look "$1"
+    field 1 "$own" | grep -qxF -e "$(field 4 "$me")" && is_synced "$1" "$(field 4 "$me")"
 }
 
 # assign PRIMARY SLOTS: gives slots without an owner to the primaries that have their keys; to this one if there are no keys.
@@ -30,6 +18,8 @@ assign() {
     heir=$1 held='' copied='' shares=''
     for holder in $live; do
         filled_slots "$holder" "$free"
+        [ "$hidden" = 0 ] || is_copy "$holder" \
+            || stop "replica ${holder#*@} hides $hidden keys, which may be the last of these slots: restore its link, or promote it"
         [ -n "$filled" ] || continue
         if is_primary "$holder"; then
             twice=$(slots_of "$filled" in "$held")
