@@ -74,6 +74,7 @@ class ScriptsTest {
             *NODES) sed "/@1$1 /!s/ \\[.*//; s/@1$1 /&myself,/" view;;
             *keyspace) printf '# Keyspace\\r\\ndb0:keys=5,expires=0\\r\\n';;
             *replication) echo slave_repl_offset:7;;
+            *visible) echo 0,0;;
             *SETSLOT*) echo OK;;
             *EVAL*) echo 0;;
             *) echo ERR unknown subcommand;;
@@ -200,7 +201,7 @@ class ScriptsTest {
     void shouldGoOnIfANodeTakesAMarkedSlotByItself() throws Exception {
         String dump = HEALTHY.replace("0-9", "1-9").replace("10-19", "0 10-19") + "\n"
                 + HEALTHY.replace("myself,", "").replace("@12 ", "@12 myself,");
-        String replies = "2*EVAL*) ;; *IMPORTING*) echo ERR already the owner;; *SETSLOT*) echo ERR end;;";
+        String replies = "2*EVAL*) echo 0,;; *EVAL*) echo 0,0;; *IMPORTING*) echo ERR already the owner;; *SETSLOT*) echo ERR end;;";
 
         run(repair(dump), HEALTHY.replace("0-9", "1-9"), replies, "--allow=data-loss");
 
