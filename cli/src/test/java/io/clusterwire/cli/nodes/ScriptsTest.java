@@ -201,7 +201,8 @@ class ScriptsTest {
     void shouldGoOnIfANodeTakesAMarkedSlotByItself() throws Exception {
         String dump = HEALTHY.replace("0-9", "1-9").replace("10-19", "0 10-19") + "\n"
                 + HEALTHY.replace("myself,", "").replace("@12 ", "@12 myself,");
-        String replies = "2*EVAL*) echo 0,;; *EVAL*) echo 0,0;; *IMPORTING*) echo ERR already the owner;; *SETSLOT*) echo ERR end;;";
+        String replies =
+                "2*EVAL*) echo 0,;; *EVAL*) echo 0,0;; *IMPORTING*) echo ERR already the owner;; *SETSLOT*) echo ERR end;;";
 
         run(repair(dump), HEALTHY.replace("0-9", "1-9"), replies, "--allow=data-loss");
 

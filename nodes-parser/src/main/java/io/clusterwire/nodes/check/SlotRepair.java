@@ -62,8 +62,11 @@ final class SlotRepair {
     /** Finishes or cancels the move of an open slot. */
     List<Repair> ofOpen(Finding finding) {
         ClusterNode queried = facts.view.myself().orElse(null);
-        if (finding.nodes().size() < 2 || queried == null || queried.role() == NodeRole.REPLICA) {
-            return List.of(); // The peer is unknown, or a replica shows the marks of its primary.
+        if (finding.nodes().size() < 2
+                || queried == null
+                || (queried.role() == NodeRole.REPLICA
+                        && queried.id().equals(finding.nodes().get(0)))) {
+            return List.of(); // The peer is unknown, or only a replica shows the mark.
         }
         boolean leaving = SlotCheck.MIGRATING.equals(finding.details().get(Finding.DETAIL_DIRECTION));
         NodeCli marked = NodeCli.of(facts, finding.nodes().get(0));

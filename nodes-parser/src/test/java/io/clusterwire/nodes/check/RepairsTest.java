@@ -163,6 +163,19 @@ class RepairsTest {
     }
 
     @Test
+    void shouldRepairAMoveAlikeInTheViewsOfAPrimaryAndItsReplica() {
+        String mark = "[5->-" + id(2) + "]";
+        String target = line(2, "master", 0, "8192-16383");
+        CheckReport report = check(
+                line(1, "master", 0, "0-8191") + target + line(3, "myself,slave", 1, mark),
+                line(1, "myself,master", 0, "0-8191 " + mark) + target + line(3, "slave", 1, ""));
+
+        assertThat(report.findings().filter(finding -> finding.code().equals(Finding.OPEN_SLOT)))
+                .hasSize(2)
+                .allSatisfy(finding -> assertThat(finding.repair()).hasSize(4));
+    }
+
+    @Test
     void shouldOnlyRemoveTheMarkOfAnOwnerThatImportsItsSlot() {
         CheckReport report =
                 check(line(1, "myself,master", 0, "0-8191 [5-<-" + id(2) + "]") + line(2, "master", 0, "8192-16383"));
