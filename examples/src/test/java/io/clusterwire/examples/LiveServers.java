@@ -61,7 +61,7 @@ public final class LiveServers {
                     .waitLimit(Duration.ofSeconds(100))
                     // The defaults of servers, which the kit changes.
                     .setting("appendonly", "no")
-                    .setting("cluster-allow-replica-migration", "yes")
+                    .setting("cluster-migration-barrier", "1")
                     .setting("cluster-replica-validity-factor", "10");
             return names.contains("java") ? direct(builder) : builder;
         } catch (IOException e) {

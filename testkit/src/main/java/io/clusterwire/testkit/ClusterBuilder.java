@@ -28,7 +28,7 @@ public final class ClusterBuilder {
 
     /** Roles change only through faults, and a restart loses nothing. Without fsync, WAITAOF would never succeed, and Redisson's locks use it. */
     private static final List<Map.Entry<String, String>> SERVER_DEFAULTS = List.of(
-            Map.entry("cluster-allow-replica-migration", "no"),
+            Map.entry("cluster-migration-barrier", "" + MAX_NODES),
             Map.entry("cluster-replica-validity-factor", "0"),
             Map.entry("appendonly", "yes"),
             Map.entry("appendfsync", "always"));

@@ -154,7 +154,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Moves slots with their keys, while clients can use them.
+     * Moves slots with their keys, while clients can use them. A primary that loses its last slot becomes a replica of the target.
      *
      * @param slots of any primaries; those of the target stay
      * @param target a reachable primary
@@ -203,7 +203,7 @@ public final class TestCluster implements AutoCloseable {
     /**
      * Ends a node and makes the reachable ones forget it. Before that, its slots and replicas go to the primary with the fewest slots.
      *
-     * @param node any but an unreachable one that still owns slots
+     * @param node not an unreachable one that still owns slots, nor a primary with an unreachable replica
      */
     public void remove(TestNode node) {
         cluster.run(control -> Membership.remove(control, cluster.own(node.node)));

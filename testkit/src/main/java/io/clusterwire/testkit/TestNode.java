@@ -222,7 +222,7 @@ public final class TestNode {
 
     /**
      * Changes the primary of this node's shard: to this node if it is a replica, otherwise to its replica with the most data. A reachable primary pauses
-     * writes, loses none, and becomes a replica. An unreachable one is replaced at once, also without a majority.
+     * writes, loses none, and becomes a replica. An unreachable one is replaced at once, also without a majority, unless an election has done that.
      *
      * @return the new primary, on which all reachable members agree
      */

@@ -246,6 +246,43 @@ abstract class ClusterContract {
     }
 
     @Test
+    void aHeldMoveSurvivesTheCrashOfItsSource(TestCluster cluster) {
+        TestNode source = write(cluster);
+        TestNode replica = source.replicas().get(0);
+        HeldMove move = cluster.holdMove(KEY);
+        source.kill();
+        cluster.awaitStable();
+        assertThat(source.failOver()).as("the successor that was elected first").isSameAs(replica);
+        move.finish();
+        assertOwner(cluster, move.target());
+    }
+
+    @Test
+    void aReplicaThatHasMissedTwoFailoversFollowsThePrimary() {
+        try (TestCluster cluster = builder().primaries(2).replicas(2).start()) {
+            TestNode primary = write(cluster);
+            TestNode absent = primary.replicas().get(1);
+            absent.freeze();
+            assertThatThrownBy(() -> cluster.remove(primary)).hasMessageContaining("unreachable replica");
+            primary.failOver().failOver();
+            absent.resume();
+            assertThat(primary.replicas()).hasSize(2).contains(absent);
+        }
+    }
+
+    @Test
+    void aPrimaryFollowsASuccessorThatItHasNeverSeenAndThatHasMoreSlots(TestCluster cluster) {
+        write(cluster);
+        HeldMove move = cluster.holdMove(KEY);
+        move.target().kill();
+        TestNode successor = cluster.addReplica(move.target().failOver()).failOver();
+        move.finish();
+        move.target().restart();
+        assertThat(successor.replicas()).contains(move.target());
+        assertOwner(cluster, successor);
+    }
+
+    @Test
     void growsAndShrinksWithAllKeys(TestCluster cluster) throws IOException {
         try (PlainClient client = new PlainClient(write(cluster).address())) {
             for (int i = 0; i < 300; i++) {
@@ -259,7 +296,7 @@ abstract class ClusterContract {
         assertOwner(cluster, added);
         TestNode replica = cluster.addReplica(added);
         assertThat(replica.text("DBSIZE")).isEqualTo("301");
-        assertThatThrownBy(() -> cluster.moveSlots(slots, replica)).hasMessageContaining("no reachable primary");
+        assertThatThrownBy(() -> cluster.moveSlots(slots, replica)).hasMessageContaining("not a reachable primary");
 
         cluster.remove(added);
         assertOwner(cluster, cluster.node(0));

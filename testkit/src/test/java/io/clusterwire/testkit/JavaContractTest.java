@@ -1,13 +1,23 @@
 package io.clusterwire.testkit;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterwire.nodes.reply.ReplyReader;
 import org.junit.jupiter.api.Test;
 
 class JavaContractTest extends ClusterContract {
     @Override
     ClusterBuilder builder() {
         return TestCluster.builder();
+    }
+
+    /** Otherwise a primary that is cut off at once does not recognize its successor. */
+    @Test
+    void allNodesKnowTheShardsFromTheStart(TestCluster cluster) {
+        assertThat(cluster.nodes())
+                .allSatisfy(node -> assertThat(ReplyReader.SHARDS.read(node.call("CLUSTER", "SHARDS")))
+                        .hasSize(3));
     }
 
     @Test

@@ -45,7 +45,7 @@ public final class InProcessNode extends Node {
         Tls tls = setup.tls() ? backend.tls() : null;
         NodeOptions options = NodeOptions.of(ServerVersion.valkey(9, 1, 0))
                 .nodeTimeout(setup.nodeTimeout().toMillis())
-                .migration(false, 1)
+                .migration(true, Short.MAX_VALUE)
                 .validityFactor(0);
         return JavaNode.bind(null, builder -> {
             builder.host(NetUtil.LOCALHOST4).port(port()).options(options).password(setup.password());

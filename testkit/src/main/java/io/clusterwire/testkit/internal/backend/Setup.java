@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The settings of a cluster.
+ * The settings of a cluster. The lists are not copied: they are read whenever a node is created or started.
  *
  * @param programs the servers, used in turn; empty for Java nodes
  * @param settings further lines of redis.conf, as names and values

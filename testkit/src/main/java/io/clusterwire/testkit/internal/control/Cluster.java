@@ -13,11 +13,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes of a cluster. Their roles and slots are asked for, never remembered: tests and nodes change them too. Thread-safe. */
+/** The nodes of a cluster. Their roles and slots are asked for each time: tests and nodes change them too. Thread-safe. */
 public final class Cluster implements AutoCloseable {
     public final Backend backend;
     /** By held slot: its target, then the replicas of that. After a failover, Redis has no mark of a move, and hides the keys that have arrived. */
     final Map<Integer, List<NodeId>> heldMoves = new ConcurrentHashMap<>();
+
+    /** A slot of each node that had one at its last report: it leads to the successor of a node that does not reply. */
+    final Map<Node, Integer> lastSlots = new ConcurrentHashMap<>();
 
     private final List<Node> nodes = new CopyOnWriteArrayList<>();
 

@@ -83,6 +83,11 @@ public final class Control implements AutoCloseable {
         Status status =
                 new Status(node, ReplyReader.NODES.read(replies.get(0)), Connection.fields(replies.subList(1, 3)));
         node.identify(status.self().id());
+        if (status.self().slotCount() > 0) {
+            cluster.lastSlots.put(node, status.self().firstSlot(0));
+        } else {
+            cluster.lastSlots.remove(node);
+        }
         return status;
     }
 

@@ -24,17 +24,27 @@ public final class Failover {
     /** Promotes a node if it is a replica, otherwise its best replica, and returns the new primary. */
     public static Node run(Control control, Node node) throws IOException {
         control.settle("agreement before the failover");
-        Survey survey = control.survey();
-        Node successor = survey.withRole(false).contains(node)
-                ? node
-                : survey.replicasOf(node).stream()
-                        .max(Comparator.comparingLong(Status::offset))
-                        .orElseThrow(() -> survey.refusal(node + " is no reachable replica and has none"))
-                        .node();
+        Node successor = successor(control, node);
         Failover failover = new Failover(control, successor);
         Goals goals = new Goals(control);
         control.await("the failover to " + successor, () -> failover.step(goals));
         return successor;
+    }
+
+    private static Node successor(Control control, Node node) throws IOException {
+        Survey survey = control.survey();
+        if (survey.withRole(false).contains(node)) {
+            return node;
+        }
+        Integer slot = control.cluster.lastSlots.get(node);
+        if (slot != null && !node.isReachable() && survey.owner(slot).isReachable()) {
+            return survey.owner(slot); // An election was faster.
+        }
+        return survey.replicasOf(node).stream()
+                .max(Comparator.comparingLong(Status::offset))
+                .orElseThrow(() -> survey.refusal(
+                        "no failover for " + node + " (expected: a reachable replica, or a primary that has one)"))
+                .node();
     }
 
     private Optional<String> step(Goals goals) throws IOException {

@@ -79,9 +79,7 @@ public final class Formation {
                                     SlotMover.list(JavaCluster.share(i, primaries)).stream())
                             .toArray());
         }
-        for (int i = 1; i < founders.size(); i++) {
-            Membership.meet(control, founders.get(i), founders.subList(0, i));
-        }
+        Membership.meet(control, founders);
         for (int i = primaries; i < founders.size(); i++) {
             Membership.follow(control, founders.get(i), founders.get(i % primaries));
         }

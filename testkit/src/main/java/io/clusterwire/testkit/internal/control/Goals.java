@@ -63,9 +63,13 @@ public final class Goals {
     }
 
     private Optional<String> unsettled(Survey survey) throws IOException {
-        Optional<String> problem = disagreement(survey)
-                .or(() -> unserved(survey).isEmpty() ? notServing(survey) : Optional.empty())
-                .or(() -> lagging(survey));
+        RedisRepairs.updateOwners(control, survey);
+        Optional<String> problem = disagreement(survey);
+        if (problem.isPresent()) {
+            return problem;
+        }
+        RedisRepairs.shortenChains(control, survey);
+        problem = notServing(survey).filter(text -> unserved(survey).isEmpty()).or(() -> lagging(survey));
         return problem.isPresent() ? problem : unlisted(survey);
     }
 
@@ -118,7 +122,7 @@ public final class Goals {
                 .map(ClusterNode::slots)
                 .reduce(SlotSet.EMPTY, SlotSet::union)
                 .complement();
-        return Poll.unless(missing.isEmpty(), "slots " + missing + " have no reachable primary");
+        return Poll.unless(missing.isEmpty(), "no reachable primary owns " + missing);
     }
 
     private static Optional<String> notServing(Survey survey) {

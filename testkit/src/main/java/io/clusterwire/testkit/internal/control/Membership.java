@@ -1,26 +1,37 @@
 package io.clusterwire.testkit.internal.control;
 
 import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import io.clusterwire.testkit.internal.backend.Node;
 import io.clusterwire.testkit.internal.backend.Poll;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Adds and removes members. */
 public final class Membership {
     private Membership() {}
 
-    /** Introduces a node to others, each directly: gossip would take seconds. */
-    static void meet(Control control, Node node, List<Node> others) throws IOException {
-        control.askAll(
-                node,
-                others.stream()
-                        .map(other -> List.of("CLUSTER", "MEET", Node.HOST, "" + other.port(), "" + other.busPort()))
-                        .toList());
+    /** Introduces nodes to each other directly, because gossip takes seconds; and again if a handshake times out. */
+    static void meet(Control control, List<Node> nodes) {
+        control.await("the nodes to meet", () -> {
+            Optional<String> problem = Optional.empty();
+            for (Node node : nodes) {
+                ClusterView view = control.status(node).view();
+                for (Node other : nodes) {
+                    if (view.node(other.id()).isEmpty()) {
+                        control.ask(node, "CLUSTER", "MEET", Node.HOST, other.port(), other.busPort());
+                        problem = Optional.of(node + " does not know " + other);
+                    }
+                }
+            }
+            return problem;
+        });
     }
 
     static void follow(Control control, Node node, Node primary) throws IOException {
@@ -59,10 +70,8 @@ public final class Membership {
         forget(control, node.ids().stream().filter(id -> !id.equals(node.id())).toList());
         meet(
                 control,
-                node,
-                survey.members.stream()
-                        .filter(member -> member.view().node(node.id()).isEmpty())
-                        .map(Status::node)
+                Stream.concat(Stream.of(node), survey.members.stream().map(Status::node))
+                        .distinct()
                         .toList());
         if (primary != null) {
             follow(control, node, primary);
@@ -78,6 +87,10 @@ public final class Membership {
                 survey.member(node.id()).map(status -> status.self().slots()).orElse(SlotSet.EMPTY);
         if (survey.withRole(true).contains(node)) {
             SlotMover.requireNoImport(control.cluster, control.status(node), SlotSet.ALL);
+            if (survey.lines()
+                    .anyMatch(line -> survey.isAbsent(line.id()) && Objects.equals(line.primaryId(), node.id()))) {
+                throw survey.refusal(node + " has an unreachable replica: bring that back or remove it first");
+            }
         }
         if (!slots.isEmpty() || !survey.replicasOf(node).isEmpty()) {
             Node heir = survey.otherPrimary(node);

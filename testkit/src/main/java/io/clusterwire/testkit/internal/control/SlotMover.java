@@ -42,8 +42,8 @@ public final class SlotMover {
                 survey.withRole(true).stream()
                         .filter(node -> shard.contains(node.id()))
                         .findFirst()
-                        .orElseThrow(() ->
-                                survey.refusal("the target of slot " + slot + " is unreachable and has no successor")));
+                        .orElseThrow(() -> survey.refusal("the target of slot " + slot
+                                + " is unreachable and has no successor: call failOver() or awaitStable() first")));
     }
 
     static List<Integer> list(SlotSet slots) {
@@ -103,7 +103,7 @@ public final class SlotMover {
             }
         }
         if (!missing.isEmpty()) {
-            throw survey.refusal("slots " + missing + " have no reachable primary");
+            throw survey.refusal("no reachable primary owns " + missing);
         }
         return survey.members.stream()
                 .filter(member ->
@@ -136,7 +136,7 @@ public final class SlotMover {
         try {
             setSlots(source, slots, "NODE", target);
         } catch (IllegalStateException e) {
-            // Depending on release and settings, a node becomes a replica when gossip takes its last slot.
+            // A node becomes a replica when gossip takes its last slot.
             if (control.status(source).isPrimary()) {
                 throw e;
             }

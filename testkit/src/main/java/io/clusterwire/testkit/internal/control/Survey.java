@@ -98,7 +98,7 @@ public final class Survey {
     /** Throws unless a node is a reachable primary. */
     void requirePrimary(Node node) {
         if (!withRole(true).contains(cluster.own(node))) {
-            throw refusal(node + " is no reachable primary of the cluster");
+            throw refusal(node + " is not a reachable primary of the cluster");
         }
     }
 

@@ -92,7 +92,8 @@ public final class JavaCluster {
             var node = ClusterNode.builder(ids.get(i))
                     .host(NetUtil.toAddressString(host.address().getAddress()))
                     .port(host.address().getPort())
-                    .busPort(host.busPort());
+                    .busPort(host.busPort())
+                    .aux(Map.of("shard-id", ids.get(i % primaries).toString()));
             if (i < primaries) {
                 node.flags(List.of(ClusterNode.MASTER)).configEpoch(i + 1).slots(share(i, primaries));
             } else {
