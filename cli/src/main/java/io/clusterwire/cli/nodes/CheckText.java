@@ -114,6 +114,15 @@ final class CheckText {
         return List.of(finding.severity(), finding.code(), finding.slots(), finding.message());
     }
 
+    /** The slots of a suspected primary are not known to be down, nor to be served. */
+    static String degraded(CheckReport report) {
+        return report.findings()
+                        .anyMatch(finding -> finding.code().equals(Finding.SUSPECTED)
+                                && finding.severity() == Finding.Severity.ERROR)
+                ? "a primary with slots does not reply, and has not been declared failed"
+                : "all slots are served, but there are problems";
+    }
+
     /** The first line. */
     private String state() {
         int lost = report.slotsNotServed().orElse(0);
@@ -122,7 +131,7 @@ final class CheckText {
                 lost == 0
                         ? "the cluster does not accept commands with keys"
                         : lost + " of " + SlotHash.SLOT_COUNT + " slots are not served";
-            case DEGRADED -> "all slots are served, but there are problems";
+            case DEGRADED -> degraded(report);
             case OK -> "all slots are served";
             case UNKNOWN -> "the input does not show whether all slots are served";
         };

@@ -143,7 +143,7 @@ final class SlotMap {
                 down == 0
                         ? "down: commands with keys are rejected"
                         : "down: " + down + " of " + SlotHash.SLOT_COUNT + " slots are not served";
-            case DEGRADED -> "degraded: all slots are served, but there are problems";
+            case DEGRADED -> "degraded: " + CheckText.degraded(report);
             case OK -> "ok: all slots are served";
             case UNKNOWN -> "unknown: the input does not show whether all slots are served";
         };

@@ -1,5 +1,6 @@
 package io.clusterwire.cli.nodes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -55,6 +56,16 @@ class NodesCheckTest {
 
         assertThat(run.status()).isZero();
         assertThat(run.lines()[0]).isEqualTo("ok: all slots are served.");
+    }
+
+    @Test
+    void shouldNotCallTheSlotsOfASuspectedPrimaryServed() {
+        String view = "a".repeat(40) + " 10.0.0.1:1@2 myself,master - 0 0 1 connected 0-99\n"
+                + "b".repeat(40) + " 10.0.0.2:1@2 master - 0 1 2 connected 100-199\n"
+                + "c".repeat(40) + " 10.0.0.3:1@2 master,fail? - 1 1 3 disconnected 200-16383\n";
+
+        assertThat(CliRun.with(view.getBytes(UTF_8), "nodes", "check").lines()[0])
+                .startsWith("degraded: a primary with slots does not reply");
     }
 
     @Test
