@@ -2,11 +2,14 @@ package io.clusterwire.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.node.NodeCommands.Failover;
 import io.clusterwire.node.TestCluster.Host;
 import io.clusterwire.slot.SlotSet;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How slots and replicas move: scenarios of the servers' own tests. */
 class SlotOwnershipTest {
@@ -198,6 +201,36 @@ class SlotOwnershipTest {
         cluster.await("all agree", cluster::agrees);
         assertThat(target.core.state().importingFrom(60)).isNull();
         assertThat(source.core.state().migratingTo(60)).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldNotTakeItsShardBackForAnImportThatItsSuccessorHasFinished(boolean crashes) {
+        TestCluster cluster = TestCluster.of(3, 3, TestCluster::fast);
+        Host source = cluster.host(0);
+        Host target = cluster.host(1);
+        Host successor = cluster.host(4);
+        target.slotCommand(commands -> commands.setImporting(60, source.id(), cluster.now));
+        cluster.run(100);
+        if (crashes) {
+            target.kill();
+        } else {
+            target.stop();
+        }
+        cluster.lose((from, to, type) -> to == target && (from != source || type == BusMessageType.UPDATE));
+        cluster.await("the replica takes over", successor::isPrimary);
+        successor.slotCommand(commands -> commands.setImporting(60, source.id(), cluster.now));
+        successor.slotCommand(commands -> commands.setOwner(60, successor.id(), cluster.now));
+        cluster.run(1000);
+        if (crashes) {
+            target.restart();
+        } else {
+            target.resume();
+        }
+        cluster.run(1900);
+        cluster.loseNothing();
+        cluster.await("all agree", cluster::agrees);
+        assertThat(target.replicates(successor)).isTrue();
     }
 
     @Test

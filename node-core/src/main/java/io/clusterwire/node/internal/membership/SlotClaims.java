@@ -5,6 +5,7 @@ import io.clusterwire.node.internal.state.Epochs;
 import io.clusterwire.node.internal.state.KnownNode;
 import io.clusterwire.node.internal.state.NodeTable;
 import io.clusterwire.node.internal.state.OpenSlots;
+import io.clusterwire.node.internal.state.ServingState;
 import io.clusterwire.node.internal.state.Settings;
 import io.clusterwire.node.internal.state.SlotOwners;
 import io.clusterwire.node.internal.wire.Frame;
@@ -21,6 +22,7 @@ public final class SlotClaims {
     private final Epochs epochs;
     private final OpenSlots openSlots;
     private final SlotOwners owners;
+    private final ServingState serving;
     private final Outbox outbox;
 
     public SlotClaims(
@@ -30,6 +32,7 @@ public final class SlotClaims {
             Epochs epochs,
             OpenSlots openSlots,
             SlotOwners owners,
+            ServingState serving,
             Outbox outbox) {
         this.settings = settings;
         this.events = events;
@@ -37,6 +40,7 @@ public final class SlotClaims {
         this.epochs = epochs;
         this.openSlots = openSlots;
         this.owners = owners;
+        this.serving = serving;
         this.outbox = outbox;
     }
 
@@ -151,7 +155,10 @@ public final class SlotClaims {
 
     /** Takes the slots whose source has finished the migration without this core. */
     private void finishImports(KnownNode claimant, SlotSet claimed) {
-        SlotSet imported = table.self().isPrimary() ? openSlots.finishImports(claimant, claimed) : SlotSet.EMPTY;
+        // The new epoch would also win back the other slots of a primary that was replaced and does not know yet.
+        boolean mayBeReplaced = table.self().replicas().length > 0 && (!serving.isOk() || epochs.hasUnknownHolder());
+        SlotSet imported =
+                table.self().isPrimary() && !mayBeReplaced ? openSlots.finishImports(claimant, claimed) : SlotSet.EMPTY;
         if (!imported.isEmpty()) {
             owners.assign(imported, table.self());
             epochs.bump();

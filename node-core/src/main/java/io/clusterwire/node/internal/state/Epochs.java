@@ -136,6 +136,11 @@ public final class Epochs {
         setConfigEpoch(table.self(), 0);
     }
 
+    /** Returns whether no known node has the current epoch: the result of an election may be missing. */
+    public boolean hasUnknownHolder() {
+        return table.self().configEpoch() != current && isGreatest(current);
+    }
+
     private boolean isGreatest(long epoch) {
         for (int i = 0; i < table.end(); i++) {
             KnownNode member = table.at(i);
