@@ -46,7 +46,7 @@ public final class HeldMove {
         cluster.cluster.run(control -> SlotMover.continuing(control, slot).hold(slot, bytes(keys)));
     }
 
-    /** Moves the remaining keys and the slot, once. After a failover at either end, the new primary takes that place. */
+    /** Moves the remaining keys and the slot, once. After a failover at either end, the new primary takes that place; a former target must be reachable or removed. */
     public void finish() {
         cluster.cluster.run(control -> SlotMover.continuing(control, slot).move(SlotSet.of(slot)));
     }

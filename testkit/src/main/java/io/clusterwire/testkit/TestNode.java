@@ -171,7 +171,7 @@ public final class TestNode {
 
     /**
      * Kills the node if it runs, waits until the others have noticed and have elected a successor if they can, and starts it without data and with a new id.
-     * It serves no key until {@link #replicate}: Redis ignores it, and Valkey and Java nodes can take it in as a primary without slots. Replicas that could
+     * It serves no key, and is in no list of primaries or replicas, until {@link #replicate}. Replicas that could
      * not be elected may copy its empty data.
      */
     public void restartWithoutDisk() {

@@ -103,9 +103,13 @@ abstract class ClusterContract {
 
         cluster.awaitStable();
         assertOwner(cluster, replica);
+        assertThat(cluster.primaries()).doesNotContain(node);
         node.replicate(replica);
         assertThat(node.text("DBSIZE")).isEqualTo("1");
-        assertThat(cluster.nodes()).allMatch(any -> any.view().nodes().size() == 6);
+        assertThat(cluster.nodes())
+                .map(TestNode::view)
+                .allMatch(
+                        view -> view.node(old).isEmpty() && view.node(node.id()).isPresent());
     }
 
     @Test
@@ -234,6 +238,8 @@ abstract class ClusterContract {
         }
         assertThatThrownBy(() -> move.moveKeys("b")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> cluster.moveSlots(SlotSet.of(SLOT), source)).hasMessageContaining("half moved");
+        assertThatThrownBy(() -> cluster.moveSlots(move.target().slots(), source))
+                .hasMessageContaining("half moved");
         assertThatThrownBy(() -> cluster.remove(move.target())).hasMessageContaining("half moved");
 
         source.failOver();
@@ -276,8 +282,10 @@ abstract class ClusterContract {
         HeldMove move = cluster.holdMove(KEY);
         move.target().kill();
         TestNode successor = cluster.addReplica(move.target().failOver()).failOver();
-        move.finish();
+        cluster.moveSlots(SlotSet.of(SLOT + 1), successor);
+        assertThatThrownBy(move::finish).hasMessageContaining("bring it back");
         move.target().restart();
+        move.finish();
         assertThat(successor.replicas()).contains(move.target());
         assertOwner(cluster, successor);
     }

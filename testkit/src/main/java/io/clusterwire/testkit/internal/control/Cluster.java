@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -16,11 +17,14 @@ import org.jspecify.annotations.Nullable;
 /** The nodes of a cluster. Their roles and slots are asked for each time: tests and nodes change them too. Thread-safe. */
 public final class Cluster implements AutoCloseable {
     public final Backend backend;
-    /** By held slot: its target, then the replicas of that. After a failover, Redis has no mark of a move, and hides the keys that have arrived. */
+    /** By held slot: the shard of its target. After a failover, Redis has no mark of a move, and hides the keys that have arrived. */
     final Map<Integer, List<NodeId>> heldMoves = new ConcurrentHashMap<>();
 
     /** A slot of each node that had one at its last report: it leads to the successor of a node that does not reply. */
     final Map<Node, Integer> lastSlots = new ConcurrentHashMap<>();
+
+    /** The nodes that have lost their disk. Others may meet them at any time, so they count as members only once they have a role. */
+    final Set<NodeId> strays = ConcurrentHashMap.newKeySet();
 
     private final List<Node> nodes = new CopyOnWriteArrayList<>();
 

@@ -99,7 +99,9 @@ public final class Control implements AutoCloseable {
                 all.add(status(node));
             }
         }
-        return new Survey(cluster, all);
+        Survey survey = new Survey(cluster, all);
+        cluster.heldMoves.replaceAll((slot, shard) -> survey.shardNow(shard));
+        return survey;
     }
 
     /** Waits, and describes the cluster if the time is up. */

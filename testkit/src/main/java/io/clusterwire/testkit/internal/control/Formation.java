@@ -68,8 +68,11 @@ public final class Formation {
 
     private void connect(Control control) throws IOException {
         for (int i = 0; i < founders.size(); i++) {
-            // With equal epochs, the nodes would have to resolve collisions first.
-            control.ask(founders.get(i), "CLUSTER", "SET-CONFIG-EPOCH", i + 1);
+            // With equal epochs, the nodes would have to resolve collisions first. Valkey can ignore for ever that a
+            // node
+            // has become the replica of one with a lower epoch.
+            control.ask(
+                    founders.get(i), "CLUSTER", "SET-CONFIG-EPOCH", Math.floorMod(i - primaries, founders.size()) + 1);
         }
         for (int i = 0; i < primaries; i++) {
             control.ask(

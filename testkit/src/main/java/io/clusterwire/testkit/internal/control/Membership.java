@@ -73,10 +73,12 @@ public final class Membership {
                 Stream.concat(Stream.of(node), survey.members.stream().map(Status::node))
                         .distinct()
                         .toList());
+        control.cluster.strays.remove(node.id());
+        control.settle(node + " to join");
         if (primary != null) {
             follow(control, node, primary);
+            control.settle(node + " to follow " + primary);
         }
-        control.settle(node + " to join");
     }
 
     /** Ends a node for good. Another primary gets its slots and its replicas. */
@@ -132,6 +134,8 @@ public final class Membership {
         node.wipe();
         Goals goals = new Goals(control);
         control.await("the cluster to give up " + node, () -> goals.givenUp(node));
+        control.settle("agreement without " + node);
         node.start();
+        control.cluster.strays.add(node.id());
     }
 }

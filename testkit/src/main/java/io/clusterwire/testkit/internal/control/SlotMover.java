@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Moves slots to one primary, key by key, as {@code redis-cli --cluster reshard} does. Every step can be repeated. */
 public final class SlotMover {
@@ -55,7 +54,9 @@ public final class SlotMover {
 
     /** Moves slots from whoever owns them, and waits until all members know. */
     public void move(SlotSet slots) throws IOException {
-        for (Status source : sources(slots)) {
+        List<Status> sources = sources(slots);
+        requireNoAbsentImporter(slots);
+        for (Status source : sources) {
             List<Integer> all = list(source.self().slots().intersect(slots));
             for (int from = 0; from < all.size(); from += BATCH) {
                 List<Integer> batch = all.subList(from, Math.min(all.size(), from + BATCH));
@@ -76,13 +77,7 @@ public final class SlotMover {
                 .orElseThrow(() -> new IllegalStateException(target + " already owns slot " + slot))
                 .node();
         open(source, List.of(slot));
-        control.cluster.heldMoves.put(
-                slot,
-                Stream.concat(
-                                Stream.of(target),
-                                control.survey().replicasOf(target).stream().map(Status::node))
-                        .map(Node::id)
-                        .toList());
+        control.cluster.heldMoves.put(slot, control.survey().shardNow(List.of(target.id())));
         if (!keys.isEmpty()) {
             control.askAll(source, List.of(migrate(0, keys)));
         }
@@ -99,7 +94,10 @@ public final class SlotMover {
         for (Status member : survey.members) {
             missing = missing.minus(member.self().slots());
             if (member.isPrimary() && member.node() != target) {
-                requireNoImport(control.cluster, member, slots);
+                // With its last slot, a primary becomes a replica and drops what it has imported.
+                boolean losesAll = member.self().slotCount() > 0
+                        && slots.containsAll(member.self().slots());
+                requireNoImport(control.cluster, member, losesAll ? SlotSet.ALL : slots);
             }
         }
         if (!missing.isEmpty()) {
@@ -123,6 +121,24 @@ public final class SlotMover {
                             .contains(primary.self().id())) {
                 throw new IllegalStateException(
                         "slot " + slot + " is half moved to " + primary.node() + ": finish that move first");
+            }
+        }
+    }
+
+    /** When Valkey returns and finds that its import has ended, it takes a new epoch, and with it all its old slots and their old data. */
+    private void requireNoAbsentImporter(SlotSet slots) throws IOException {
+        Survey survey = control.survey();
+        List<NodeId> importers = list(slots).stream()
+                .flatMap(slot -> control.cluster.heldMoves.getOrDefault(slot, List.of()).stream())
+                .toList();
+        for (Node node : control.cluster.nodes()) {
+            if (!node.isReachable()
+                    && importers.contains(node.id())
+                    && survey.lines()
+                            .anyMatch(line -> line.id().equals(node.id()) && line.hasFlag(ClusterNode.MASTER))) {
+                throw survey.refusal(
+                        node
+                                + " still imports the slot, and could undo writes if it returned later: bring it back or remove it first");
             }
         }
     }

@@ -12,23 +12,28 @@ import org.jspecify.annotations.Nullable;
 
 /** The reports of the reachable members at one time. Immutable. */
 public final class Survey {
-    /** Without nodes that have no slots, know no other and are known to none, as after the loss of a disk. */
+    /** Without empty nodes that have not joined. */
     final List<Status> members;
 
+    private final List<Status> reachable;
     private final Cluster cluster;
 
     Survey(Cluster cluster, List<Status> reachable) {
         this.cluster = cluster;
-        members = reachable.stream()
-                .filter(status -> status.self().slotCount() > 0
-                        || status.view().nodes().size() > 1
-                        || reachable.stream()
-                                        .filter(other -> other.view()
-                                                .node(status.self().id())
-                                                .isPresent())
-                                        .count()
-                                > 1)
-                .toList();
+        this.reachable = reachable;
+        members = reachable.stream().filter(this::isMember).toList();
+    }
+
+    private boolean isMember(Status status) {
+        NodeId id = status.self().id();
+        if (status.self().slotCount() > 0 || !status.isPrimary()) {
+            return true;
+        }
+        long knowing = reachable.stream()
+                .filter(other -> other.view().node(id).isPresent())
+                .count();
+        return !cluster.strays.contains(id)
+                && (knowing > 1 || status.view().nodes().size() > 1);
     }
 
     Optional<Status> member(@Nullable NodeId id) {
@@ -39,7 +44,8 @@ public final class Survey {
 
     /** Whether an id is that of a node that is down, frozen or isolated, or has lost its disk. */
     boolean isAbsent(NodeId id) {
-        return member(id).isEmpty() && cluster.find(id).isPresent();
+        return reachable.stream().noneMatch(status -> status.self().id().equals(id))
+                && cluster.find(id).isPresent();
     }
 
     /** Each member as it reports itself, and the other nodes as the members report them. */
@@ -84,6 +90,18 @@ public final class Survey {
         return members.stream()
                 .filter(status -> cluster.find(status.self().primaryId()).equals(Optional.of(primary)))
                 .toList();
+    }
+
+    /** Returns the nodes of a shard with the replicas that have joined it, and without those that have left. */
+    List<NodeId> shardNow(List<NodeId> before) {
+        Stream<NodeId> others = before.stream()
+                .filter(id ->
+                        member(id).map(status -> status.self().primaryId()).isEmpty());
+        Stream<NodeId> replicas = members.stream()
+                .map(Status::self)
+                .filter(line -> line.primaryId() != null && before.contains(line.primaryId()))
+                .map(ClusterNode::id);
+        return Stream.concat(others, replicas).toList();
     }
 
     /** {@return the primary with the fewest slots, except one} */
