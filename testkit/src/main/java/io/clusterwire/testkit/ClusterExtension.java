@@ -21,7 +21,8 @@ import org.opentest4j.TestAbortedException;
  * Gives tests of JUnit Jupiter 5 and 6 a {@link TestCluster}, as a parameter or from {@link #cluster}. It starts at its first use.
  *
  * <p>With {@code @ExtendWith} on a class, or {@code @RegisterExtension} on a static field, the tests of the class share a cluster. It is
- * {@linkplain TestCluster#reset reset} before each, and parallel tests take turns. On a method or an instance field, each test has a cluster of its own.
+ * {@linkplain TestCluster#reset reset} before each, and parallel tests take turns. On a method or an instance field, each test has a cluster of its own,
+ * unless tests share their instance.
  * The failure of a test gets {@link TestCluster#describe} as a suppressed exception. Thread-safe.
  */
 @SuppressWarnings("exports") // JUnit is optional, and whoever uses this class reads it.

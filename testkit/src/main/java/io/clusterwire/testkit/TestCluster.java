@@ -136,7 +136,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * {@return the owner of a key's slot now} A failed primary is the owner until a replica has been elected.
+     * {@return the owner of a key's slot now} A failed primary is the owner until a replica has been elected. Needs a reachable member.
      *
      * @param key need not exist
      */
@@ -145,7 +145,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * {@return the owner of a slot now} A failed primary is the owner until a replica has been elected.
+     * {@return the owner of a slot now} A failed primary is the owner until a replica has been elected. Needs a reachable member.
      *
      * @param slot 0..16383
      */

@@ -53,6 +53,16 @@ class TestClusterTest {
     }
 
     @Test
+    void closingEndsAWait() {
+        TestCluster cluster = TestCluster.builder().unformed(1).start();
+        assertThatThrownBy(() -> cluster.await("nothing", () -> {
+                    cluster.close();
+                    return false;
+                }))
+                .hasMessage("the cluster is closed");
+    }
+
+    @Test
     void thePortOfADeadNodeStaysReserved() throws IOException {
         InetSocketAddress address;
         try (TestCluster cluster = TestCluster.builder().unformed(1).start()) {

@@ -33,6 +33,17 @@ public final class Backend implements AutoCloseable {
         return node;
     }
 
+    /** Frees the data and the ports of all other nodes. */
+    public void releaseExcept(List<Node> kept) throws IOException {
+        for (Node node : List.copyOf(nodes)) {
+            if (!kept.contains(node)) {
+                node.wipe();
+                node.release();
+                nodes.remove(node);
+            }
+        }
+    }
+
     /** {@return the certificate} */
     public synchronized Tls tls() throws IOException {
         if (!setup.tls()) {
@@ -63,6 +74,10 @@ public final class Backend implements AutoCloseable {
             relay = new BusRelay(nodes, setup.tls() ? tls() : null);
         }
         return relay;
+    }
+
+    public boolean isClosed() {
+        return isClosed;
     }
 
     /** Throws after {@link #close}. */

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The commands and waits of one operation. Not thread-safe. */
 public final class Control implements AutoCloseable {
@@ -106,7 +107,12 @@ public final class Control implements AutoCloseable {
 
     /** Waits, and describes the cluster if the time is up. */
     public void await(String what, Poll.Check check) {
-        Poll.until(what, cluster.backend.setup.waitLimit(), check, () -> Report.of(cluster));
+        Poll.until(
+                what,
+                cluster.backend.setup.waitLimit(),
+                () -> cluster.backend.isClosed() ? Optional.empty() : check.problem(),
+                () -> Report.of(cluster));
+        cluster.backend.requireOpen();
     }
 
     /** Waits until the members agree, and serve and replicate as far as they can without an election. */

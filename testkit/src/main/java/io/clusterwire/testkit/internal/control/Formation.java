@@ -1,5 +1,7 @@
 package io.clusterwire.testkit.internal.control;
 
+import io.clusterwire.resp.RespAggregate;
+import io.clusterwire.resp.RespValue;
 import io.clusterwire.testkit.internal.backend.InProcessNode;
 import io.clusterwire.testkit.internal.backend.Node;
 import io.clusterwire.testkit.internal.node.JavaCluster;
@@ -8,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Brings a cluster into its first state, and back to it. Thread-safe. */
@@ -103,6 +106,7 @@ public final class Formation {
             }
             isDisturbed = true;
             cluster.nodes().forEach(Node::kill);
+            cluster.backend.releaseExcept(founders);
             for (Node node : founders) {
                 node.renew();
             }
@@ -143,7 +147,14 @@ public final class Formation {
             state.add(status.view().nodes().stream()
                     .map(line -> List.of(line.id(), line.flags(), Goals.role(line), line.migrating(), line.importing()))
                     .collect(Collectors.toSet()));
-            state.add(control.send(node, List.of(List.of("CONFIG", "GET", "*"), List.of("ACL", "LIST"))));
+            state.add(control.send(node, List.of(List.of("ACL", "LIST"))));
+            // The order of the settings varies.
+            if (control.send(node, List.of(List.of("CONFIG", "GET", "*"))).get(0) instanceof RespAggregate settings) {
+                List<RespValue> words = settings.children();
+                state.add(IntStream.range(0, words.size() / 2)
+                        .mapToObj(i -> List.of(words.get(2 * i), words.get(2 * i + 1)))
+                        .collect(Collectors.toSet()));
+            }
         }
         return state;
     }

@@ -110,8 +110,10 @@ public final class Membership {
     private static void requireReplaced(Survey survey, Node node) {
         if (survey.voters().stream()
                 .anyMatch(id -> survey.isAbsent(id) && node.ids().contains(id))) {
-            throw survey.refusal(
-                    "no replica has taken the slots of " + node + ": call failOver() or awaitStable() first");
+            String advice = survey.replicasOf(node).isEmpty()
+                    ? "bring back a node that has their data, or call reset()"
+                    : "call failOver() first";
+            throw survey.refusal("no replica has taken the slots of " + node + ": " + advice);
         }
     }
 
