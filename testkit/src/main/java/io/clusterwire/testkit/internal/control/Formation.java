@@ -86,6 +86,8 @@ public final class Formation {
                             .toArray());
         }
         Membership.meet(control, founders);
+        // A Valkey replica that does not know the slots and the epoch of its primary yet can leave its shard.
+        control.await("the nodes to know the primaries", new Goals(control)::informed);
         for (int i = primaries; i < founders.size(); i++) {
             Membership.follow(control, founders.get(i), founders.get(i % primaries));
         }

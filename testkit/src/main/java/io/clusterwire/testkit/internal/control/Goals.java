@@ -35,6 +35,11 @@ public final class Goals {
         return disagreement(survey).or(() -> notServing(survey));
     }
 
+    /** The members agree, whether they serve or not. */
+    Optional<String> informed() throws IOException {
+        return disagreement(control.survey());
+    }
+
     /** See {@link Control#settle}. */
     Optional<String> settled() throws IOException {
         return unsettled(control.survey());
