@@ -23,7 +23,7 @@ import java.util.Map;
 public final class DataCommands {
     /** Appended to the error for something that only real servers execute. */
     public static final String LACKING =
-            "(The Java node lacks this command: use valkey-server or redis-server, with TestCluster.builder().servers().)";
+            "(The Java node lacks this command: use real servers, valkey-server or redis-server, with TestCluster.builder().servers().)";
 
     /** Runs one command. */
     interface Handler {
