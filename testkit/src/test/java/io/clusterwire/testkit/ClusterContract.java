@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
@@ -106,10 +107,12 @@ abstract class ClusterContract {
         assertThat(cluster.primaries()).doesNotContain(node);
         node.replicate(replica);
         assertThat(node.text("DBSIZE")).isEqualTo("1");
+        List<NodeId> ids = cluster.nodes().stream().map(TestNode::id).toList();
         assertThat(cluster.nodes())
-                .map(TestNode::view)
-                .allMatch(
-                        view -> view.node(old).isEmpty() && view.node(node.id()).isPresent());
+                .allSatisfy(any -> assertThat(any.view().nodes())
+                        .filteredOn(line -> !line.hasFlag(ClusterNode.HANDSHAKE))
+                        .map(ClusterNode::id)
+                        .containsExactlyInAnyOrderElementsOf(ids));
     }
 
     @Test

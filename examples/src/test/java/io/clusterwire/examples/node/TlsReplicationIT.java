@@ -3,9 +3,9 @@ package io.clusterwire.examples.node;
 import static io.clusterwire.testing.PlainClient.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.examples.LiveServers;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.testing.PlainClient;
-import io.clusterwire.testing.Programs;
 import io.clusterwire.testkit.TestCluster;
 import io.clusterwire.testkit.TestNode;
 import io.clusterwire.testkit.internal.node.JavaNode;
@@ -20,12 +20,9 @@ import org.junit.jupiter.api.Test;
 class TlsReplicationIT {
     @Test
     void shouldReplicateInBothDirections() throws Exception {
-        Programs.tlsServer();
-        try (TestCluster cluster = Members.servers(1, 0)
+        try (TestCluster cluster = LiveServers.mutualTls(Members.servers(1, 0))
                 .nodeTimeout(Duration.ofSeconds(15))
                 .password("secret")
-                .tls()
-                .setting("tls-auth-clients", "yes")
                 .start()) {
             File certificate = cluster.certificate().toFile();
             File key = cluster.privateKey().toFile();

@@ -43,8 +43,7 @@ class MapNodeIT {
         NodeBuilder builder =
                 NettyNode.builder(new MapStore()).password("secret").folder(folder.resolve("node"));
         if (tls) {
-            Programs.tlsServer();
-            servers.tls().setting("tls-auth-clients", "yes");
+            LiveServers.mutualTls(servers);
         }
         try (TestCluster cluster = servers.start()) {
             TestNode server = cluster.node(0);
