@@ -42,7 +42,9 @@ class ClusterToolIT {
             }
             String seed = nodes.get(0).toString();
             move(nodes.get(0), nodes.get(1));
+            awaitAgreement(cluster, nodes.subList(0, 6));
             move(nodes.get(1), nodes.get(0));
+            awaitAgreement(cluster, nodes.subList(0, 6));
             assertReadable(nodes);
 
             TestNode added = nodes.get(6);
@@ -103,6 +105,7 @@ class ClusterToolIT {
         assertThat(process.waitFor()).as("%s%n%s", command, output).isZero();
     }
 
+    /** The tool refuses to work until gossip has brought its last change to the replicas. */
     private static void awaitAgreement(TestCluster cluster, List<TestNode> nodes) {
         cluster.await("agreement", () -> {
             for (TestNode node : nodes) {

@@ -35,9 +35,13 @@ class FramesIT {
     /** It owns nothing and replicates nothing. */
     private static final Set<String> PASSIVE = Set.of("myslots", "offset");
 
-    /** Flags of a gossip entry that depend on what its sender has received last. */
+    /**
+     * Flags of a gossip entry that depend on what its sender has received so far. A server, too, describes a primary that it has met without MIGRATE_TO until
+     * it hears a replica.
+     */
     private static final int PASSING_FLAGS = NodeFlags.PFAIL
             | NodeFlags.FAIL
+            | NodeFlags.MIGRATE_TO
             | NodeFlags.EXTENSIONS_SUPPORTED
             | NodeFlags.LIGHT_HDR_PUBLISH
             | NodeFlags.LIGHT_HDR_MODULE
@@ -147,17 +151,17 @@ class FramesIT {
     }
 
     /**
-     * What the member says of each node is what some server says of it, but for the times, which are plausible. The capabilities of a node are known after its
-     * second frame.
+     * What the member says of each node is what some server says of it, but for the times, which are plausible. In the end the passing flags are equal too.
      */
     private void compareGossip(NodeId sender) {
-        Set<Map<String, String>> told = toldByServers(PASSING_FLAGS);
-
         tap.heardFrom(BusMessageType.PING, sender)
                 .flatMap(ping -> ping.gossip().stream())
                 .forEach(entry -> {
                     long now = System.currentTimeMillis() / 1000;
-                    assertThat(lasting(entry, PASSING_FLAGS)).isIn(told);
+                    // Servers choose their subjects at random.
+                    cluster.await(
+                            "a server to send " + entry,
+                            () -> toldByServers(PASSING_FLAGS).contains(lasting(entry, PASSING_FLAGS)));
                     assertThat(Long.parseLong(entry.get("pong_received"))).isBetween(0L, now + 1);
                     assertThat(Long.parseLong(entry.get("ping_sent")))
                             .matches(time -> time == 0 || (time >= startSecond && time <= now));
