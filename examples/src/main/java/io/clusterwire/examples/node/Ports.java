@@ -1,6 +1,7 @@
 package io.clusterwire.examples.node;
 
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.concurrent.ThreadLocalRandom;
@@ -36,9 +37,11 @@ final class Ports {
         throw new IOException("no free ports at " + host + " from " + LOWEST + " to " + HIGHEST);
     }
 
-    private static boolean isFree(InetAddress host, int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, host)) {
-            return socket.isBound();
+    /** The test kit reserves the port of a node that is down by holding the UDP port of the same number. */
+    static boolean isFree(InetAddress host, int port) {
+        try (DatagramSocket reservation = new DatagramSocket(port, host);
+                ServerSocket socket = new ServerSocket(port, 1, host)) {
+            return reservation.isBound() && socket.isBound();
         } catch (IOException e) {
             return false;
         }
