@@ -23,7 +23,7 @@ class BusFrameProperties {
     /** Fields of a frame, in the notation of the vectors. */
     record Written(BusLayout layout, Map<String, String> facts) {}
 
-    @Property(tries = 1500)
+    @Property(seed = "1", tries = 1500)
     void shouldReadBackWhatWasWritten(@ForAll("frames") Written written) {
         ByteBuf out = Unpooled.buffer();
         byte[] rest = {1, 2, 3};

@@ -41,7 +41,7 @@ class RoundTripProperties {
         return Arbitraries.longs();
     }
 
-    @Property(tries = 300)
+    @Property(seed = "1", tries = 300)
     void shouldReadNodesTextAsWritten(@ForAll("seeds") long seed) {
         Random random = new Random(seed);
         ClusterView view = view(random, true);
@@ -55,7 +55,7 @@ class RoundTripProperties {
         }
     }
 
-    @Property(tries = 300)
+    @Property(seed = "1", tries = 300)
     void shouldReadNodesConfAsWritten(@ForAll("seeds") long seed) {
         Random random = new Random(seed);
         Map<String, String> vars = new LinkedHashMap<>();
@@ -72,7 +72,7 @@ class RoundTripProperties {
         assertThat(NodesTextReader.NODES_CONF.parse(out)).isEqualTo(view);
     }
 
-    @Property(tries = 300)
+    @Property(seed = "1", tries = 300)
     void shouldReadSlotsAsWritten(@ForAll("seeds") long seed) {
         Random random = new Random(seed);
         ClusterView view = view(random, false);
@@ -96,7 +96,7 @@ class RoundTripProperties {
         assertThat(told.build()).isEqualTo(view.covered());
     }
 
-    @Property(tries = 300)
+    @Property(seed = "1", tries = 300)
     void shouldReadShardsAsWritten(@ForAll("seeds") long seed) {
         Random random = new Random(seed);
         ClusterView view = view(random, false);

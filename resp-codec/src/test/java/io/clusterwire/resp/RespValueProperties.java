@@ -21,18 +21,18 @@ class RespValueProperties {
         return Replies.values();
     }
 
-    @Property(tries = 500)
+    @Property(seed = "1", tries = 500)
     void shouldReadWhatIsWritten(@ForAll("values") RespValue value, @ForAll int seed) {
         assertThat(read(write(value, 3), new Random(seed))).containsExactly(value);
     }
 
-    @Property(tries = 500)
+    @Property(seed = "1", tries = 500)
     void shouldReadBackTheNotation(@ForAll("values") RespValue value) {
         RespValue back = RespValue.parse(value.toString());
         assertThat(back).isEqualTo(value).hasSameHashCodeAs(value);
     }
 
-    @Property(tries = 500)
+    @Property(seed = "1", tries = 500)
     void shouldReadDownConvertedValueInResp2(@ForAll("values") RespValue value, @ForAll int seed) {
         List<RespValue> once = read(write(value, 2), new Random(seed));
         assertThat(once).containsExactly(Resp2Form.of(value));

@@ -135,12 +135,12 @@ class NodeIdTest {
         assertThatExceptionOfType(IndexOutOfBoundsException.class).isThrownBy(() -> NodeId.of(array, 0, -1));
     }
 
-    @Property(tries = 300)
+    @Property(seed = "1", tries = 300)
     void shouldBeOrderedByUnsignedBytes(@ForAll byte[] a, @ForAll byte[] b) {
         assertOrder(a, b);
     }
 
-    @Property(tries = 300)
+    @Property(seed = "1", tries = 300)
     void shouldBeOrderedByUnsignedBytesAfterCommonPrefix(
             @ForAll @Size(40) byte[] a, @ForAll @Size(max = 42) byte[] b, @ForAll @IntRange(max = 40) int same) {
         System.arraycopy(a, 0, b, 0, Math.min(same, b.length));

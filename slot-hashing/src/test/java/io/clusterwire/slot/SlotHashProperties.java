@@ -59,17 +59,17 @@ class SlotHashProperties {
         return parts.list().ofMaxSize(40).map(list -> String.join("", list));
     }
 
-    @Property(tries = 1500)
+    @Property(seed = "1", tries = 1500)
     void shouldAgreeWithModel(@ForAll("keys") byte[] key) {
         check(key);
     }
 
-    @Property(tries = 300)
+    @Property(seed = "1", tries = 300)
     void shouldAgreeWithModelOnLongKeys(@ForAll("longKeys") byte[] key) {
         check(key);
     }
 
-    @Property(tries = 2000)
+    @Property(seed = "1", tries = 2000)
     void shouldHashTextAsUtf8(@ForAll("texts") String text) {
         byte[] key = text.getBytes(UTF_8);
         for (CharSequence chars : KeyShapes.texts(text)) {

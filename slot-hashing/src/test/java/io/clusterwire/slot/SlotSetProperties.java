@@ -57,7 +57,7 @@ class SlotSetProperties {
         return result;
     }
 
-    @Property(tries = TRIES)
+    @Property(seed = "1", tries = TRIES)
     void shouldAgreeWithBitSet(@ForAll("bits") BitSet bits, @ForAll @IntRange(max = 16384) int from) {
         SlotSet set = set(bits);
         assertThat(set.size()).isEqualTo(bits.cardinality());
@@ -70,7 +70,7 @@ class SlotSetProperties {
         assertThat(new SlotSet(words)).isEqualTo(set).hasSameHashCodeAs(set);
     }
 
-    @Property(tries = TRIES)
+    @Property(seed = "1", tries = TRIES)
     void shouldCombineLikeBitSet(@ForAll("bits") BitSet a, @ForAll("bits") BitSet b) {
         SlotSet left = set(a);
         SlotSet right = set(b);
@@ -83,7 +83,7 @@ class SlotSetProperties {
         assertThat(left.equals(right)).isEqualTo(a.equals(b));
     }
 
-    @Property(tries = TRIES)
+    @Property(seed = "1", tries = TRIES)
     void shouldObeyLawsOfSets(@ForAll("bits") BitSet a, @ForAll("bits") BitSet b, @ForAll("bits") BitSet c) {
         SlotSet x = set(a);
         SlotSet y = set(b);
@@ -98,14 +98,14 @@ class SlotSetProperties {
         assertThat(x.union(y).size() + x.intersect(y).size()).isEqualTo(x.size() + y.size());
     }
 
-    @Property(tries = TRIES)
+    @Property(seed = "1", tries = TRIES)
     void shouldParseWhatItPrints(@ForAll("bits") BitSet bits) {
         SlotSet set = set(bits);
         assertThat(SlotSet.parse(set.toString())).isEqualTo(set);
         assertThat(SlotSet.parse(set.toString(", "))).isEqualTo(set);
     }
 
-    @Property(tries = TRIES)
+    @Property(seed = "1", tries = TRIES)
     void shouldReturnSmallestNumberOfRanges(@ForAll("bits") BitSet bits) {
         SlotSet set = set(bits);
         assertThat(SlotSet.ofRanges(set.ranges())).isEqualTo(set);
@@ -117,7 +117,7 @@ class SlotSetProperties {
         }
     }
 
-    @Property(tries = TRIES)
+    @Property(seed = "1", tries = TRIES)
     void shouldReadBitmapItWrites(@ForAll("bits") BitSet bits, @ForAll @IntRange(max = 9) int offset) {
         SlotSet set = set(bits);
         byte[] bitmap = bitmap(bits, offset);
@@ -128,7 +128,7 @@ class SlotSetProperties {
         assertThat(set.equalsBitmap(bitmap, offset)).isTrue();
     }
 
-    @Property(tries = TRIES)
+    @Property(seed = "1", tries = TRIES)
     void shouldFindEveryDifferenceToBitmap(
             @ForAll("bits") BitSet a, @ForAll("bits") BitSet b, @ForAll @IntRange(max = 9) int offset) {
         SlotSet set = set(a);

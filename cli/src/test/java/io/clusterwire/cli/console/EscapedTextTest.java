@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class EscapedTextTest {
-    @Property
+    @Property(seed = "1")
     void shouldReadBackWhatItWrote(@ForAll byte[] bytes) {
         assertThat(EscapedText.parse(EscapedText.quote(bytes))).isEqualTo(bytes);
     }

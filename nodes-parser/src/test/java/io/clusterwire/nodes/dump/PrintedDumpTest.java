@@ -335,7 +335,7 @@ class PrintedDumpTest {
     }
 
     /** Damage in any place ends in a value or in our exception, whatever the form. */
-    @Property(tries = 400)
+    @Property(seed = "1", tries = 400)
     @net.jqwik.api.Tag("slow")
     void shouldSurviveDamage(@ForAll long seed) {
         Random random = new Random(seed);

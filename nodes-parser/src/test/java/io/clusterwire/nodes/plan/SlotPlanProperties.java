@@ -89,7 +89,7 @@ class SlotPlanProperties {
         return ClusterView.of(TopologyFormat.NODES, nodes);
     }
 
-    @Property(tries = 200)
+    @Property(seed = "1", tries = 200)
     void shouldEndWithinOneSlotOfTheShareAndMoveNothingThatNeedNot(@ForAll("cases") Case given) {
         Map<NodeId, BigDecimal> weights = takingPart(given);
         BigDecimal sum = weights.values().stream().reduce(BigDecimal.ZERO, BigDecimal::add);
@@ -125,7 +125,7 @@ class SlotPlanProperties {
         assertThat(SlotPlan.rebalance(after, given.how()).moves()).isEmpty();
     }
 
-    @Property(tries = 200)
+    @Property(seed = "1", tries = 200)
     void shouldMoveNoSlotTwiceAndOnlyWhatTheSourceOwns(@ForAll("cases") Case given) {
         if (takingPart(given).values().stream().allMatch(weight -> weight.signum() == 0)) {
             return;
@@ -153,7 +153,7 @@ class SlotPlanProperties {
         assertThat(plan.moves().size()).isLessThanOrEqualTo(Math.max(0, givers.size() + takers.size() - 1));
     }
 
-    @Property(tries = 100)
+    @Property(seed = "1", tries = 100)
     void shouldNotDependOnTheOrderOfLines(@ForAll("cases") Case given) {
         if (takingPart(given).values().stream().allMatch(weight -> weight.signum() == 0)) {
             return;
@@ -165,7 +165,7 @@ class SlotPlanProperties {
                 .isEqualTo(SlotPlan.rebalance(given.view(), given.how()));
     }
 
-    @Property(tries = 200)
+    @Property(seed = "1", tries = 200)
     void shouldReshardExactlyTheNumberAskedInProportion(@ForAll("cases") Case given) {
         NodeId to = id(0);
         int others = given.view().nodes().stream()

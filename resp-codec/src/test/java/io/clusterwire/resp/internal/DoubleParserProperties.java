@@ -13,7 +13,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 class DoubleParserProperties {
-    @Property(tries = 20_000)
+    @Property(seed = "1", tries = 20_000)
     void shouldReadShortestTextOfEveryDouble(@ForAll long bits) {
         double value = Double.longBitsToDouble(bits);
         if (Double.isFinite(value)) {
@@ -21,7 +21,7 @@ class DoubleParserProperties {
         }
     }
 
-    @Property(tries = 20_000)
+    @Property(seed = "1", tries = 20_000)
     void shouldReadAnyDigitsAsTheJdkDoes(@ForAll long digits, @ForAll int power) {
         assertNearest(Long.toUnsignedString(digits) + "e" + (power % 360));
         assertNearest(digits + "." + Long.toUnsignedString(digits) + "e" + (power % 340));

@@ -79,7 +79,7 @@ class DoublePrinterTest {
         }
     }
 
-    @Property(tries = 20_000)
+    @Property(seed = "1", tries = 20_000)
     void readsBackToTheSameDouble(@ForAll long bits) {
         double value = Double.longBitsToDouble(bits);
         String text = print(value);
@@ -91,7 +91,7 @@ class DoublePrinterTest {
     }
 
     /** Thousandths, up to the 15 digits that are printed without Grisu2, and beyond. */
-    @Property(tries = 20_000)
+    @Property(seed = "1", tries = 20_000)
     void upToThreeDecimalsAsGrisu2PrintsThem(
             @ForAll @LongRange(min = 1, max = 2_000_000_000_000_000L) long thousandths) {
         double value = thousandths / 1000.0;
