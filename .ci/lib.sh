@@ -25,6 +25,15 @@ count_tests() {
         } END { print sum["tests"] + 0, sum["failures"] + sum["errors"] + 0, sum["skipped"] + 0 }'
 }
 
+# The messages of the failed tests in the reports below folder $1. Maven's summary marks only their first lines as errors.
+failed_tests() {
+    find "$1" -path '*/target/*-reports*/*.txt' -exec awk '
+        FNR == 1 { left = 0 }
+        /<<< (FAILURE|ERROR)!$/ { left = 60 }
+        /^\t+at / && !/clusterwire/ { next }
+        left-- > 0 { print substr($0, 1, 400) }' {} + | sed -n 1,180p
+}
+
 # The simple names of the integration tests below folder $1 of which at least one test was not skipped.
 executed_classes() {
     find "$1" -path '*/failsafe-reports*/TEST-*.xml' | while read -r report; do
