@@ -53,6 +53,17 @@ class TestClusterTest {
     }
 
     @Test
+    void resetKeepsTheIdsOfNodesThatStartAlone() {
+        try (TestCluster cluster = TestCluster.builder().unformed(1).start()) {
+            TestNode node = cluster.node(0);
+            String id = node.text("CLUSTER", "MYID");
+            node.kill();
+            cluster.reset();
+            assertThat(node.text("CLUSTER", "MYID")).isEqualTo(id);
+        }
+    }
+
+    @Test
     void closingEndsAWait() {
         TestCluster cluster = TestCluster.builder().unformed(1).start();
         assertThatThrownBy(() -> cluster.await("nothing", () -> {

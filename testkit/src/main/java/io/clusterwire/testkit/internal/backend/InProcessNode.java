@@ -1,7 +1,9 @@
 package io.clusterwire.testkit.internal.backend;
 
 import io.clusterwire.node.NodeOptions;
+import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.ServerVersion;
+import io.clusterwire.nodes.text.NodesTextReader;
 import io.clusterwire.testkit.internal.node.JavaCluster;
 import io.clusterwire.testkit.internal.node.JavaNode;
 import io.netty.util.NetUtil;
@@ -18,6 +20,8 @@ public final class InProcessNode extends Node {
 
     private volatile @Nullable JavaNode run;
     private volatile List<String> earlierLog = List.of();
+    /** What {@link #renew} has left for the next start. */
+    private @Nullable ClusterView renewed;
 
     InProcessNode(Backend backend) throws IOException {
         super(backend);
@@ -68,7 +72,7 @@ public final class InProcessNode extends Node {
         JavaNode next = bind();
         next.host().isolate(isIsolated());
         if (run == null) {
-            next.start(null);
+            next.start(renewed);
         } else {
             next.succeed(run());
         }
@@ -92,6 +96,13 @@ public final class InProcessNode extends Node {
     public synchronized void wipe() {
         kill();
         replace(null);
+        renewed = null;
+    }
+
+    @Override
+    public synchronized void renew() throws IOException {
+        super.renew();
+        renewed = NodesTextReader.NODES_CONF.parse(emptyNodesConf());
     }
 
     @Override

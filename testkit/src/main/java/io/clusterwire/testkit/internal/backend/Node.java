@@ -74,6 +74,11 @@ public abstract sealed class Node permits InProcessNode, ServerProcess {
         ids.retainAll(List.of(ids.get(0)));
     }
 
+    /** The nodes.conf of a node with this id that knows no other. */
+    final String emptyNodesConf() {
+        return id() + " :0@0 myself,master - 0 0 0 connected\nvars currentEpoch 0 lastVoteEpoch 0\n";
+    }
+
     final void release() {
         kill();
         port.close();

@@ -186,8 +186,7 @@ public final class ServerProcess extends Node {
     @Override
     public synchronized void renew() throws IOException {
         super.renew();
-        Files.writeString(
-                nodesConf(), id() + " :0@0 myself,master - 0 0 0 connected\nvars currentEpoch 0 lastVoteEpoch 0\n");
+        Files.writeString(nodesConf(), emptyNodesConf());
     }
 
     @Override

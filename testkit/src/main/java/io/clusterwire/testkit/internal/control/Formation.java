@@ -52,7 +52,8 @@ public final class Formation {
     }
 
     private void form(Control control) throws IOException {
-        if (primaries > 0 && founders.get(0) instanceof InProcessNode) {
+        // Nodes that know each other from the start open all links at once: see Membership.meet.
+        if (primaries > 0 && founders.get(0) instanceof InProcessNode && !cluster.backend.setup.tls()) {
             InProcessNode.found(founders.stream().map(InProcessNode.class::cast).toList(), primaries);
             cluster.replaceAll(founders);
         } else {
@@ -71,9 +72,8 @@ public final class Formation {
 
     private void connect(Control control) throws IOException {
         for (int i = 0; i < founders.size(); i++) {
-            // With equal epochs, the nodes would have to resolve collisions first. Valkey can ignore for ever that a
-            // node
-            // has become the replica of one with a lower epoch.
+            // With equal epochs, the nodes would have to resolve collisions first. Valkey can ignore for ever
+            // that a node has become the replica of one with a lower epoch.
             control.ask(
                     founders.get(i), "CLUSTER", "SET-CONFIG-EPOCH", Math.floorMod(i - primaries, founders.size()) + 1);
         }

@@ -17,16 +17,35 @@ import org.jspecify.annotations.Nullable;
 public final class Membership {
     private Membership() {}
 
-    /** Introduces nodes to each other directly, because gossip takes seconds; and again if a handshake times out. */
+    /**
+     * Connects all nodes to each other. With TLS, one pair at a time: all handshakes together can take longer than the node timeout, and nodes would then start
+     * them anew for ever.
+     */
     static void meet(Control control, List<Node> nodes) {
+        if (!control.cluster.backend.setup.tls()) {
+            introduce(control, nodes);
+            return;
+        }
+        for (int i = 1; i < nodes.size(); i++) {
+            for (Node earlier : nodes.subList(0, i)) {
+                introduce(control, List.of(nodes.get(i), earlier));
+            }
+        }
+    }
+
+    /** Introduces nodes to each other directly, because gossip takes seconds; and again if a handshake times out. */
+    private static void introduce(Control control, List<Node> nodes) {
         control.await("the nodes to meet", () -> {
             Optional<String> problem = Optional.empty();
             for (Node node : nodes) {
                 ClusterView view = control.status(node).view();
                 for (Node other : nodes) {
-                    if (view.node(other.id()).isEmpty()) {
+                    ClusterNode line = view.node(other.id()).orElse(null);
+                    if (line == null) {
                         control.ask(node, "CLUSTER", "MEET", Node.HOST, other.port(), other.busPort());
                         problem = Optional.of(node + " does not know " + other);
+                    } else if (!line.isMyself() && line.pongReceived() == 0) {
+                        problem = Optional.of(node + " has no reply from " + other);
                     }
                 }
             }
