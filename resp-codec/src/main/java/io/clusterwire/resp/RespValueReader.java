@@ -214,8 +214,8 @@ public final class RespValueReader extends TokenReader {
             return completed(new RespAggregate(openType, false, new RespValue[0]), openType);
         }
         // A count alone must not allocate: memory for one child in four bytes at hand, and half as much on each deeper
-        // level.
-        int capacity = Math.max(FEW, (end - at) >> Math.min(31, 1 + nesting.depth()));
+        // level. A streamed value may end at once, so it gets none of that.
+        int capacity = length == STREAMED ? FEW : Math.max(FEW, (end - at) >> Math.min(31, 1 + nesting.depth()));
         open = new OpenValue(open, openType, length, attributes, capacity);
         attributes = null;
         return null;
@@ -258,7 +258,7 @@ public final class RespValueReader extends TokenReader {
             complete = parent.toValue();
             completeType = parent.type;
         }
-        List<RespAggregate> groups = attributes == null ? new ArrayList<>() : new ArrayList<>(attributes);
+        List<RespAggregate> groups = attributes == null ? new ArrayList<>() : attributes;
         groups.add((RespAggregate) complete);
         attributes = groups;
         return null;
