@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.SlotEntry;
 import io.clusterwire.nodes.TopologyException;
+import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespException;
 import io.clusterwire.resp.RespLimits;
 import io.clusterwire.resp.RespReader;
@@ -15,6 +16,7 @@ import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotTable;
 import io.clusterwire.slot.internal.Escaped;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -91,7 +93,7 @@ public final class SlotTableReader<T> {
      * @param in its reader index moves over what was read, at most to the end of the reply
      * @return whether the reply is complete; false if more bytes are needed
      * @throws TopologyException if it is not a reply of CLUSTER SLOTS
-     * @throws RespException if the bytes are not RESP, or an entry is larger than any server sends
+     * @throws RespException if the bytes are not RESP, an entry is larger than any server sends, or a streamed reply has more than 1 MiB
      * @throws IllegalStateException without {@link #begin}
      */
     public boolean read(ByteBuf in) {
@@ -101,7 +103,8 @@ public final class SlotTableReader<T> {
         }
         draft = null;
         try {
-            boolean complete = (entry > 0 || readHead(in)) && readEntries(in, target);
+            boolean complete = (entry > 0 || readHead(in))
+                    && (head.isStreamed() ? readStreamed(in, target) : readEntries(in, target));
             draft = complete ? null : target;
             return complete;
         } catch (RespException e) {
@@ -121,13 +124,30 @@ public final class SlotTableReader<T> {
             String error = in.toString(head.payloadIndex(), Math.min(head.payloadLength(), 64), UTF_8);
             throw new TopologyException(new Problem(Problem.ERROR_REPLY, 0, "reply", Escaped.of(error), "no error"));
         }
-        if (type != RespType.ARRAY || head.isStreamed() || head.count() > SlotHash.SLOT_COUNT) {
+        if (type != RespType.ARRAY || head.count() > SlotHash.SLOT_COUNT) {
             String expected = "an array of at most " + SlotHash.SLOT_COUNT + " entries";
             throw new TopologyException(new Problem(Problem.BAD_REPLY, 0, "reply", type.toString(), expected));
         }
         entries = head.count();
         entry = 1;
         skipped = head.offset();
+        if (head.isStreamed()) {
+            ByteBuf start = Unpooled.copiedBuffer("*?\r\n", UTF_8);
+            skipped -= start.readableBytes();
+            values.next(start);
+        }
+        return true;
+    }
+
+    /** No server streams this reply, so it has no fast path: {@link #values} has its head too, and reads it whole. */
+    private boolean readStreamed(ByteBuf in, SlotTable.Draft<T> target) {
+        if (!(values.next(in) instanceof RespAggregate reply)) {
+            return false;
+        }
+        for (RespValue value : reply.children()) {
+            SlotEntry read = parser.readEntry(entry++, value);
+            target.assign(read.slots().first(), read.slots().last(), groups.owner(groups.of(read.nodes())));
+        }
         return true;
     }
 

@@ -140,6 +140,9 @@ public final class NodesTextReader {
         }
         problems.add(Problem.QUOTED_TEXT, 1, "", "", "the text without quotes");
         byte[] unquoted = QuotedText.unquote(text, quote, to);
+        if (format == TopologyFormat.NODES_CONF) {
+            unquoted = ConfWords.plain(unquoted, 0, unquoted.length);
+        }
         return new NodesTextParser(format, unquoted, 0, unquoted.length, problems).parse();
     }
 

@@ -181,7 +181,7 @@ class SlotTableReaderTest {
                 "*1\r\n*3\r\n:0\r\n:1\r\n*4\r\n+a\r\n:1\r\n+i\r\n+x\r\n",
                 "*1\r\n*3\r\n:0\r\n:1\r\n*4\r\n+a\r\n:1\r\n+i\r\n*1\r\n+ip\r\n",
                 "*1\r\n*3\r\n:0\r\n:1\r\n*4\r\n+a\r\n:1\r\n+i\r\n*2\r\n+ip\r\n:1\r\n",
-                "*?\r\n",
+                "*?\r\n:1\r\n.\r\n",
                 "*16385\r\n",
             })
     void shouldRejectOtherReplies(String reply) {
