@@ -59,6 +59,8 @@ class HiddenKeysIT {
             moveHalf(operator);
             operator.awaitReport("open-slot");
             String script = operator.nodes("check --repair");
+            // A Valkey target that still imports takes the slot by itself at the next ping.
+            operator.node(1).text("CLUSTER", "SETSLOT", SLOT, "STABLE");
             operator.node(0).text("CLUSTER", "DELSLOTS", SLOT);
             assertThatThrownBy(() -> operator.run(script, DATA_LOSS)).hasMessageContaining("but has keys in it");
             assertThat(operator.node(0).text("CLUSTER", "NODES")).contains("[" + SLOT + "->-");
