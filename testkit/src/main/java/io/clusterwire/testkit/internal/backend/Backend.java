@@ -71,7 +71,7 @@ public final class Backend implements AutoCloseable {
     synchronized BusRelay relay() throws IOException {
         requireOpen();
         if (relay == null) {
-            relay = new BusRelay(nodes, setup.tls() ? tls() : null);
+            relay = new BusRelay(nodes, setup.tls() ? tls() : null, setup.nodeTimeout());
         }
         return relay;
     }

@@ -15,8 +15,10 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -40,10 +42,12 @@ final class BusRelay implements AutoCloseable {
     private final Set<Link> links = new HashSet<>();
     private final List<Node> nodes;
     private final @Nullable Tls tls;
+    private final HandshakeQueue handshakes;
 
-    BusRelay(List<Node> nodes, @Nullable Tls tls) {
+    BusRelay(List<Node> nodes, @Nullable Tls tls, Duration nodeTimeout) {
         this.nodes = nodes;
         this.tls = tls;
+        handshakes = new HandshakeQueue(nodeTimeout);
     }
 
     /** Returns a new port that leads to the port on which a server listens. */
@@ -59,7 +63,9 @@ final class BusRelay implements AutoCloseable {
                             return;
                         }
                         if (tls != null) {
-                            channel.pipeline().addLast(tls.server.newHandler(channel.alloc()));
+                            SslContext server = tls.server;
+                            handshakes.add(
+                                    channel, () -> channel.pipeline().addFirst(server.newHandler(channel.alloc())));
                         }
                         channel.pipeline().addLast(new Link(channel, target, port));
                     }
@@ -119,6 +125,9 @@ final class BusRelay implements AutoCloseable {
                 } else {
                     out = connect();
                     forward(out, start);
+                    if (target.isFrozen()) {
+                        handshakes.done(in);
+                    }
                 }
             }
         }
@@ -129,7 +138,10 @@ final class BusRelay implements AutoCloseable {
             connection.addListener((ChannelFuture connected) -> connected
                     .channel()
                     .writeAndFlush(part)
-                    .addListener(sent -> in.config().setAutoRead(true)));
+                    .addListener(sent -> {
+                        handshakes.done(in);
+                        in.config().setAutoRead(true);
+                    }));
         }
 
         private ChannelFuture connect() {
