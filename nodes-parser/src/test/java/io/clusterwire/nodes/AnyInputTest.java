@@ -32,10 +32,12 @@ class AnyInputTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
-    void shouldReadAStreamedReplyOfSlotsAsItsValue(int entries) {
+    void shouldReadSlotsInEveryFormThatTheirValueCanHave(int entries) {
         String entry = "*3\r\n:5\r\n:9\r\n*2\r\n+a\r\n:1\r\n>1\r\n+push\r\n";
         for (String end : List.of(".\r\n", "", ":1\r\n.\r\n", "?")) {
-            new SlotsReplyFuzz().check(("*?\r\n" + entry.repeat(entries) + end).getBytes(US_ASCII));
+            for (String head : List.of("*?", "~?", "~" + entries)) {
+                new SlotsReplyFuzz().check((head + "\r\n" + entry.repeat(entries) + end).getBytes(US_ASCII));
+            }
         }
     }
 

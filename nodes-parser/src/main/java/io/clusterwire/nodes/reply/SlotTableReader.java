@@ -124,7 +124,7 @@ public final class SlotTableReader<T> {
             String error = in.toString(head.payloadIndex(), Math.min(head.payloadLength(), 64), UTF_8);
             throw new TopologyException(new Problem(Problem.ERROR_REPLY, 0, "reply", Escaped.of(error), "no error"));
         }
-        if (type != RespType.ARRAY || head.count() > SlotHash.SLOT_COUNT) {
+        if ((type != RespType.ARRAY && type != RespType.SET) || head.count() > SlotHash.SLOT_COUNT) {
             String expected = "an array of at most " + SlotHash.SLOT_COUNT + " entries";
             throw new TopologyException(new Problem(Problem.BAD_REPLY, 0, "reply", type.toString(), expected));
         }
