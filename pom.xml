@@ -51,6 +51,7 @@
     <module>cli</module>
     <module>benchmarks</module>
     <module>examples</module>
+    <module>integration-tests</module>
   </modules>
 
   <properties>
@@ -725,7 +726,7 @@ Import-Package: ${osgi.optional};resolution:=optional, io.netty.*;resolution:=op
               <windowtitle>Clusterwire ${project.version}</windowtitle>
               <overview>${project.basedir}/config/javadoc/overview.html</overview>
               <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
-              <skippedModules>clusterwire-test-support,clusterwire-cli,clusterwire-examples,clusterwire-benchmarks</skippedModules>
+              <skippedModules>clusterwire-test-support,clusterwire-cli,clusterwire-examples,clusterwire-benchmarks,clusterwire-integration-tests</skippedModules>
               <groups>
                 <group>
                   <title>Foundation</title>

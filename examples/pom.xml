@@ -78,41 +78,9 @@
       <artifactId>clusterwire-test-support</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Live tests run its jar. -->
-    <dependency>
-      <groupId>io.clusterwire</groupId>
-      <artifactId>clusterwire-cli</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>org.signal</groupId>
       <artifactId>embedded-redis</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- Other people's clients, asked the same as ours. -->
-    <dependency>
-      <groupId>io.lettuce</groupId>
-      <artifactId>lettuce-core</artifactId>
-      <version>7.7.0.RELEASE</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>redis.clients</groupId>
-      <artifactId>jedis</artifactId>
-      <version>8.0.2</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.data</groupId>
-      <artifactId>spring-data-redis</artifactId>
-      <version>4.1.2</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.redisson</groupId>
-      <artifactId>redisson</artifactId>
-      <version>3.52.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -165,34 +133,6 @@
       </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <!-- Tests against real servers mostly wait. -->
-          <forkCount>2</forkCount>
-        </configuration>
-      </plugin>
-      <plugin>
-        <!-- This module is built last. -->
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <version>3.5.0</version>
-        <executions>
-          <execution>
-            <id>skipped-tests</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>java</goal>
-            </goals>
-            <configuration>
-              <skip>${maven.test.skip}</skip>
-              <mainClass>io.clusterwire.testing.SkippedTests</mainClass>
-              <classpathScope>test</classpathScope>
-              <arguments>
-                <argument>${maven.multiModuleProjectDirectory}</argument>
-                <argument>${live.excluded}</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

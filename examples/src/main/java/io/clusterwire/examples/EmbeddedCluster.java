@@ -1,5 +1,6 @@
 package io.clusterwire.examples;
 
+import io.clusterwire.examples.internal.ServerBinaries;
 import io.clusterwire.testkit.internal.backend.ServerProcess;
 import io.clusterwire.testkit.internal.backend.Setup;
 import io.clusterwire.testkit.internal.control.Cluster;

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What this layer promises beyond the test kit. */
-@Live
 class EmbeddedClusterIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);

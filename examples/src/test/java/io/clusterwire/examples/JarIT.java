@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.examples.node.NodeHost;
 import io.clusterwire.testing.Programs;
-import io.clusterwire.testkit.ClusterExtension;
+import io.clusterwire.testkit.TestCluster;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -13,16 +13,27 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The runnable jar, started as a user starts it. */
-@Live
 class JarIT {
 
-    @RegisterExtension
-    static final ClusterExtension LIVE = LiveServers.extension(3, 0);
+    private static TestCluster cluster;
+
+    @BeforeAll
+    static void start() {
+        cluster = TestCluster.builder().servers(Programs.server()).replicas(0).start();
+    }
+
+    @AfterAll
+    static void close() {
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
 
     private record Run(int status, String out, String err) {}
 
@@ -52,7 +63,7 @@ class JarIT {
 
     @Test
     void theClientWorksWithAClusterOfTheUsersOwn() throws Exception {
-        String seed = LIVE.cluster().node(0).toString();
+        String seed = cluster.node(0).toString();
         Run set = run("", "client", seed, "SET", "foo", "bar");
         assertThat(set).isEqualTo(new Run(0, "+\"OK\"\n", ""));
         Run lines = run("GET foo\nSUNION a b\n", "client", seed, "--protocol=2");

@@ -38,7 +38,7 @@ public final class MapNode {
     }
 
     /** Uses the files that servers have as {@code tls-cert-file}, {@code tls-key-file} and {@code tls-ca-cert-file}. */
-    static void useTls(NodeBuilder builder, Path certificate, Path key, Path authority) throws IOException {
+    public static void useTls(NodeBuilder builder, Path certificate, Path key, Path authority) throws IOException {
         SslContext server = SslContextBuilder.forServer(certificate.toFile(), key.toFile())
                 .trustManager(authority.toFile())
                 .build();

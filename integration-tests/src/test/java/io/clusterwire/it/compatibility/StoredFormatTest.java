@@ -1,0 +1,68 @@
+package io.clusterwire.it.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.examples.Address;
+import io.clusterwire.examples.Await;
+import io.clusterwire.examples.Connection;
+import io.clusterwire.examples.EmbeddedCluster;
+import io.clusterwire.examples.node.NodeHost;
+import io.clusterwire.node.NodeOptions;
+import io.clusterwire.nodes.ServerVersion;
+import io.clusterwire.resp.RespText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Opens a folder in format 1, which the Java node of commit 4a4c497 wrote. Never write those files again. */
+class StoredFormatTest {
+    private static final String SELF = "be8ed95c0d15d9f21d020809962faa61562a2929";
+    private static final String OTHER = "aa8a64267a5a9ecdec7c5671ee0980247b47310b";
+    private static final NodeOptions OPTIONS = NodeOptions.of(ServerVersion.parse("valkey 9.1.0"));
+
+    @Test
+    void opensFormatOneAndWhatItSavesOfIt(@TempDir Path folder) throws IOException {
+        Path released = Path.of("src/test/resources/released");
+        Files.copy(released.resolve("dump.rdb"), folder.resolve("dump.rdb"));
+        // The node connects to the other member, whose recorded port may belong to any program here.
+        int port = NodeHost.freeAddress().getPort();
+        String ports = port + "@" + (port + EmbeddedCluster.BUS_PORT_OFFSET);
+        Files.writeString(
+                folder.resolve("nodes.conf"),
+                Files.readString(released.resolve("nodes.conf")).replace("7002@17002", ports));
+        for (int start = 0; start < 2; start++) {
+            try (NodeHost node = NodeHost.start(NodeHost.freeAddress(), OPTIONS, null, folder);
+                    Connection client = new Connection(
+                            new Address("127.0.0.1", node.address().getPort()), Duration.ofMinutes(1))) {
+                Await.until("the node to serve", Duration.ofMinutes(1), node::isServing);
+                assertThat(client.text("CLUSTER", "NODES"))
+                        .containsPattern(SELF + " .* myself,master .* 7 connected 0-16383 \\[5->-" + OTHER)
+                        .contains(OTHER + " 127.0.0.1:" + ports + ",localhost");
+                assertThat(client.text("CLUSTER", "MYSHARDID")).isEqualTo("82a4d501dabda97643fc8a67f66c97d1d92f7c6f");
+                assertThat(client.text("CLUSTER", "INFO")).contains("cluster_current_epoch:7\r\n");
+                assertKeys(client);
+            }
+        }
+    }
+
+    private static void assertKeys(Connection client) throws IOException {
+        byte[] binary = new byte[256];
+        for (int i = 0; i < binary.length; i++) {
+            binary[i] = (byte) i;
+        }
+        assertThat(((RespText) client.ask(out -> out.command(2).argument("GET").argument(binary))).toByteArray())
+                .containsExactly(0, -1, '\r', '\n');
+        assertThat(client.text("GET", "text")).isEqualTo("value");
+        assertThat(client.text("GET", "")).isEmpty();
+        assertThat(client.text("GET", "number")).isEqualTo("-12345");
+        assertThat(client.text("GET", "long")).isEqualTo("ab".repeat(10_000));
+        assertThat(client.text("GET", "expiring")).isEqualTo("later");
+        assertThat(client.call("PEXPIRETIME", "expiring")).hasToString(":32503680000123");
+        assertThat(client.call("PEXPIRETIME", "text")).hasToString(":-1");
+        assertThat(client.call("EXISTS", "expired")).hasToString(":0");
+        assertThat(client.call("DBSIZE")).hasToString(":6");
+    }
+}

@@ -1,0 +1,101 @@
+package io.clusterwire.it.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Java code in the Markdown pages is code that the build compiles: each snippet is a part of some source file, wherever its lines break.
+ * A line {@code // ...} stands for lines that are left out.
+ */
+class DocumentationTest {
+    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final Pattern SNIPPET = Pattern.compile("(?ms)^```java\\n(.*?)^```$");
+    private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:\\s]+)(#[^)]*)?\\)");
+    private static final Pattern TEST = Pattern.compile("`(\\w+(?:Test|IT))\\.(\\w+)`");
+
+    private static final List<String> SOURCES = new ArrayList<>();
+
+    @BeforeAll
+    static void readSources() throws IOException {
+        try (Stream<Path> files = Files.walk(ROOT)) {
+            for (Path file : files.filter(DocumentationTest::isSource).toList()) {
+                SOURCES.add(dense(Files.readString(file)));
+            }
+        }
+    }
+
+    static List<Path> pages() throws IOException {
+        try (Stream<Path> files = Files.walk(ROOT, 3)) {
+            return files.filter(file -> file.toString().endsWith(".md") && !isBuilt(file))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void shouldShowCodeThatIsCompiled(Path page) throws IOException {
+        Matcher snippet = SNIPPET.matcher(Files.readString(page));
+        while (snippet.find()) {
+            for (String part : snippet.group(1).split("(?m)^\\s*// \\.\\.\\.$", -1)) {
+                String wanted = dense(part);
+                assertThat(SOURCES.stream().anyMatch(source -> source.contains(wanted)))
+                        .as("%s: no source file contains the snippet%n%s", ROOT.relativize(page), part)
+                        .isTrue();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void shouldLinkToFilesThatExist(Path page) throws IOException {
+        Matcher link = LINK.matcher(Files.readString(page));
+        while (link.find()) {
+            assertThat(page.resolveSibling(link.group(1)))
+                    .as("%s: link to %s", ROOT.relativize(page), link.group(1))
+                    .exists();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void shouldNameTestsThatExist(Path page) throws IOException {
+        Matcher test = TEST.matcher(Files.readString(page));
+        while (test.find()) {
+            String declaration = "class" + test.group(1) + "{";
+            String method = "void" + test.group(2) + "(";
+            assertThat(SOURCES.stream().anyMatch(source -> source.contains(declaration) && source.contains(method)))
+                    .as("%s: %s", ROOT.relativize(page), test.group())
+                    .isTrue();
+        }
+    }
+
+    private static boolean isSource(Path file) {
+        return file.toString().endsWith(".java") && !isBuilt(file);
+    }
+
+    private static boolean isBuilt(Path file) {
+        for (Path part : ROOT.relativize(file)) {
+            if (part.toString().equals("target") || part.toString().equals(".git")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The text without white space: the formatter breaks lines where a page does not. */
+    private static String dense(String text) {
+        return text.replaceAll("\\s+", "");
+    }
+}

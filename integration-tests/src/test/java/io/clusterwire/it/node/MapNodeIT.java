@@ -1,0 +1,107 @@
+package io.clusterwire.it.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.examples.store.MapNode;
+import io.clusterwire.examples.store.MapStore;
+import io.clusterwire.it.support.LiveServers;
+import io.clusterwire.netty.node.NettyNode;
+import io.clusterwire.netty.node.NodeBuilder;
+import io.clusterwire.node.NodeOptions;
+import io.clusterwire.slot.HashTag;
+import io.clusterwire.slot.NodeId;
+import io.clusterwire.testing.Certificates;
+import io.clusterwire.testing.Programs;
+import io.clusterwire.testkit.ClusterBuilder;
+import io.clusterwire.testkit.TestCluster;
+import io.clusterwire.testkit.TestNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The servers' own tool adds a node over a map to a real cluster and gives it slots. */
+class MapNodeIT {
+    @TempDir
+    Path folder;
+
+    private final List<String> options = new ArrayList<>(List.of("-a", "secret", "--no-auth-warning"));
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldJoinServeAndReturnAfterARestart(boolean tls) throws Exception {
+        Programs.cli();
+        ClusterBuilder servers = LiveServers.direct(LiveServers.builder())
+                .primaries(1)
+                .replicas(0)
+                .password("secret")
+                .nodeTimeout(Duration.ofSeconds(15));
+        NodeBuilder builder =
+                NettyNode.builder(new MapStore()).password("secret").folder(folder.resolve("node"));
+        if (tls) {
+            LiveServers.mutualTls(servers);
+        }
+        try (TestCluster cluster = servers.start()) {
+            TestNode server = cluster.node(0);
+            builder.options(NodeOptions.of(server.version()));
+            if (tls) {
+                useCertificateOfAnotherHost(server, builder);
+            }
+            int serverPort = server.port();
+            String key = HashTag.forSlot(1);
+            NodeId id;
+            int port;
+            try (NettyNode node = builder.start()) {
+                id = node.id();
+                port = node.address().getPort();
+                cli("--cluster add-node 127.0.0.1:" + port + " 127.0.0.1:" + serverPort);
+                cluster.await(
+                        "the node to join",
+                        () -> cli("-p " + serverPort + " CLUSTER NODES").contains(id.toString()) && node.isServing());
+                cli("--cluster reshard 127.0.0.1:" + port
+                        + " --cluster-from all --cluster-slots 3 --cluster-yes --cluster-to " + id);
+
+                assertThat(cli("-c -p " + serverPort + " SET " + key + " mine")).isEqualTo("OK");
+                assertThat(cli("-3 -p " + port + " GET " + key)).isEqualTo("mine");
+                assertThat(cli("-p " + port + " GET b")).isEqualTo("MOVED 3300 127.0.0.1:" + serverPort);
+                assertThat(cli("--cluster check 127.0.0.1:" + port))
+                        .contains("All 16384 slots covered", "1 keys | 3 slots");
+            }
+            try (NettyNode node = builder.port(port).start()) {
+                assertThat(node.id()).isEqualTo(id);
+                cluster.await(
+                        "the node to serve",
+                        () -> cli("-c -p " + serverPort + " GET " + key).equals("mine"));
+            }
+        }
+    }
+
+    /** Nodes check no names on the bus. The kit does not trust this certificate, so only the tool can ask the server afterwards. */
+    private void useCertificateOfAnotherHost(TestNode server, NodeBuilder builder) throws Exception {
+        Certificates files = Certificates.create(folder, "dns:other.test");
+        List<String> command = new ArrayList<>(List.of("CONFIG", "SET"));
+        files.serverSettings().forEach((name, value) -> command.addAll(List.of(name, value)));
+        server.text(command.toArray(String[]::new));
+        options.addAll(files.cliOptions());
+        MapNode.useTls(builder, files.certificate(), files.key(), files.certificate());
+    }
+
+    private String cli(String line) throws Exception {
+        List<String> command = new ArrayList<>(List.of(Programs.cli().toString()));
+        command.addAll(options);
+        command.addAll(List.of(line.split(" ", -1)));
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        process.getOutputStream().close();
+        // The tool waits without a limit for nodes that do not agree.
+        CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES).execute(process.toHandle()::destroy);
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        return output.strip();
+    }
+}

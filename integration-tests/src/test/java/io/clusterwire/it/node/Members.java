@@ -1,0 +1,99 @@
+package io.clusterwire.it.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
+import io.clusterwire.examples.node.NodeHost;
+import io.clusterwire.it.support.LiveServers;
+import io.clusterwire.node.NodeOptions;
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.slot.NodeId;
+import io.clusterwire.testkit.ClusterBuilder;
+import io.clusterwire.testkit.TestCluster;
+import io.clusterwire.testkit.TestNode;
+import io.clusterwire.testkit.internal.node.JavaNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/** Java nodes among real servers. */
+final class Members {
+    private static final int NODE_TIMEOUT = 1500;
+
+    private Members() {}
+
+    /** {@return a builder for servers that a Java node can join} */
+    static ClusterBuilder servers(int primaries, int replicas) {
+        return LiveServers.direct(LiveServers.builder())
+                .primaries(primaries)
+                .replicas(replicas)
+                .nodeTimeout(Duration.ofMillis(NODE_TIMEOUT));
+    }
+
+    /** Settings of a node that behaves like the servers of a cluster. */
+    static NodeOptions like(TestCluster cluster) {
+        return NodeOptions.of(cluster.node(0).version()).nodeTimeout(NODE_TIMEOUT);
+    }
+
+    static NodeHost start(NodeOptions options, @Nullable Path folder) throws IOException {
+        return NodeHost.start(NodeHost.freeAddress(), options, null, folder);
+    }
+
+    /** Starts a node and has a server meet it. */
+    static NodeHost met(TestCluster cluster, NodeOptions options) throws IOException {
+        NodeHost node = start(options, null);
+        cluster.node(0).text("CLUSTER", "MEET", "127.0.0.1", "" + node.address().getPort());
+        awaitAgreement(cluster, node);
+        return node;
+    }
+
+    /** Starts a node and makes it a replica. */
+    static NodeHost replica(TestCluster cluster, NodeOptions options, TestNode primary) throws IOException {
+        NodeHost node = met(cluster, options);
+        String refusal = node.call(core -> core.commands().replicate(primary.id(), System.currentTimeMillis()));
+        assertThat(refusal).isNull();
+        awaitAgreement(cluster, node);
+        return node;
+    }
+
+    /** Waits until the node knows the same members, roles, slots and epochs as every living server, and serves. */
+    static void awaitAgreement(TestCluster cluster, NodeHost node) {
+        try {
+            cluster.await("agreement with " + node.address(), () -> {
+                Map<NodeId, String> own = essence(node.view());
+                for (TestNode server : cluster.nodes()) {
+                    if (server.isRunning()) {
+                        assertThat(own).as("compared with %s", server).isEqualTo(essence(server.view()));
+                    }
+                }
+                return node.isServing();
+            });
+        } catch (IllegalStateException e) {
+            throw new IllegalStateException(
+                    "log of the node: " + inside(node).log().lines(), e);
+        }
+    }
+
+    /** The log and the replication offset of a node are not part of the example's public methods. */
+    static JavaNode inside(NodeHost node) {
+        return (JavaNode) assertDoesNotThrow(
+                () -> ReflectionSupport.tryToReadFieldValue(NodeHost.class.getDeclaredField("node"), node)
+                        .get());
+    }
+
+    /** What all members must report alike: who there is, in which role, with which slots and epoch, and who has failed. */
+    private static Map<NodeId, String> essence(ClusterView view) {
+        Map<NodeId, String> essence = new TreeMap<>();
+        for (ClusterNode node : view.nodes()) {
+            String slots =
+                    node.role() + " of " + node.primaryId() + " epoch " + node.configEpoch() + " " + node.slots();
+            essence.put(node.id(), slots + (node.hasFlag(ClusterNode.FAIL) ? " failed" : ""));
+        }
+        return essence;
+    }
+}

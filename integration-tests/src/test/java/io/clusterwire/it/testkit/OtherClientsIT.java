@@ -1,0 +1,54 @@
+package io.clusterwire.it.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.it.support.NeedsNetty42;
+import io.clusterwire.testing.Programs;
+import io.clusterwire.testkit.ClusterBuilder;
+import io.clusterwire.testkit.TestCluster;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.redisson.Redisson;
+import org.redisson.api.RLock;
+import org.redisson.api.RedissonClient;
+import org.redisson.config.Config;
+
+class OtherClientsIT extends OtherClients {
+    @Override
+    ClusterBuilder builder() {
+        return TestCluster.builder().servers(Programs.server());
+    }
+
+    @Test
+    @Override
+    @NeedsNetty42
+    void tlsAndAPassword() throws IOException {
+        Programs.tlsServer();
+        super.tlsAndAPassword();
+    }
+
+    @Test
+    void redissonKeepsItsLockAndItsMap(TestCluster cluster) throws InterruptedException {
+        Config redisson = new Config();
+        redisson.useClusterServers().setNodeAddresses(cluster.uris());
+        redisson.useClusterServers().setScanInterval(200);
+        RedissonClient client = Redisson.create(redisson);
+        try {
+            Map<String, String> map = client.getMap("{job}:state");
+            RLock lock = client.getLock("{job}:lock");
+            assertThat(lock.tryLock(0, 1, TimeUnit.HOURS)).isTrue();
+            map.put("step", "1");
+            cluster.primaryOf("job").failOver();
+
+            cluster.await("Redisson to follow", () -> map.put("step", "2") != null);
+            assertThat(cluster.primaryOf("job").text("HLEN", "{job}:state")).isEqualTo("1");
+            cluster.await("the lock to be held", lock::isHeldByCurrentThread);
+            lock.unlock();
+            assertThat(cluster.primaryOf("job").text("EXISTS", "{job}:lock")).isEqualTo("0");
+        } finally {
+            client.shutdown();
+        }
+    }
+}
