@@ -59,7 +59,8 @@ public final class ClusterClient extends CommandSender implements AutoCloseable 
      * {@return a builder for a client}
      *
      * @param addresses some nodes of the cluster, each as {@code redis://[[user:]password@]host[:port][/database]}. The scheme may also be {@code valkey},
-     *     or for TLS {@code rediss} or {@code valkeys}. Credentials are percent-encoded; the default port is 6379
+     *     or for TLS {@code rediss} or {@code valkeys}. Credentials are percent-encoded; the default port is 6379. {@code host[:port]} alone is an address too.
+     *     Commas separate several hosts in one address, or several addresses in one argument
      * @throws IllegalArgumentException if there is no address, one is invalid, or two disagree in TLS, credentials or database
      */
     public static ClientBuilder builder(String... addresses) {

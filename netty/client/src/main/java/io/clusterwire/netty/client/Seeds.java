@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the addresses of a client say. {@link java.net.URI} rejects host names with an underscore, and quotes the password in its errors. */
@@ -23,8 +24,18 @@ record Seeds(
         @Nullable Credentials credentials,
         @Nullable Integer database) {
     private static final int DEFAULT_PORT = 6379;
-    private static final Pattern ADDRESS = Pattern.compile("(?is)(?:redis|valkey)(?<tls>s?)://(?:(?<login>.*)@)?"
-            + "(?:\\[(?<ipv6>[^\\]@]*+)\\]|(?<host>[^:/?#]*+))(?::(?<port>[^/?#]*+))?(?<rest>.*)");
+    private static final String SCHEME = "(?:redis|valkey)(?<tls>s?)://";
+    private static final Pattern NEXT_URI = Pattern.compile("(?i),(?=\\s*+" + SCHEME + ")");
+
+    /**
+     * The authority ends at the first "/", "?" or "#" (RFC 3986), so the credentials contain none of them. The second form is the one exception: a
+     * password with slashes, as Base64 has, where the text before the first slash cannot be a host and a port.
+     */
+    private static final Pattern ADDRESS = Pattern.compile("(?is)(?:" + SCHEME
+            + "(?:(?<login>[^/?#]*|[^:/?#@\\[]*+:[^\\d/?#@][^?#@]*+|:[^?#@]*+)@)?)?(?<nodes>[^/?#]*+)(?<rest>.*)");
+
+    private static final Pattern NODE =
+            Pattern.compile("(?s)(?:\\[(?<ipv6>[^\\]]*+)\\]|(?<host>[^:]*+))(?::(?<port>.*))?");
 
     Seeds {
         if (nodes.isEmpty()) {
@@ -38,13 +49,17 @@ record Seeds(
         Boolean tls = null;
         Credentials credentials = null;
         Integer database = null;
-        for (String address : addresses) {
-            int number = nodes.size() + 1;
-            Seeds one = parseOne(address.strip(), number);
-            nodes.addAll(one.nodes);
-            tls = agreed(tls, one.tls, "TLS", number);
-            credentials = agreed(credentials, one.credentials, "its credentials", number);
-            database = agreed(database, one.database, "its database", number);
+        int number = 0;
+        for (String list : addresses) {
+            for (String address : NEXT_URI.split(list, -1)) {
+                Seeds one = parseOne(address.strip(), ++number);
+                nodes.addAll(one.nodes);
+                if (address.contains("://")) {
+                    tls = agreed(tls, one.tls, "TLS", number);
+                }
+                credentials = agreed(credentials, one.credentials, "its credentials", number);
+                database = agreed(database, one.database, "its database", number);
+            }
         }
         return new Seeds(nodes, tls != null && tls, credentials, database);
     }
@@ -64,26 +79,36 @@ record Seeds(
 
     private static Seeds parseOne(String address, int number) {
         Matcher parts = ADDRESS.matcher(address);
-        if (!parts.matches()) {
-            throw invalid(number, "has no known scheme", "redis://, rediss://, valkey:// or valkeys://");
+        if (!parts.matches() || (parts.group("tls") == null && (address.contains("://") || address.contains("@")))) {
+            throw invalid(
+                    number,
+                    "has no known scheme",
+                    "redis://, rediss://, valkey:// or valkeys://; or host:port without credentials");
         }
         if (address.indexOf("://") != address.lastIndexOf("://")) {
-            throw invalid(number, "contains several addresses", "one in each argument");
+            throw invalid(number, "contains several addresses", "a comma between them");
         }
-        InetSocketAddress node = node(parts, number);
         String rest = parts.group("rest");
         if (!rest.matches("(/\\d{0,9})?")) {
             throw invalid(
-                    number, "has an invalid path or a query", "at most /database; use ClientOptions for the rest");
+                    number,
+                    "has an invalid path, a query or a fragment",
+                    "at most /database. Use ClientOptions for settings, and %2F, %3F and %23 for /, ? and # in credentials");
         }
         return new Seeds(
-                List.of(node),
-                !parts.group("tls").isEmpty(),
+                Stream.of(parts.group("nodes").split(",", -1))
+                        .map(node -> node(node.strip(), number))
+                        .toList(),
+                "s".equalsIgnoreCase(parts.group("tls")),
                 login(Objects.requireNonNullElse(parts.group("login"), ""), number),
                 rest.length() > 1 ? Integer.valueOf(rest.substring(1)) : null);
     }
 
-    private static InetSocketAddress node(Matcher parts, int number) {
+    private static InetSocketAddress node(String node, int number) {
+        Matcher parts = NODE.matcher(node);
+        if (!parts.matches()) {
+            throw new AssertionError("the pattern matches every text");
+        }
         String ipv6 = parts.group("ipv6");
         String host = ipv6 == null ? parts.group("host") : ipv6.replace("%25", "%");
         if (ipv6 == null ? !host.matches("[\\w.-]+") : !NetUtil.isValidIpV6Address(host)) {
