@@ -32,7 +32,7 @@ public final class ClientBuilder {
     private Duration credentialsInterval = Duration.ZERO;
     private UnaryOperator<InetSocketAddress> mapping = UnaryOperator.identity();
     private @Nullable Bootstrap bootstrap;
-    private int keepAliveSeconds = 30;
+    private @Nullable Integer keepAliveSeconds;
     private @Nullable Consumer<? super Push> pushes;
 
     ClientBuilder(Seeds seeds) {
@@ -143,7 +143,8 @@ public final class ClientBuilder {
      * Sets the idle time before TCP keepalive probes. After about the same time again without an answer, the connection is closed. Transports other than
      * NIO, epoll and io_uring use the times of the operating system.
      *
-     * @param idle 1 to 32767 seconds, or zero to leave the socket as it is; the default is 30 seconds
+     * @param idle 1 to 32767 seconds, or zero to leave the socket as it is; the default is 30 seconds, except for what the
+     *     options of {@link #transport} set
      * @return this builder
      * @throws IllegalArgumentException for any other time
      */

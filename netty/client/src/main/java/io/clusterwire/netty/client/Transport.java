@@ -15,13 +15,16 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the channels of a client, all on one event loop. */
 final class Transport {
     private static final int NEXT_ADDRESS_MILLIS = 2_000;
+    private static final int KEEP_ALIVE_SECONDS = 30;
     private static final int PROBES = 3;
 
     /** Named as text, because these transports are optional. */
@@ -34,13 +37,21 @@ final class Transport {
     private final boolean ownsLoop;
     private final @Nullable Tls tls;
     private final int keepAliveSeconds;
+    /** The names of the user's options, which a default must not replace. Two options of NIO with one name are not equal. */
+    private final Set<String> keptOptions;
 
-    Transport(@Nullable Bootstrap given, @Nullable Tls tls, int keepAliveSeconds) {
+    /** @param keepAliveSeconds null for the default */
+    Transport(@Nullable Bootstrap given, @Nullable Tls tls, @Nullable Integer keepAliveSeconds) {
         ownsLoop = given == null;
         template = given == null ? nio() : given;
         loop = template.config().group().next();
         this.tls = tls;
-        this.keepAliveSeconds = keepAliveSeconds;
+        this.keepAliveSeconds = keepAliveSeconds == null ? KEEP_ALIVE_SECONDS : keepAliveSeconds;
+        keptOptions = keepAliveSeconds != null
+                ? Set.of()
+                : template.config().options().keySet().stream()
+                        .map(ChannelOption::name)
+                        .collect(Collectors.toSet());
     }
 
     @SuppressWarnings("deprecation") // Its replacement in Netty 4.2 is not in 4.1.
@@ -102,14 +113,20 @@ final class Transport {
     /** A channel ignores the options of other transports. */
     private void keepAlive(ChannelConfig config) {
         int interval = Math.max(1, keepAliveSeconds / PROBES);
-        config.setOption(ChannelOption.SO_KEEPALIVE, true);
-        config.setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), keepAliveSeconds);
-        config.setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), interval);
-        config.setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT), PROBES);
+        set(config, ChannelOption.SO_KEEPALIVE, true);
+        set(config, NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), keepAliveSeconds);
+        set(config, NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), interval);
+        set(config, NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT), PROBES);
         for (String prefix : NATIVE_OPTIONS) {
-            config.setOption(ChannelOption.valueOf(prefix + "TCP_KEEPIDLE"), keepAliveSeconds);
-            config.setOption(ChannelOption.valueOf(prefix + "TCP_KEEPINTVL"), interval);
-            config.setOption(ChannelOption.valueOf(prefix + "TCP_KEEPCNT"), PROBES);
+            set(config, ChannelOption.valueOf(prefix + "TCP_KEEPIDLE"), keepAliveSeconds);
+            set(config, ChannelOption.valueOf(prefix + "TCP_KEEPINTVL"), interval);
+            set(config, ChannelOption.valueOf(prefix + "TCP_KEEPCNT"), PROBES);
+        }
+    }
+
+    private <T> void set(ChannelConfig config, ChannelOption<T> option, T value) {
+        if (!keptOptions.contains(option.name())) {
+            config.setOption(option, value);
         }
     }
 

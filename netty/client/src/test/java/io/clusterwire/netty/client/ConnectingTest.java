@@ -187,6 +187,21 @@ class ConnectingTest {
     }
 
     @Test
+    void shouldPreferTheOptionsOfTheTransportToItsDefaults() throws Exception {
+        ChannelOption<Integer> idle = NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE);
+        node.transport.option(idle, 5).option(ChannelOption.SO_KEEPALIVE, false);
+        node.client().connect().ready().get();
+        ChannelConfig config = node.clientChannels.get(0).config();
+        assertThat(config.getOption(ChannelOption.SO_KEEPALIVE)).isFalse();
+        assertThat(config.getOption(idle)).isEqualTo(5);
+        assertThat(config.getOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT)))
+                .isEqualTo(3);
+
+        node.client().keepAlive(Duration.ofSeconds(12)).connect().ready().get();
+        assertThat(node.clientChannels.get(1).config().getOption(idle)).isEqualTo(12);
+    }
+
+    @Test
     void shouldRejectInvalidSettings() {
         ClientBuilder builder = node.client();
         assertThatIllegalArgumentException().isThrownBy(() -> builder.keepAlive(Duration.ofMillis(999)));

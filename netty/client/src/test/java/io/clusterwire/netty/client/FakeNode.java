@@ -52,6 +52,17 @@ final class FakeNode implements AutoCloseable {
     private final UnpooledByteBufAllocator allocator = new UnpooledByteBufAllocator(true);
     private final BlockingQueue<Request> requests = new LinkedBlockingQueue<>();
 
+    final Bootstrap transport = new Bootstrap()
+            .group(clientLoop)
+            .channel(NioSocketChannel.class)
+            .option(ChannelOption.ALLOCATOR, allocator)
+            .handler(new ChannelInitializer<>() {
+                @Override
+                protected void initChannel(Channel channel) {
+                    clientChannels.add(channel);
+                }
+            });
+
     FakeNode() {
         address = (InetSocketAddress) new ServerBootstrap()
                 .group(group)
@@ -77,17 +88,7 @@ final class FakeNode implements AutoCloseable {
 
     /** The clients of this builder end with the node. */
     ClientBuilder client(String withoutPort) {
-        return ClusterClient.builder(withoutPort + ":" + address.getPort())
-                .transport(new Bootstrap()
-                        .group(clientLoop)
-                        .channel(NioSocketChannel.class)
-                        .option(ChannelOption.ALLOCATOR, allocator)
-                        .handler(new ChannelInitializer<>() {
-                            @Override
-                            protected void initChannel(Channel channel) {
-                                clientChannels.add(channel);
-                            }
-                        }));
+        return ClusterClient.builder(withoutPort + ":" + address.getPort()).transport(transport);
     }
 
     /** Waits for the next request with a name, and drops those before it. */
