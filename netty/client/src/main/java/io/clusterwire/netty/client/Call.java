@@ -1,22 +1,26 @@
 package io.clusterwire.netty.client;
 
 import io.clusterwire.client.CallOptions;
+import io.clusterwire.client.ClientCore;
 import io.clusterwire.client.ClientException;
-import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespWriter;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A command or transaction, and the future of its reply. If the user completes it in any way, as {@code orTimeout} does, the command is cancelled. */
-final class Call extends LoopFuture<RespValue> {
+/** A command, a transaction or the wait for the first topology, and the future of its result. */
+final class Call<T extends @Nullable Object> extends CancellableFuture<T> {
     final CallOptions options;
     final @Nullable Session session;
     /** A lower bound of the length on the wire, in bytes. */
     final long length;
+
+    /** Makes the result of the core's current reply. What it throws fails the call. */
+    final Function<ClientCore<?>, T> result;
 
     /** The position in {@link Calls}; negative while the core does not have the call. */
     int index = -1;
@@ -24,12 +28,18 @@ final class Call extends LoopFuture<RespValue> {
     private final Host host;
     private List<Command> commands;
 
-    Call(Host host, @Nullable Session session, CallOptions options, List<Command> commands) {
+    Call(
+            Host host,
+            @Nullable Session session,
+            CallOptions options,
+            List<Command> commands,
+            Function<ClientCore<?>, T> result) {
         super(host.loop);
         this.host = host;
         this.session = session;
         this.options = Objects.requireNonNull(options, "options");
         this.commands = commands;
+        this.result = result;
         long sum = 0;
         for (int i = 0; i < commands.size(); i++) {
             sum += commands.get(i).length();
@@ -45,15 +55,12 @@ final class Call extends LoopFuture<RespValue> {
         commands = List.of();
     }
 
-    void reply(RespValue reply) {
-        super.complete(reply);
+    @Override
+    void withdraw() {
+        host.withdraw(this);
     }
 
-    void fail(Throwable failure) {
-        super.completeExceptionally(failure);
-    }
-
-    /** Fails a call that the core will never see, unless it is complete, and its session. */
+    /** Fails a call that the core will never see, and its session. */
     void refuse(ClientException failure) {
         commands = List.of();
         if (session != null) {
@@ -63,7 +70,7 @@ final class Call extends LoopFuture<RespValue> {
     }
 
     @Override
-    public RespValue join() {
+    public T join() {
         if (!isDone()) {
             endOfRead().join();
         }
@@ -71,7 +78,7 @@ final class Call extends LoopFuture<RespValue> {
     }
 
     @Override
-    public RespValue get() throws InterruptedException, ExecutionException {
+    public T get() throws InterruptedException, ExecutionException {
         if (!isDone()) {
             endOfRead().get();
         }
@@ -93,27 +100,5 @@ final class Call extends LoopFuture<RespValue> {
         } catch (RejectedExecutionException e) {
             task.run();
         }
-    }
-
-    @Override
-    public boolean cancel(boolean mayInterruptIfRunning) {
-        return withdrawIf(super.cancel(mayInterruptIfRunning));
-    }
-
-    @Override
-    public boolean complete(RespValue value) {
-        return withdrawIf(super.complete(value));
-    }
-
-    @Override
-    public boolean completeExceptionally(Throwable failure) {
-        return withdrawIf(super.completeExceptionally(failure));
-    }
-
-    private boolean withdrawIf(boolean completed) {
-        if (completed) {
-            host.post(core -> core.cancel(this, Host.now()));
-        }
-        return completed;
     }
 }

@@ -11,23 +11,27 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
 
 /** Gives calls to the core and completes them. It knows the unfinished ones, so that they end even if the core fails. Used on the event loop. */
 final class Calls {
     private static final int SCRATCH = 16 << 10;
 
-    private final ClientCore<Call> core;
-    private final List<Call> unfinished = new ArrayList<>();
+    private final ClientCore<Call<?>> core;
+    private final List<Call<?>> unfinished = new ArrayList<>();
+    private final Queue<Call<?>> withdrawn = new ConcurrentLinkedQueue<>();
     private final RespWriter writer = new RespWriter();
     private final ByteBuf scratch = Unpooled.buffer(SCRATCH);
 
-    Calls(ClientCore<Call> core) {
+    Calls(ClientCore<Call<?>> core) {
         this.core = core;
     }
 
-    void submit(Call call, long now) {
-        if (call.isDone()) {
-            call.refuse(new ClientException(Reason.CLOSED, false, "the call was cancelled"));
+    void submit(Call<?> call, long now) {
+        if (call.isWithdrawn()) {
+            call.refuse(ClientException.cancelled(false));
             return;
         }
         CallOptions options;
@@ -43,7 +47,7 @@ final class Calls {
         core.submit(call, command, options, now);
     }
 
-    private ByteBuf encode(Call call) {
+    private ByteBuf encode(Call<?> call) {
         try {
             boolean isShort = call.length <= SCRATCH;
             ByteBuf out = isShort ? scratch.clear() : Unpooled.buffer(Math.toIntExact(call.length + SCRATCH));
@@ -56,25 +60,45 @@ final class Calls {
         }
     }
 
-    void awaitReady(Call call, long now) {
-        add(call);
-        core.awaitReady(call, now);
+    void awaitReady(Call<?> call, long now) {
+        if (!call.isWithdrawn()) {
+            add(call);
+            core.awaitReady(call, now);
+        }
+    }
+
+    /** Notes a call for {@link #cancelWithdrawn}. Thread-safe. */
+    void withdraw(Call<?> call) {
+        withdrawn.add(call);
+    }
+
+    /** Cancels the calls that users have given up. It runs before new commands and before each event, so none of these calls is written later. */
+    void cancelWithdrawn() {
+        for (Call<?> call = withdrawn.poll(); call != null; call = withdrawn.poll()) {
+            if (call.index >= 0) {
+                core.cancel(call, Host.now());
+            }
+        }
     }
 
     /** Executes {@link Event#REPLY}. */
     void replied() {
-        Call call = core.call();
+        Call<?> call = core.call();
+        complete(call);
+        remove(call);
+    }
+
+    private <T extends @Nullable Object> void complete(Call<T> call) {
         try {
-            call.reply(core.replyValue());
+            call.succeed(call.result.apply(core));
         } catch (OutOfMemoryError | RespException e) {
             call.fail(new ClientException(Reason.OVERLOAD, true, "the reply is too large: " + e.getMessage(), e));
         }
-        remove(call);
     }
 
     /** Executes {@link Event#FAILURE}. */
     void failed() {
-        Call call = core.call();
+        Call<?> call = core.call();
         call.fail(core.failure());
         remove(call);
     }
@@ -84,13 +108,13 @@ final class Calls {
         unfinished.clear();
     }
 
-    private void add(Call call) {
+    private void add(Call<?> call) {
         call.index = unfinished.size();
         unfinished.add(call);
     }
 
-    private void remove(Call call) {
-        Call last = unfinished.remove(unfinished.size() - 1);
+    private void remove(Call<?> call) {
+        Call<?> last = unfinished.remove(unfinished.size() - 1);
         if (last.index != call.index) {
             last.index = call.index;
             unfinished.set(call.index, last);

@@ -23,6 +23,8 @@ public final class ClientBuilder {
     /** The limit of Linux. */
     private static final int LONGEST_KEEP_ALIVE = 32_767;
 
+    Lookups.Resolver resolver = Lookups::resolve;
+
     private final Seeds seeds;
     private ClientOptions options = ClientOptions.DEFAULT;
     private @Nullable SslContext sslContext;
@@ -177,7 +179,9 @@ public final class ClientBuilder {
     public ClusterClient connect() {
         Transport transport = new Transport(bootstrap, tlsSettings(), keepAliveSeconds);
         Lookups lookups = new Lookups(
-                mapping, credentials == null ? null : new CredentialsSource(credentials, credentialsInterval));
+                mapping,
+                resolver,
+                credentials == null ? null : new CredentialsSource(credentials, credentialsInterval));
         Host host;
         try {
             host = new Host(
@@ -191,7 +195,7 @@ public final class ClientBuilder {
             throw e;
         }
         host.start();
-        return new ClusterClient(host, seeds.nodes(), options.timeout());
+        return new ClusterClient(host, seeds.nodes(), options);
     }
 
     /** One reply must not use up the heap, which would end the client. It needs up to three times its length. */

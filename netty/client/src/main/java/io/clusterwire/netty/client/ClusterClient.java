@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,17 +33,18 @@ import org.jspecify.annotations.Nullable;
  * <p>Routing, order, retries and limits are those of {@link ClientCore}. An error of a server is a reply: see {@link RespValue#isError()}.
  *
  * <p>Futures are completed on the event loop, so their callbacks must not block. There, {@code join} and {@code get} of an incomplete future of this client,
- * or of a stage that one of its instance methods returned, throw {@link IllegalStateException}. Cancelling or completing the future of a call cancels
- * the call; a command that was already sent may still be executed.
+ * or of a stage that one of its instance methods returned, throw {@link IllegalStateException}. Cancelling or completing the future of a call withdraws
+ * the call before the callbacks of that future run; a command that was already sent may still be executed.
  */
 public final class ClusterClient extends CommandSender implements AutoCloseable {
     private final List<InetSocketAddress> seeds;
-    private final Duration timeout;
+    private final ClientOptions options;
+    private final AtomicBoolean hasBeenReady = new AtomicBoolean();
 
-    ClusterClient(Host host, List<InetSocketAddress> seeds, Duration timeout) {
+    ClusterClient(Host host, List<InetSocketAddress> seeds, ClientOptions options) {
         super(host);
         this.seeds = seeds;
-        this.timeout = timeout;
+        this.options = options;
     }
 
     /**
@@ -78,8 +80,9 @@ public final class ClusterClient extends CommandSender implements AutoCloseable 
     }
 
     @Override
-    Call newCall(CallOptions options, List<Command> commands) {
-        return new Call(host, null, options, commands);
+    @Nullable
+    Session asSession() {
+        return null;
     }
 
     /**
@@ -113,21 +116,24 @@ public final class ClusterClient extends CommandSender implements AutoCloseable 
     }
 
     /**
-     * {@return a future that completes when the client knows the cluster} It fails with a {@link ClientException} that names the cause: at once if
-     * the connection is refused for its credentials or certificates, otherwise after {@link ClientOptions#timeout()}. Calls need not wait for it.
+     * {@return a future that completes when the client can send commands} Calls need not wait for it. The client gets the topology from a seed, and then
+     * sends PING to each primary, and to each replica if it reads from replicas. A node that is down delays the result by 2 seconds.
+     *
+     * <p>The future fails with a {@link ClientException} that names the cause: within these 2 seconds if the credentials, a certificate or a setup command
+     * are refused, and after {@link ClientOptions#timeout()} if no node answers. After one success, later calls send nothing.
      */
     public CompletableFuture<@Nullable Void> ready() {
-        return host.awaitReady().<@Nullable Void>thenApply(reply -> null);
+        return new Readiness(host, options, hasBeenReady).start();
     }
 
-    /** {@return the primaries that serve slots, for {@link CallOptions#withNode}} It completes or fails with {@link #ready()}. */
+    /** {@return the primaries that serve slots, for {@link CallOptions#withNode}} It waits for the first topology, and fails as {@link #ready()} without one. */
     public CompletableFuture<List<InetSocketAddress>> primaries() {
-        return host.awaitReady().thenCompose(ready -> host.query(ClientCore::primaries));
+        return host.awaitTopology(ClientCore::primaries);
     }
 
-    /** {@return their replicas, for {@link CallOptions#withNode}} It completes or fails with {@link #ready()}. */
+    /** {@return their replicas, for {@link CallOptions#withNode}} It waits and fails as {@link #primaries()}. */
     public CompletableFuture<List<InetSocketAddress>> replicas() {
-        return host.awaitReady().thenCompose(ready -> host.query(ClientCore::replicas));
+        return host.awaitTopology(ClientCore::replicas);
     }
 
     /** {@return a snapshot of the counters of the core} It fails if the client has been closed. */
@@ -151,7 +157,7 @@ public final class ClusterClient extends CommandSender implements AutoCloseable 
      */
     @Override
     public void close() {
-        Future<?> closed = closeAsync(timeout);
+        Future<?> closed = closeAsync(options.timeout());
         try {
             if (!host.loop.inEventLoop()) {
                 closed.get();

@@ -1,6 +1,7 @@
 package io.clusterwire.netty.client;
 
 import io.clusterwire.client.CallOptions;
+import io.clusterwire.client.ClientCore;
 import io.clusterwire.client.ClientException;
 import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.ClientOptions;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** The calls that a client and its sessions have in common. */
 abstract class CommandSender {
@@ -18,7 +20,12 @@ abstract class CommandSender {
         this.host = host;
     }
 
-    abstract Call newCall(CallOptions options, List<Command> commands);
+    /** Returns this object if it is a session. */
+    abstract @Nullable Session asSession();
+
+    private Call<RespValue> newCall(CallOptions options, List<Command> commands) {
+        return new Call<>(host, asSession(), options, commands, ClientCore::replyValue);
+    }
 
     /**
      * Sends a command of texts.
@@ -80,7 +87,7 @@ abstract class CommandSender {
      * @return as for {@link #pipeline(Batch)}
      */
     public List<CompletableFuture<RespValue>> pipeline(CallOptions options, Batch batch) {
-        List<Call> calls = new ArrayList<>(batch.size());
+        List<Call<RespValue>> calls = new ArrayList<>(batch.size());
         for (Command command : batch.commands) {
             calls.add(newCall(options, List.of(command)));
         }
@@ -127,13 +134,13 @@ abstract class CommandSender {
         return submit(newCall(options, List.of(command)));
     }
 
-    private Call submit(Call call) {
+    private Call<RespValue> submit(Call<RespValue> call) {
         host.submit(List.of(call));
         return call;
     }
 
-    private Call invalid(String message) {
-        Call call = newCall(CallOptions.DEFAULT, List.of());
+    private Call<RespValue> invalid(String message) {
+        Call<RespValue> call = newCall(CallOptions.DEFAULT, List.of());
         call.refuse(new ClientException(Reason.UNSUPPORTED, false, message));
         return call;
     }

@@ -13,8 +13,10 @@ import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
-import java.util.Iterator;
+import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** One link of the core: looks up its node, tries each of its addresses, and moves the bytes. Used on the event loop. */
@@ -22,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class Connection {
     /** A long write is divided, so that its progress can be reported also through TLS. */
     private static final int PIECE = 64 << 10;
+
+    private static final String TLS_ADVICE = "check that the port has TLS, and whether it needs a client certificate";
 
     private final Host host;
     private final Transport transport;
@@ -31,6 +35,10 @@ final class Connection {
     private Runnable cancelLookup = () -> {};
     private @Nullable Channel channel;
     private @Nullable Throwable cause;
+    private List<InetSocketAddress> addresses = List.of();
+    private int current = -1;
+    private @Nullable Future<?> silenceTimer;
+    private boolean wasSilent;
     private boolean hasReceived;
     private boolean ended;
 
@@ -44,32 +52,80 @@ final class Connection {
     void open(Lookups lookups) {
         cancelLookup = lookups.find(
                 node,
-                addresses -> host.post(core -> connect(core, addresses.iterator())),
+                found -> host.post(core -> {
+                    addresses = host.addressOrder.sort(found);
+                    connectNext(core);
+                }),
                 (failure, permanent) -> host.post(core -> report(core, failure, permanent)));
     }
 
-    private void connect(ClientCore<Call> core, Iterator<InetSocketAddress> addresses) {
+    private void connectNext(ClientCore<Call<?>> core) {
         if (ended) {
             return;
         }
         try {
-            InetSocketAddress address = addresses.next();
-            ChannelFuture attempt = transport.connect(node, address, addresses.hasNext(), new Reader());
+            InetSocketAddress address = addresses.get(++current);
+            ChannelFuture attempt = transport.connect(node, address, hasNextAddress(), new Reader());
             channel = attempt.channel();
-            attempt.addListener(done -> host.post(same -> attempted(same, attempt, addresses)));
+            attempt.addListener(done -> host.post(same -> attempted(same, attempt)));
         } catch (RuntimeException e) {
             report(core, e, true);
         }
     }
 
-    private void attempted(ClientCore<Call> core, ChannelFuture attempt, Iterator<InetSocketAddress> others) {
+    private boolean hasNextAddress() {
+        return current + 1 < addresses.size();
+    }
+
+    private void attempted(ClientCore<Call<?>> core, ChannelFuture attempt) {
+        if (ended) {
+            return;
+        }
         if (attempt.isSuccess()) {
+            limitSilence();
             established(attempt.channel());
-        } else if (others.hasNext()) {
+        } else if (hasNextAddress()) {
             cause = null;
-            connect(core, others);
+            host.addressOrder.failed(addresses.get(current), false);
+            connectNext(core);
         } else {
             report(core, Objects.requireNonNullElse(cause, attempt.cause()), false);
+        }
+    }
+
+    /** A server that is stopped still accepts connections. The core would wait for it much longer, because it knows of no other address. */
+    private void limitSilence() {
+        if (hasNextAddress() && !host.loop.isShuttingDown()) {
+            long limit = host.addressOrder.silenceLimit(addresses.get(current));
+            silenceTimer = host.loop.schedule(
+                    () -> host.post(core -> {
+                        if (!hasReceived && !ended) {
+                            wasSilent = true;
+                            String text = addresses.get(current) + " has not replied within " + limit + " ms";
+                            report(core, new IOException(transport.hasTls() ? text + "; " + TLS_ADVICE : text), false);
+                        }
+                    }),
+                    limit,
+                    TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** Returns whether the name has an address that may succeed where this one is refused. */
+    private boolean hasUntriedAddress() {
+        return hasNextAddress() && !host.addressOrder.hasFailed(addresses.get(current + 1));
+    }
+
+    /**
+     * Decides whether the next connection to the name starts with this address, after this one has ended. A seed that is not a member is only asked for the
+     * topology. The core ends its connection if that fails, so its addresses take turns.
+     */
+    void judgeAddress(ClientCore<Call<?>> core) {
+        if (addresses.size() > 1 && current >= 0) {
+            if (hasReceived && core.isReady() && core.nodes().contains(node)) {
+                host.addressOrder.worked(addresses.get(current));
+            } else {
+                host.addressOrder.failed(addresses.get(current), wasSilent);
+            }
         }
     }
 
@@ -86,7 +142,7 @@ final class Connection {
     }
 
     /** Executes {@link Event#OUTPUT}. Commands that the channel cannot take stay in the core, where they are bounded and can be cancelled. */
-    void write(ClientCore<Call> core) {
+    void write(ClientCore<Call<?>> core) {
         Channel open = Objects.requireNonNull(channel);
         if (!open.isWritable()) {
             return;
@@ -116,6 +172,9 @@ final class Connection {
     void close() {
         ended = true;
         cancelLookup.run();
+        if (silenceTimer != null && !host.loop.isShutdown()) {
+            silenceTimer.cancel(false);
+        }
         if (channel != null && channel.isOpen()) {
             channel.close();
         }
@@ -129,25 +188,24 @@ final class Connection {
         failed.close();
     }
 
-    private void lost(ClientCore<Call> core) {
+    private void lost(ClientCore<Call<?>> core) {
         if (hasReceived) {
             report(core, cause, false);
         } else if (Tls.isRefusal(cause)) {
-            report(core, cause, true);
+            report(core, cause, !hasUntriedAddress());
         } else {
-            String advice = transport.hasTls()
-                    ? "check that the port has TLS, and whether it needs a client certificate"
-                    : "if the port has TLS, use rediss://";
+            String advice = transport.hasTls() ? TLS_ADVICE : "if the port has TLS, use rediss://";
             String found = cause == null ? "" : " (" + cause + ")";
             report(core, new IOException("closed before the first reply" + found + "; " + advice, cause), false);
         }
     }
 
-    private void report(ClientCore<Call> core, @Nullable Throwable failure, boolean permanent) {
+    private void report(ClientCore<Call<?>> core, @Nullable Throwable failure, boolean permanent) {
         if (ended) {
             return;
         }
         close();
+        judgeAddress(core);
         host.forget(link);
         Host.LOG.log(Level.DEBUG, () -> "the connection to " + node + " has ended", failure);
         if (permanent && failure != null) {

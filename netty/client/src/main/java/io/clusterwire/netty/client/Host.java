@@ -7,7 +7,6 @@ import io.clusterwire.client.ClientException;
 import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.ClientOptions;
 import io.clusterwire.resp.Push;
-import io.clusterwire.resp.RespValue;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.FutureListener;
@@ -35,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class Host {
     /** Something to do with the core on the event loop. */
     interface Input {
-        void apply(ClientCore<Call> core);
+        void apply(ClientCore<Call<?>> core);
 
         /** Called instead if the client has stopped. */
         default void reject(ClientException reason) {}
@@ -46,8 +45,9 @@ final class Host {
     private static final long ORIGIN = System.nanoTime();
 
     final EventLoop loop;
+    final AddressOrder addressOrder = new AddressOrder();
 
-    private final ClientCore<Call> core;
+    private final ClientCore<Call<?>> core;
     private final Transport transport;
     private final Lookups lookups;
     private final Consumer<? super Push> pushes;
@@ -94,7 +94,7 @@ final class Host {
     }
 
     /** Sends calls, or fails them. Thread-safe. */
-    void submit(List<Call> some) {
+    void submit(List<? extends Call<?>> some) {
         ClientException refusal = queue.offer(some);
         if (refusal == null) {
             wake();
@@ -113,30 +113,39 @@ final class Host {
     }
 
     /** Reads a value of the core. Thread-safe. */
-    <T> CompletableFuture<T> query(Function<ClientCore<Call>, T> getter) {
+    <T> CompletableFuture<T> query(Function<ClientCore<Call<?>>, T> getter) {
         CompletableFuture<T> value = new LoopFuture<>(loop);
-        return postFor(value, core -> value.complete(getter.apply(core)));
+        postFor(value::completeExceptionally, core -> value.complete(getter.apply(core)));
+        return value;
     }
 
-    /** Thread-safe. */
-    CompletableFuture<RespValue> awaitReady() {
-        Call call = new Call(this, null, CallOptions.DEFAULT, List.of());
-        return postFor(call, core -> calls.awaitReady(call, now()));
+    /** Reads a value of the core once it has a topology. Thread-safe. */
+    <T> Call<T> awaitTopology(Function<ClientCore<?>, T> getter) {
+        Call<T> call = new Call<>(this, null, CallOptions.DEFAULT, List.of(), getter);
+        postFor(call::fail, core -> calls.awaitReady(call, now()));
+        return call;
     }
 
-    private <T> CompletableFuture<T> postFor(CompletableFuture<T> result, Input input) {
+    /** Cancels a call before any command that is submitted later. Thread-safe. */
+    void withdraw(Call<?> call) {
+        if (stopped == null) {
+            calls.withdraw(call);
+            wake();
+        }
+    }
+
+    private void postFor(Consumer<ClientException> rejected, Input input) {
         post(new Input() {
             @Override
-            public void apply(ClientCore<Call> core) {
+            public void apply(ClientCore<Call<?>> core) {
                 input.apply(core);
             }
 
             @Override
             public void reject(ClientException reason) {
-                result.completeExceptionally(reason);
+                rejected.accept(reason);
             }
         });
-        return result;
     }
 
     /** Thread-safe. */
@@ -166,8 +175,9 @@ final class Host {
         List<Object> inputs = queue.take();
         int done = 0;
         try {
+            calls.cancelWithdrawn();
             for (long now = now(); done < inputs.size(); done++) {
-                if (inputs.get(done) instanceof Call call) {
+                if (inputs.get(done) instanceof Call<?> call) {
                     calls.submit(call, now);
                 } else {
                     ((Input) inputs.get(done)).apply(core);
@@ -204,7 +214,7 @@ final class Host {
             return;
         }
         try {
-            for (Event event = core.next(); event != Event.NONE; event = core.next()) {
+            for (Event event = next(); event != Event.NONE; event = next()) {
                 execute(event);
             }
             if (core.isClosed()) {
@@ -215,6 +225,11 @@ final class Host {
         } catch (RuntimeException | Error e) {
             abort(e);
         }
+    }
+
+    private Event next() {
+        calls.cancelWithdrawn();
+        return core.next();
     }
 
     private void execute(Event event) {
@@ -232,6 +247,7 @@ final class Host {
                 Connection connection = connections.remove(core.link());
                 if (connection != null) {
                     connection.close();
+                    connection.judgeAddress(core);
                 }
             }
             case NONE -> {}
@@ -290,7 +306,7 @@ final class Host {
     private void reject(List<Object> inputs) {
         ClientException reason = Objects.requireNonNull(stopped);
         for (Object input : inputs) {
-            if (input instanceof Call call) {
+            if (input instanceof Call<?> call) {
                 call.refuse(reason);
             } else {
                 ((Input) input).reject(reason);

@@ -24,7 +24,7 @@ final class InputQueue {
     }
 
     /** Adds all calls or none. Returns null, or why they were not added. */
-    synchronized @Nullable ClientException offer(List<Call> more) {
+    synchronized @Nullable ClientException offer(List<? extends Call<?>> more) {
         if (refusal != null) {
             return refusal;
         }

@@ -23,9 +23,15 @@ final class Lookups {
         void failed(Throwable cause, boolean permanent);
     }
 
+    /** Finds the addresses of a name. Tests replace it. */
+    interface Resolver {
+        List<InetSocketAddress> resolve(InetSocketAddress address) throws UnknownHostException;
+    }
+
     private static final int THREADS = 16;
 
     private final UnaryOperator<InetSocketAddress> mapping;
+    private final Resolver resolver;
     private final @Nullable CredentialsSource credentials;
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
             THREADS,
@@ -35,7 +41,8 @@ final class Lookups {
             new LinkedBlockingQueue<>(),
             new DefaultThreadFactory("clusterwire-lookup", true));
 
-    Lookups(UnaryOperator<InetSocketAddress> mapping, @Nullable CredentialsSource credentials) {
+    Lookups(UnaryOperator<InetSocketAddress> mapping, Resolver resolver, @Nullable CredentialsSource credentials) {
+        this.resolver = resolver;
         this.mapping = mapping;
         this.credentials = credentials;
         threads.allowCoreThreadTimeOut(true);
@@ -55,7 +62,8 @@ final class Lookups {
                 if (credentials != null) {
                     credentials.refresh();
                 }
-                found.accept(resolve(Objects.requireNonNull(mapping.apply(node), "the address mapping returned null")));
+                found.accept(resolver.resolve(
+                        Objects.requireNonNull(mapping.apply(node), "the address mapping returned null")));
             } catch (UnknownHostException | TimeoutException | InterruptedException e) {
                 failure.failed(e, false);
             } catch (ExecutionException e) {
@@ -68,7 +76,7 @@ final class Lookups {
         return () -> threads.remove(task);
     }
 
-    private static List<InetSocketAddress> resolve(InetSocketAddress address) throws UnknownHostException {
+    static List<InetSocketAddress> resolve(InetSocketAddress address) throws UnknownHostException {
         if (!address.isUnresolved()) {
             return List.of(address);
         }

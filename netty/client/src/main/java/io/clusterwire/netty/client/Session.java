@@ -5,7 +5,6 @@ import io.clusterwire.client.ClientCore;
 import io.clusterwire.client.ClientException;
 import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.slot.SlotHash;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +27,8 @@ public final class Session extends CommandSender implements AutoCloseable {
     }
 
     @Override
-    Call newCall(CallOptions options, List<Command> commands) {
-        return new Call(host, this, options, commands);
+    Session asSession() {
+        return this;
     }
 
     /** Ends the session after a command that did not reach the core: a transaction must not run without its WATCH. */
@@ -40,7 +39,7 @@ public final class Session extends CommandSender implements AutoCloseable {
     }
 
     /** Returns the options with this session, or throws a {@link ClientException} if it has ended. */
-    CallOptions bind(ClientCore<Call> core, CallOptions options) {
+    CallOptions bind(ClientCore<Call<?>> core, CallOptions options) {
         if (closed) {
             throw new ClientException(Reason.CLOSED, false, "the session is closed");
         }

@@ -9,7 +9,6 @@ import io.clusterwire.client.CallOptions;
 import io.clusterwire.client.ClientException;
 import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.ClientOptions;
-import io.clusterwire.resp.RespScalar;
 import io.clusterwire.resp.RespValue;
 import io.netty.channel.Channel;
 import java.time.Duration;
@@ -170,21 +169,6 @@ class ClusterClientTest {
     private void setWritable(boolean writable) {
         node.clientChannels.forEach(
                 channel -> channel.unsafe().outboundBuffer().setUserDefinedWritability(1, writable));
-    }
-
-    @Test
-    void shouldCancelACallThatTheUserHasCompleted() throws Exception {
-        ClusterClient client = node.client().connect();
-        List<Consumer<CompletableFuture<RespValue>>> ways = List.of(
-                call -> call.cancel(true),
-                call -> call.orTimeout(1, TimeUnit.MILLISECONDS),
-                call -> call.complete(RespScalar.NULL));
-        for (Consumer<CompletableFuture<RespValue>> way : ways) {
-            CompletableFuture<RespValue> call = client.call("BLPOP", "k", "0");
-            Channel blocked = node.next("BLPOP").channel();
-            way.accept(call);
-            assertThat(blocked.closeFuture().await(60, TimeUnit.SECONDS)).isTrue();
-        }
     }
 
     @Test

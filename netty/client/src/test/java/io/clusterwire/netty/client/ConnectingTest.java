@@ -88,6 +88,15 @@ class ConnectingTest {
     }
 
     @Test
+    void shouldNotBeReadyIfTheCertificateFitsOnlyTheSeed() throws Exception {
+        ClusterClient client = node.client("rediss://localhost").tls(startTls()).connect();
+        assertThat(failure(client.ready()))
+                .hasCauseInstanceOf(SSLException.class)
+                .hasMessageContaining("127.0.0.1");
+        assertThat(client.primaries().get()).containsExactly(node.address);
+    }
+
+    @Test
     void shouldRefuseAnUnknownAuthority() throws Exception {
         startTls();
         assertRefused(node.client("valkeys://localhost").verifyNames(false), SSLException.class);

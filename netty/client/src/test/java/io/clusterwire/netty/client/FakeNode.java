@@ -23,9 +23,12 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -47,6 +50,8 @@ final class FakeNode implements AutoCloseable {
 
     volatile String reportedHost = "127.0.0.1";
     volatile SslContext tls;
+    /** Replies by the name of the command, in place of the usual ones. */
+    final Map<String, String> replies = new ConcurrentHashMap<>();
 
     private final EventLoopGroup group = new NioEventLoopGroup(1);
     private final UnpooledByteBufAllocator allocator = new UnpooledByteBufAllocator(true);
@@ -100,6 +105,29 @@ final class FakeNode implements AutoCloseable {
         return request;
     }
 
+    /** Removes the requests that have arrived, and returns their words. */
+    List<String> drain() {
+        List<Request> arrived = new ArrayList<>();
+        requests.drainTo(arrived);
+        return arrived.stream()
+                .map(request -> String.join(" ", request.words()))
+                .toList();
+    }
+
+    /** Makes this node report a cluster in which some ports share the slots equally. */
+    void report(int... ports) {
+        StringBuilder reply = new StringBuilder("*" + ports.length + "\r\n");
+        for (int i = 0; i < ports.length; i++) {
+            reply.append("*3\r\n:%d\r\n:%d\r\n*2\r\n%s:%d\r\n"
+                    .formatted(
+                            16384 * i / ports.length,
+                            16384 * (i + 1) / ports.length - 1,
+                            bulk(reportedHost),
+                            ports[i]));
+        }
+        replies.put("CLUSTER", reply.toString());
+    }
+
     static ClientException failure(CompletableFuture<?> call) {
         Throwable thrown = catchThrowable(call::get);
         assertThat(thrown).hasCauseInstanceOf(ClientException.class);
@@ -130,7 +158,8 @@ final class FakeNode implements AutoCloseable {
                         .toList();
                 Request request = new Request(context.channel(), words);
                 out.add(request);
-                request.reply(
+                request.reply(replies.getOrDefault(
+                        words.get(0),
                         switch (words.get(0)) {
                             case "HELLO" -> words.contains("expired") ? "-WRONGPASS invalid password\r\n" : "%0\r\n";
                             case "CLUSTER" ->
@@ -139,7 +168,7 @@ final class FakeNode implements AutoCloseable {
                             case "GET" -> bulk(words.get(1));
                             case "BLPOP" -> "";
                             default -> "+OK\r\n";
-                        });
+                        }));
                 requests.add(request);
             }
         }

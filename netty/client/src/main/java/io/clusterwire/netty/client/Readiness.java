@@ -1,0 +1,123 @@
+package io.clusterwire.netty.client;
+
+import io.clusterwire.client.CallOptions;
+import io.clusterwire.client.ClientCore;
+import io.clusterwire.client.ClientException;
+import io.clusterwire.client.ClientException.Reason;
+import io.clusterwire.client.ClientOptions;
+import io.clusterwire.client.ReadRule;
+import io.clusterwire.client.ResendRule;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The future of {@link ClusterClient#ready()}. A topology proves only that a seed accepts the client. The nodes that it names have other addresses, and
+ * perhaps other certificates and passwords, so each gets a PING. One refusal is a failure. A node that is down is none, as long as another node answers.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // Each step completes this future or starts the next step.
+final class Readiness extends CancellableFuture<@Nullable Void> {
+    /** How long a node that is down delays the result. */
+    private static final long ROUND_MILLIS = 2_000;
+
+    private static final List<Command> PING = List.of(new Command(new String[] {"PING"}));
+
+    private final Host host;
+    private final boolean usesReplicas;
+    private final long deadline;
+    private final AtomicBoolean passed;
+    private volatile List<? extends Call<?>> step = List.of();
+
+    /** @param passed whether the check has succeeded for this client, after which it is not repeated */
+    Readiness(Host host, ClientOptions options, AtomicBoolean passed) {
+        super(host.loop);
+        this.host = host;
+        this.passed = passed;
+        usesReplicas = options.readRule() != ReadRule.PRIMARY;
+        deadline = Host.now() + options.timeout().toMillis();
+    }
+
+    Readiness start() {
+        Call<List<InetSocketAddress>> topology = host.awaitTopology(this::nodes);
+        begin(List.of(topology));
+        topology.whenComplete((nodes, failure) -> {
+            if (failure != null) {
+                fail(failure);
+            } else if (passed.get()) {
+                succeed(null);
+            } else {
+                ping(nodes);
+            }
+        });
+        return this;
+    }
+
+    private List<InetSocketAddress> nodes(ClientCore<?> core) {
+        return usesReplicas ? core.nodes() : core.primaries();
+    }
+
+    private void ping(List<InetSocketAddress> nodes) {
+        CallOptions options = CallOptions.DEFAULT
+                .withResendRule(ResendRule.ALWAYS)
+                .withTimeout(Duration.ofMillis(Math.max(1, Math.min(ROUND_MILLIS, deadline - Host.now()))));
+        List<Call<Boolean>> pings = new ArrayList<>();
+        List<CompletableFuture<@Nullable Throwable>> ends = new ArrayList<>();
+        for (InetSocketAddress node : nodes) {
+            // An error reply, such as NOPERM, also proves that the node has accepted the connection.
+            Call<Boolean> ping = new Call<>(host, null, options.withNode(node), PING, core -> true);
+            pings.add(ping);
+            ends.add(ping.<@Nullable Throwable>handle((reply, failure) -> failure));
+        }
+        begin(pings);
+        CompletableFuture.allOf(ends.toArray(CompletableFuture<?>[]::new))
+                .thenRun(() ->
+                        conclude(ends.stream().map(CompletableFuture::join).toList()));
+        host.submit(pings);
+    }
+
+    private void conclude(List<@Nullable Throwable> ends) {
+        for (Throwable end : ends) {
+            if (end != null && (has(end, Reason.REFUSED_CONNECTION) || has(end, Reason.CLOSED))) {
+                fail(end);
+                return;
+            }
+        }
+        if (isWithdrawn()) {
+            return;
+        }
+        Throwable timeout = ends.isEmpty() ? null : ends.get(0);
+        if (timeout == null || !ends.stream().allMatch(end -> has(end, Reason.TIMEOUT))) {
+            passed.set(true);
+            succeed(null);
+        } else if (Host.now() < deadline) {
+            start(); // With the current topology: there may have been a failover.
+        } else {
+            fail(new ClientException(
+                    Reason.TIMEOUT,
+                    false,
+                    "a seed has reported the topology, but no node answers at its reported address; behind NAT, use"
+                            + " ClientBuilder.addressMapping. " + timeout.getMessage(),
+                    timeout.getCause()));
+        }
+    }
+
+    private static boolean has(@Nullable Throwable failure, Reason reason) {
+        return failure instanceof ClientException known && known.reason() == reason;
+    }
+
+    private void begin(List<? extends Call<?>> calls) {
+        step = calls;
+        if (isWithdrawn()) {
+            withdraw();
+        }
+    }
+
+    @Override
+    void withdraw() {
+        step.forEach(call -> call.cancel(false));
+    }
+}
