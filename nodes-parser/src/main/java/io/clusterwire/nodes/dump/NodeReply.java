@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A reply that describes only the node that was asked, in any notation of redis-cli.
  *
  * @param subject what it describes
- * @param values the fields of INFO replication; or one value with the key {@link #VALUE}
+ * @param values the fields of INFO; or one value with the key {@link #VALUE}
  * @param lines the number of its lines
  */
 record NodeReply(Subject subject, Map<String, String> values, int lines) {
@@ -22,7 +22,13 @@ record NodeReply(Subject subject, Map<String, String> values, int lines) {
         /** DBSIZE. */
         KEYS,
         /** CONFIG GET availability-zone. */
-        ZONE
+        ZONE,
+        /** INFO keyspace. */
+        KEYSPACE,
+        /** INFO memory. */
+        MEMORY,
+        /** The number of keys in slots that the node neither owns nor imports. */
+        STRANDED
     }
 
     static final String VALUE = "";
@@ -55,6 +61,10 @@ record NodeReply(Subject subject, Map<String, String> values, int lines) {
         Line line = section.get(index);
         if (line.kind == LineKind.REPLICATION) {
             return info(section, index);
+        }
+        NodeReply usage = UsageReply.at(section, index);
+        if (usage != null) {
+            return usage;
         }
         boolean keys = line.invocation.command().action() == CommandLine.Action.DBSIZE;
         if (!isElement(line) || !(keys || FIRST.matcher(line.text).lookingAt())) {

@@ -16,13 +16,21 @@ public final class Observation {
     private final Dump dump;
     private final Map<String, String> replication;
     private final OptionalLong keys;
+    private final Map<String, String> usage;
     private final ClientOptions client;
     private final boolean outdated;
 
-    Observation(Dump dump, Map<String, String> replication, OptionalLong keys, ClientOptions client, boolean outdated) {
+    Observation(
+            Dump dump,
+            Map<String, String> replication,
+            OptionalLong keys,
+            Map<String, String> usage,
+            ClientOptions client,
+            boolean outdated) {
         this.dump = Objects.requireNonNull(dump, "dump");
         this.replication = Collections.unmodifiableMap(new LinkedHashMap<>(replication));
         this.keys = keys;
+        this.usage = Collections.unmodifiableMap(new LinkedHashMap<>(usage));
         this.client = client;
         this.outdated = outdated;
     }
@@ -33,11 +41,11 @@ public final class Observation {
      * @param dump the listing
      */
     public static Observation of(Dump dump) {
-        return new Observation(dump, Map.of(), OptionalLong.empty(), ClientOptions.NONE, false);
+        return new Observation(dump, Map.of(), OptionalLong.empty(), Map.of(), ClientOptions.NONE, false);
     }
 
     Observation with(Dump other) {
-        return new Observation(other, replication, keys, client, outdated);
+        return new Observation(other, replication, keys, usage, client, outdated);
     }
 
     /** Whether there is a listing or reported trouble, and not only other replies. */
@@ -60,9 +68,19 @@ public final class Observation {
         return replication;
     }
 
-    /** {@return the reply of DBSIZE; empty if the input has none} */
+    /** {@return the number of keys in all databases of INFO keyspace, or else the reply of DBSIZE; empty if the input has neither} */
     public OptionalLong keys() {
         return keys;
+    }
+
+    /**
+     * Returns the fields of INFO keyspace and INFO memory, such as {@code db0} and {@code used_memory}. The script of {@code clusterwire nodes
+     * collect} adds {@code stranded_keys}: the number of keys in slots that the node neither owns nor imports.
+     *
+     * @return keys and values as printed; unmodifiable, empty if the input has none of these replies
+     */
+    public Map<String, String> usage() {
+        return usage;
     }
 
     /** {@return the command line client that the text names, such as {@code valkey-cli}, without its folder} */

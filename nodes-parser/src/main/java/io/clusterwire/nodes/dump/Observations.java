@@ -206,10 +206,15 @@ final class Observations {
     private Observation observation(Entry entry) {
         String keys = entry.replies.getOrDefault(Subject.KEYS, Map.of()).get(NodeReply.VALUE);
         String zone = entry.replies.getOrDefault(Subject.ZONE, Map.of()).get(NodeReply.VALUE);
+        Map<String, String> usage = new LinkedHashMap<>();
+        Stream.of(Subject.KEYSPACE, Subject.MEMORY, Subject.STRANDED)
+                .forEach(subject -> usage.putAll(entry.replies.getOrDefault(subject, Map.of())));
+        OptionalLong size = keys == null ? OptionalLong.empty() : Numbers.unsigned(keys);
         return new Observation(
                 zone == null ? entry.dump : withZone(entry.dump, zone),
                 entry.replies.getOrDefault(Subject.REPLICATION, Map.of()),
-                keys == null ? OptionalLong.empty() : Numbers.unsigned(keys),
+                entry.replies.containsKey(Subject.KEYSPACE) ? OptionalLong.of(UsageReply.keys(usage)) : size,
+                usage,
                 entry.client,
                 entry.source.moment < newest);
     }

@@ -74,7 +74,7 @@ final class TextDumps {
         Listing.Notes notes = listing.notes;
         String name = notes.name.isEmpty() && notes.queried != null ? notes.queried.toString() : notes.name;
         NodeReply reply = listing.reply;
-        if (reply != null && !reply.values().isEmpty()) {
+        if (reply != null && (!reply.values().isEmpty() || reply.subject() == NodeReply.Subject.KEYSPACE)) {
             Dump.Context context = new Dump.Context(name, notes.queried, null, Map.of(), List.of());
             observations.add(new Dump(new Dump.Empty(), "text", context, List.of()), listing);
             // The filter of this command has removed no nodes from the next listing.

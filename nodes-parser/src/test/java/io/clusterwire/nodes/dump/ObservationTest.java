@@ -56,6 +56,38 @@ class ObservationTest {
     }
 
     @Test
+    void shouldCountTheKeysOfAllDatabasesAndReadTheMemory() throws IOException {
+        List<Observation> all = observe("""
+                10.0.0.1:7000> CLUSTER NODES
+                %s10.0.0.1:7000> DBSIZE
+                1
+                10.0.0.1:7000> INFO keyspace
+                # Keyspace
+                db0:keys=1,expires=0,avg_ttl=0
+                db3:keys=120,expires=0,avg_ttl=0
+                10.0.0.1:7000> INFO memory
+                used_memory:3000
+                maxmemory:4000
+                10.0.0.1:7000> EVAL
+                stranded_keys:12
+
+                10.0.0.2:7000> CLUSTER NODES
+                %s10.0.0.2:7000> INFO keyspace
+                # Keyspace
+                [WARNING] 10.0.0.2:7000 did not answer DBSIZE: LOADING
+                """.formatted(AT_PRIMARY, AT_REPLICA));
+
+        assertThat(all).extracting(each -> each.keys().orElseThrow()).containsExactly(121L, 0L);
+        assertThat(all).flatExtracting(each -> each.dump().problems()).isEmpty();
+        assertThat(all.get(0).usage())
+                .containsEntry("maxmemory", "4000")
+                .containsEntry("stranded_keys", "12")
+                .hasSize(5);
+        assertThat(all.get(1).usage()).isEmpty();
+        assertThat(all.get(1).dump().context().troubles()).hasSize(1);
+    }
+
+    @Test
     void shouldJoinSeveralCallsOfAllNodesByAddress() throws IOException {
         List<Observation> all = observe(
                 ">>> Calling cluster nodes\n10.0.0.1:7000: " + AT_PRIMARY + "\n10.0.0.2:7000: " + AT_REPLICA

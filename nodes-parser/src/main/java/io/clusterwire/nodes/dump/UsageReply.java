@@ -1,0 +1,55 @@
+package io.clusterwire.nodes.dump;
+
+import io.clusterwire.nodes.dump.NodeReply.Subject;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Reads INFO keyspace, INFO memory, and the number of stranded keys that the collect script prints. */
+final class UsageReply {
+    private static final Pattern DATABASE = Pattern.compile("(db[0-9]{1,9}):(keys=([0-9]{1,12})(?:,\\S*+)?)");
+    private static final Pattern MEMORY = Pattern.compile(
+            "((?:used_memory|maxmemory|total_system_memory|mem_|allocator_|active_defrag|lazyfree|number_of_)[a-z_]*+):(\\S++)");
+    private static final Pattern STRANDED = Pattern.compile("(stranded_keys):([0-9]{1,18})");
+
+    private UsageReply() {}
+
+    /** The reply that begins at an index of a section; null if none does. */
+    static @Nullable NodeReply at(List<Line> section, int index) {
+        if (section.get(index).kind != LineKind.TEXT) {
+            return null;
+        }
+        String first = section.get(index).text.strip();
+        if (first.equals("# Keyspace") || first.startsWith("db0:keys=")) {
+            return read(Subject.KEYSPACE, DATABASE, section, index);
+        }
+        if (first.equals("# Memory") || first.startsWith("used_memory:")) {
+            return read(Subject.MEMORY, MEMORY, section, index);
+        }
+        return first.startsWith("stranded_keys:") ? read(Subject.STRANDED, STRANDED, section, index) : null;
+    }
+
+    private static @Nullable NodeReply read(Subject subject, Pattern field, List<Line> section, int index) {
+        Map<String, String> values = new LinkedHashMap<>();
+        int end = section.get(index).text.strip().startsWith("#") ? index + 1 : index;
+        for (; end < section.size(); end++) {
+            Matcher line = field.matcher(section.get(end).text.strip());
+            if (!line.matches() || values.putIfAbsent(line.group(1), line.group(2)) != null) {
+                break;
+            }
+        }
+        return end == index ? null : new NodeReply(subject, values, end - index);
+    }
+
+    /** The number of keys in all databases of INFO keyspace. */
+    static long keys(Map<String, String> keyspace) {
+        return keyspace.entrySet().stream()
+                .map(field -> DATABASE.matcher(field.getKey() + ":" + field.getValue()))
+                .filter(Matcher::matches)
+                .mapToLong(line -> Long.parseLong(line.group(3)))
+                .sum();
+    }
+}
