@@ -1,5 +1,7 @@
 package io.clusterwire.benchmarks;
 
+import io.clusterwire.resp.ReplyDecoder;
+import io.clusterwire.resp.RespReader;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespValueReader;
 import io.lettuce.core.codec.ByteArrayCodec;
@@ -44,6 +46,8 @@ public class ReadValuesBenchmark extends Timing {
     private InputBuffers inOfNetty;
     private int items;
     private final RespValueReader reader = new RespValueReader(push -> {});
+    private final RespReader typed = new RespReader();
+    private ReplyDecoder<?> decoder;
     private final RedisStateMachine lettuce = new RedisStateMachine();
     private final EmbeddedChannel netty =
             new EmbeddedChannel(new RedisDecoder(), new RedisBulkStringAggregator(), new RedisArrayAggregator());
@@ -63,6 +67,13 @@ public class ReadValuesBenchmark extends Timing {
             case "array100" -> () -> new ValueListOutput<>(ByteArrayCodec.INSTANCE);
             default -> () -> new NestedMultiOutput<>(ByteArrayCodec.INSTANCE);
         };
+        decoder = switch (replies) {
+            case "integers100" -> ReplyDecoder.LONG;
+            case "array100", "map50" -> ReplyDecoder.listOf(ReplyDecoder.BYTES);
+            // The fields of a shard have different types.
+            case "shards300" -> ReplyDecoder.VALUE;
+            default -> ReplyDecoder.BYTES;
+        };
         items = ours().size();
     }
 
@@ -72,6 +83,17 @@ public class ReadValuesBenchmark extends Timing {
         List<RespValue> values = new ArrayList<>(items);
         for (RespValue value = reader.next(in); value != null; value = reader.next(in)) {
             values.add(value);
+        }
+        return values;
+    }
+
+    /** Reads into the Java types that Jedis returns: each string becomes a {@code byte[]}. */
+    @Benchmark
+    public List<Object> oursBytes() {
+        ByteBuf in = input.next();
+        List<Object> values = new ArrayList<>(items);
+        for (int i = 0; i < items; i++) {
+            values.add(typed.read(in, decoder));
         }
         return values;
     }

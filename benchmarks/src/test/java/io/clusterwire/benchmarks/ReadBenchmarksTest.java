@@ -65,6 +65,7 @@ class ReadBenchmarksTest {
         benchmark.buffer = buffer;
         benchmark.prepare();
         Object ours = plain(benchmark.ours());
+        assertThat(plain(benchmark.oursBytes())).isEqualTo(ours);
         assertThat(plain(benchmark.jedis())).isEqualTo(ours);
         assertThat(plain(benchmark.vertx())).isEqualTo(ours);
         assertThat(plain(benchmark.lettuce())).isEqualTo(ours);

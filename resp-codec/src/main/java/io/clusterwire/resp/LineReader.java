@@ -47,6 +47,14 @@ abstract class LineReader {
         searched = 0;
     }
 
+    /** Starts over at an index of the current buffer, which keeps its offset in the stream. */
+    final void restartItem(ByteBuf in, int start) {
+        long before = origin;
+        reset();
+        origin = before;
+        consume(in, start);
+    }
+
     /** {@return bytes consumed since the reader was created or reset} */
     public long offset() {
         return offset(consumed);

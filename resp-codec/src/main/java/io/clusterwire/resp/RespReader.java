@@ -2,6 +2,9 @@ package io.clusterwire.resp;
 
 import io.clusterwire.resp.internal.Words;
 import io.netty.buffer.ByteBuf;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads replies token by token, without allocating. A token is a scalar, the header of an aggregate, a part of a string, or an end.
@@ -28,6 +31,8 @@ import io.netty.buffer.ByteBuf;
  * <p><b>Streamed values.</b> The header of a string or aggregate of unknown length says {@link #isStreamed()}. The {@link RespType#CHUNK}s of the string, or
  * the children of the aggregate, follow up to an {@link RespType#END}.
  *
+ * <p><b>Java types.</b> {@link #read} and {@link #tryRead} convert a whole reply with a {@link ReplyDecoder}, and allocate only the result.
+ *
  * <p><b>Ownership.</b> Buffers are neither kept nor released. Accessors describe the last token, until the next call; those that do not match its type
  * return an unspecified value.
  *
@@ -40,6 +45,9 @@ public final class RespReader extends TokenReader {
     private int depth;
     /** Bytes after the reader index that {@link #itemLength} has passed. */
     private int measured;
+
+    private @Nullable ReplyConverter converter;
+    private @Nullable Consumer<? super RespValue> pushes;
 
     /** Creates a reader of RESP3, which includes RESP2, with the default limits. */
     public RespReader() {
@@ -79,10 +87,103 @@ public final class RespReader extends TokenReader {
         return this;
     }
 
+    /**
+     * Sets the listener for the pushes that {@link #read} and {@link #tryRead} find before or inside a reply. Without a listener, these methods discard
+     * pushes.
+     *
+     * @param listener receives each push once; it must not use this reader or change its buffer
+     * @return this reader
+     */
+    public RespReader pushes(Consumer<? super RespValue> listener) {
+        pushes = Objects.requireNonNull(listener, "listener");
+        return this;
+    }
+
     @Override
     public void reset() {
         super.reset();
         measured = 0;
+        if (converter != null) {
+            converter.waiting = false;
+        }
+    }
+
+    /**
+     * Reads a reply that has arrived completely, and decodes it. No token of the reply may have been read.
+     *
+     * @param <T> the type of the result
+     * @param in the bytes; its reader index moves to the end of the reply, also if the reply is an error or does not fit the decoder
+     * @param decoder the decoder of the reply
+     * @return the result; null for a null reply
+     * @throws ErrorReplyException if the reply is an error
+     * @throws IllegalStateException if the reply does not fit the decoder, or tokens of it have been read
+     * @throws IllegalArgumentException if the reply is incomplete; {@link #tryRead} accepts that
+     * @throws RespException if the bytes are not RESP or exceed a limit
+     */
+    @SuppressWarnings("unchecked") // The decoder determines the type.
+    public <T> @Nullable T read(ByteBuf in, ReplyDecoder<T> decoder) {
+        Object result = decode(in, decoder);
+        if (result == ReplyConverter.NEED_MORE) {
+            throw incomplete(in);
+        }
+        return (T) result;
+    }
+
+    /**
+     * Does the same as {@link #read} for a reply that may be incomplete. An incomplete reply is not consumed: call this method again when more bytes
+     * have arrived. The time for a reply is linear in its length, however many calls it takes.
+     *
+     * @param <T> the type of the result
+     * @param in the bytes; its reader index moves over the reply if that is complete, and over the pushes before it
+     * @param decoder the decoder of the reply
+     * @param action receives the result, which is null for a null reply
+     * @return false if more bytes are needed
+     */
+    @SuppressWarnings("unchecked") // The decoder determines the type.
+    public <T> boolean tryRead(ByteBuf in, ReplyDecoder<T> decoder, Consumer<? super @Nullable T> action) {
+        Object result = decode(in, decoder);
+        if (result == ReplyConverter.NEED_MORE) {
+            return false;
+        }
+        action.accept((T) result);
+        return true;
+    }
+
+    /** {@return the result for the next reply, or {@link ReplyConverter#NEED_MORE}} */
+    @Nullable
+    Object decode(ByteBuf in, ReplyDecoder<?> decoder) {
+        ReplyConverter existing = converter;
+        if (existing == null || !existing.waiting) {
+            int start = Words.readerIndex(in);
+            begin(start);
+            if (!endsItem()) {
+                throw new IllegalStateException("Tokens of this reply have been read. Read or skip the rest first.");
+            }
+            if (decoder == ReplyDecoder.BYTES) {
+                // The most common reply needs no state. For any other, the converter starts again.
+                byte[] array = Words.array(in);
+                int offset = Words.offset(in, array);
+                int next = read(in, array, offset, start, Words.writerIndex(in));
+                if (next >= 0 && type == '$' && endsItem()) {
+                    consume(in, array, next);
+                    checkLength(in, start, next);
+                    return bulkBytes(in, array, offset);
+                }
+            }
+        }
+        return convert(in, decoder);
+    }
+
+    private @Nullable Object convert(ByteBuf in, ReplyDecoder<?> decoder) {
+        if (converter == null) {
+            converter = new ReplyConverter(this);
+        }
+        return converter.next(in, Objects.requireNonNull(decoder, "decoder"), pushes);
+    }
+
+    static IllegalArgumentException incomplete(ByteBuf in) {
+        return new IllegalArgumentException(
+                "incomplete reply of " + in.readableBytes() + " bytes (expected: a whole reply)");
     }
 
     /**

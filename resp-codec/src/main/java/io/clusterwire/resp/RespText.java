@@ -59,6 +59,15 @@ public final class RespText implements RespValue {
     }
 
     /**
+     * {@return a bulk string of bytes}
+     *
+     * @param bytes copied
+     */
+    public static RespText bulk(byte[] bytes) {
+        return owning(RespType.BULK_STRING, bytes.clone());
+    }
+
+    /**
      * {@return a verbatim string of UTF-8 text}
      *
      * @param format three characters of one byte each, such as {@code txt}

@@ -2,11 +2,9 @@ package io.clusterwire.resp;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.clusterwire.resp.RespException.Kind;
 import io.clusterwire.resp.internal.Words;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -24,40 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Bytes are consumed token by token; what has been read of an unfinished reply is kept here. Memory grows with the bytes received, never with
  * what a header announces. Failed after a {@link RespException}, until {@link #reset()}. Not thread-safe.
  *
- * <p>As a decoder of Netty:
- *
- * <pre>{@code
- * final class RespDecoder extends ByteToMessageDecoder {
- *     private final List<RespValue> pushes = new ArrayList<>();
- *     private final RespValueReader reader = new RespValueReader(pushes::add);
- *
- *     @Override
- *     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
- *         RespValue reply = reader.next(in);
- *         out.addAll(pushes);
- *         pushes.clear();
- *         if (reply != null) {
- *             out.add(reply);
- *         }
- *     }
- * }
- * }</pre>
- *
- * <p>On a blocking socket:
- *
- * <pre>{@code
- * static RespValue reply(InputStream socket, ByteBuf in, RespValueReader reader) throws IOException {
- *     for (RespValue reply = reader.next(in); ; reply = reader.next(in)) {
- *         if (reply != null) {
- *             return reply;
- *         }
- *         in.discardReadBytes();
- *         if (in.writeBytes(socket, 16384) < 0) {
- *             throw new EOFException("closed within a reply, or before it");
- *         }
- *     }
- * }
- * }</pre>
+ * <p>{@link ReplyStream} reads values from a blocking socket. The module {@code clusterwire-netty-resp} has a decoder for Netty.
  */
 public final class RespValueReader extends TokenReader {
     /** Children that every open aggregate has memory for, however few bytes have arrived. */
@@ -168,14 +133,6 @@ public final class RespValueReader extends TokenReader {
         return null;
     }
 
-    /** Checks the length of a reply or push that starts at an index, which is negative if it started in an earlier buffer. */
-    private void checkLength(ByteBuf in, long itemStart, int end) {
-        long limit = limits.reply();
-        if (end - itemStart > limit) {
-            throw fail(Kind.LIMIT_REPLY, in, (int) (itemStart + limit), "at most " + limit + " bytes");
-        }
-    }
-
     /** Adds the value of the last token. Returns the reply or push that is complete with it, or null. */
     private @Nullable RespValue take(ByteBuf in, byte @Nullable [] array, int offset, int at, int end) {
         return switch (type) {
@@ -262,42 +219,5 @@ public final class RespValueReader extends TokenReader {
         groups.add((RespAggregate) complete);
         attributes = groups;
         return null;
-    }
-
-    private byte[] bulkBytes(ByteBuf in, byte @Nullable [] array, int offset) {
-        int last = length - Long.BYTES;
-        if (last < 0 || last > 3 * Long.BYTES) {
-            return bytes(in, array, offset);
-        }
-        // Up to four words, which may overlap, cost less than a loop or a copying routine of the JVM.
-        int from = index;
-        byte[] bytes = new byte[length];
-        Words.set(bytes, 0, Words.eight(in, array, offset, from));
-        if (last > Long.BYTES) {
-            Words.set(bytes, Long.BYTES, Words.eight(in, array, offset, from + Long.BYTES));
-            Words.set(bytes, last - Long.BYTES, Words.eight(in, array, offset, from + last - Long.BYTES));
-        }
-        Words.set(bytes, last, Words.eight(in, array, offset, from + last));
-        return bytes;
-    }
-
-    private byte[] bytes(ByteBuf in, byte @Nullable [] array, int offset) {
-        if (array != null) {
-            // Faster than getBytes, since an array that is copied at once is not cleared first.
-            int from = offset + index;
-            return Arrays.copyOfRange(array, from, from + length);
-        }
-        byte[] bytes = new byte[length];
-        if (length < Long.BYTES || length > 64) {
-            in.getBytes(index, bytes);
-            return bytes;
-        }
-        // Faster than getBytes, which has to call a routine of the JVM.
-        int last = length - Long.BYTES;
-        for (int i = 0; i < last; i += Long.BYTES) {
-            Words.set(bytes, i, in.getLongLE(index + i));
-        }
-        Words.set(bytes, last, in.getLongLE(index + last));
-        return bytes;
     }
 }

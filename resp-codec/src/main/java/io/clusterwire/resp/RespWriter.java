@@ -1,9 +1,16 @@
 package io.clusterwire.resp;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.clusterwire.resp.internal.BufferCopy;
 import io.clusterwire.resp.internal.OutputWindow;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Arrays;
+import java.util.List;
 
 /**
  * Writes commands, as clients send them, and replies, as servers send them, into a buffer of the caller.
@@ -30,10 +37,44 @@ import io.netty.buffer.ByteBufUtil;
  * The JVM option {@code --sun-misc-unsafe-memory-access=allow} avoids that.
  */
 public final class RespWriter extends CommandWriter {
+    /** Bytes for the header and line ends of a command or an argument. */
+    private static final int FRAMING = 16;
+
     private int protocol = 2;
 
     /** Creates a writer for protocol 2; {@link #wrap} sets its buffer. */
     public RespWriter() {}
+
+    /**
+     * Writes a command to a stream with one call of {@code write}, and flushes the stream. {@link ReplyStream} reads the reply.
+     *
+     * @param out the stream, such as that of a socket
+     * @param words the name of the command and its arguments, written as UTF-8
+     * @throws IllegalArgumentException if there are no words
+     * @throws IOException if the stream throws it
+     */
+    public static void writeCommand(OutputStream out, String... words) throws IOException {
+        writeCommand(out, Arrays.stream(words).map(word -> word.getBytes(UTF_8)).toList());
+    }
+
+    /**
+     * Writes a command of bytes to a stream with one call of {@code write}, and flushes the stream.
+     *
+     * @param out the stream, such as that of a socket
+     * @param words the name of the command and its arguments
+     * @throws IllegalArgumentException if there are no words
+     * @throws IOException if the stream throws it
+     */
+    public static void writeCommand(OutputStream out, List<byte[]> words) throws IOException {
+        long capacity = FRAMING;
+        for (byte[] word : words) {
+            capacity += (long) FRAMING + word.length;
+        }
+        ByteBuf bytes = Unpooled.buffer(Math.toIntExact(capacity));
+        new RespWriter().wrap(bytes).command(words.toArray(new byte[0][]));
+        bytes.readBytes(out, bytes.readableBytes());
+        out.flush();
+    }
 
     @Override
     RespWriter self() {

@@ -4,6 +4,7 @@ import io.clusterwire.resp.RespException.Kind;
 import io.clusterwire.resp.internal.DoubleParser;
 import io.clusterwire.resp.internal.Words;
 import io.netty.buffer.ByteBuf;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,7 @@ abstract class ScalarReader extends LineReader {
     private static final int NONE = -1;
 
     final RespLimits limits;
-    private final DoubleParser doubles = new DoubleParser();
+    final DoubleParser doubles = new DoubleParser();
 
     /** The type byte of the last token, {@link #NULL_STRING} or {@link #NULL_ARRAY}. */
     int type;
@@ -161,5 +162,52 @@ abstract class ScalarReader extends LineReader {
     /** {@return false if more of the same payload follows the last token} */
     boolean isLastPart() {
         return missing == NONE;
+    }
+
+    /** Checks the length of a reply or push that starts at an index, which is negative if it started in an earlier buffer. */
+    final void checkLength(ByteBuf in, long itemStart, int end) {
+        long limit = limits.reply();
+        if (end - itemStart > limit) {
+            throw fail(Kind.LIMIT_REPLY, in, (int) (itemStart + limit), "at most " + limit + " bytes");
+        }
+    }
+
+    /** {@return a copy of the payload of the last token} Faster than {@link #bytes} for the usual lengths of bulk strings. */
+    final byte[] bulkBytes(ByteBuf in, byte @Nullable [] array, int offset) {
+        int last = length - Long.BYTES;
+        if (last < 0 || last > 3 * Long.BYTES) {
+            return bytes(in, array, offset);
+        }
+        // Up to four words, which may overlap, cost less than a loop or a copying routine of the JVM.
+        int from = index;
+        byte[] bytes = new byte[length];
+        Words.set(bytes, 0, Words.eight(in, array, offset, from));
+        if (last > Long.BYTES) {
+            Words.set(bytes, Long.BYTES, Words.eight(in, array, offset, from + Long.BYTES));
+            Words.set(bytes, last - Long.BYTES, Words.eight(in, array, offset, from + last - Long.BYTES));
+        }
+        Words.set(bytes, last, Words.eight(in, array, offset, from + last));
+        return bytes;
+    }
+
+    /** {@return a copy of the text or payload of the last token} */
+    final byte[] bytes(ByteBuf in, byte @Nullable [] array, int offset) {
+        if (array != null) {
+            // Faster than getBytes, since an array that is copied at once is not cleared first.
+            int from = offset + index;
+            return Arrays.copyOfRange(array, from, from + length);
+        }
+        byte[] bytes = new byte[length];
+        if (length < Long.BYTES || length > 64) {
+            in.getBytes(index, bytes);
+            return bytes;
+        }
+        // Faster than getBytes, which has to call a routine of the JVM.
+        int last = length - Long.BYTES;
+        for (int i = 0; i < last; i += Long.BYTES) {
+            Words.set(bytes, i, in.getLongLE(index + i));
+        }
+        Words.set(bytes, last, in.getLongLE(index + last));
+        return bytes;
     }
 }

@@ -17,6 +17,8 @@
  * <caption>Where to start</caption>
  * <tr><th>task</th><th>type</th></tr>
  * <tr><td>send commands or replies</td><td>{@link io.clusterwire.resp.RespWriter}</td></tr>
+ * <tr><td>read replies as Java types</td><td>{@link io.clusterwire.resp.ReplyDecoder}</td></tr>
+ * <tr><td>read replies from a socket</td><td>{@link io.clusterwire.resp.ReplyStream}</td></tr>
  * <tr><td>read replies as objects</td><td>{@link io.clusterwire.resp.RespValueReader}</td></tr>
  * <tr><td>read or skip replies without allocating</td><td>{@link io.clusterwire.resp.RespReader}</td></tr>
  * <tr><td>read commands, as a server or proxy</td><td>{@link io.clusterwire.resp.RespRequestReader}</td></tr>

@@ -17,6 +17,12 @@ final class ReplyFuzz implements FuzzTarget {
     private static final int BYTES_PER_BYTE = 200;
     private static final int LONGEST_SEED = 1000;
     private static final int EVERY = 29;
+    private static final List<ReplyDecoder<?>> DECODERS = List.of(
+            ReplyDecoder.BYTES,
+            ReplyDecoder.BOOLEAN,
+            ReplyDecoder.listOf(ReplyDecoder.STRING),
+            ReplyDecoder.listOf(ReplyDecoder.listOf(ReplyDecoder.DOUBLE)),
+            ReplyDecoder.mapOf(ReplyDecoder.STRING, ReplyDecoder.VALUE));
 
     private interface Step {
         /** Returns whether an item ended; false if more bytes are needed. */
@@ -53,7 +59,32 @@ final class ReplyFuzz implements FuzzTarget {
                 }
             }
         }
+        List<Object> values = values(input, 3, Delivery.WHOLE);
+        assertThat(decoded(input, ReplyDecoder.VALUE, Delivery.IN_PIECES))
+                .isEqualTo(decoded(input, ReplyDecoder.VALUE, Delivery.WHOLE))
+                .isSubsetOf(values);
+        ReplyDecoder<?> decoder = DECODERS.get(input.length % DECODERS.size());
+        assertThat(decoded(input, decoder, Delivery.IN_PIECES))
+                .isEqualTo(decoded(input, decoder, Delivery.WHOLE))
+                .hasSameSizeAs(decoded(input, ReplyDecoder.VALUE, Delivery.WHOLE));
         Cost.assertLinear(input, BYTES_PER_BYTE, bytes -> values(bytes, 3, Delivery.WHOLE));
+    }
+
+    /** The results of a decoder and the pushes. */
+    private static List<Object> decoded(byte[] input, ReplyDecoder<?> decoder, Delivery delivery) {
+        List<Object> results = new ArrayList<>();
+        RespReader reader = new RespReader().pushes(results::add);
+        read(input, delivery, results, in -> {
+            for (boolean more = true; more; ) {
+                try {
+                    more = reader.tryRead(
+                            in, decoder, result -> results.add(result instanceof byte[] b ? RespText.bulk(b) : result));
+                } catch (ErrorReplyException | IllegalStateException e) {
+                    results.add(e.getMessage());
+                }
+            }
+        });
+        return results;
     }
 
     private static void checkValue(RespValue value, int protocol) {

@@ -1,0 +1,95 @@
+package io.clusterwire.resp;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.SocketTimeoutException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ReplyStreamTest {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 7, 16384, 1 << 20})
+    void shouldReadRepliesOfAnyLengthAndLoseNothingOnTimeouts(int piece) throws IOException {
+        String large = "é".repeat(20_000);
+        String bytes = ">1\r\n+a\r\n-ERR no\r\n$40000\r\n" + large + "\r\n" + ":12345\r\n".repeat(3000) + "_\r\n";
+        List<RespValue> seen = new ArrayList<>();
+        ReplyStream replies = new ReplyStream(timingOut(bytes, piece), RespLimits.DEFAULT, seen::add);
+
+        assertThatExceptionOfType(ErrorReplyException.class).isThrownBy(() -> retry(replies, ReplyDecoder.STRING));
+        assertThat(seen).containsExactly(RespValue.parse(">[+\"a\"]"));
+        assertThat(retry(replies, ReplyDecoder.STRING)).isEqualTo(large);
+        for (int i = 0; i < 3000; i++) {
+            assertThat(retry(replies, ReplyDecoder.LONG)).isEqualTo(12345);
+        }
+        assertThat(retry(replies, ReplyDecoder.BYTES)).isNull();
+        assertThatExceptionOfType(EOFException.class)
+                .isThrownBy(() -> retry(replies, ReplyDecoder.LONG))
+                .withMessage("The stream ended before the reply.");
+    }
+
+    @Test
+    void shouldReturnErrorsAsValuesAndReportATruncatedReply() throws IOException {
+        ReplyStream replies = new ReplyStream(new ByteArrayInputStream("-ERR no\r\n*2\r\n:1\r\n".getBytes(UTF_8)));
+        assertThat(replies.read()).isEqualTo(RespText.error("ERR no"));
+        assertThatExceptionOfType(EOFException.class)
+                .isThrownBy(replies::read)
+                .withMessage("The stream ended after 8 bytes of the reply.");
+    }
+
+    @Test
+    void shouldWriteAndFlushCommands() throws IOException {
+        ByteArrayOutputStream sent = new ByteArrayOutputStream();
+        OutputStream out = new BufferedOutputStream(sent);
+        RespWriter.writeCommand(out, "GET", "é");
+        RespWriter.writeCommand(out, List.of(new byte[] {'x'}, new byte[0]));
+        assertThat(sent.toString(UTF_8)).isEqualTo("*2\r\n$3\r\nGET\r\n$2\r\né\r\n*2\r\n$1\r\nx\r\n$0\r\n\r\n");
+        assertThatIllegalArgumentException().isThrownBy(() -> RespWriter.writeCommand(out));
+    }
+
+    @Test
+    void shouldCopyTheBytesOfABulkString() {
+        byte[] bytes = {-1};
+        RespText text = RespText.bulk(bytes);
+        bytes[0] = 0;
+        assertThat(text).hasToString("$\"\\xff\"");
+    }
+
+    private static <T> T retry(ReplyStream replies, ReplyDecoder<T> decoder) throws IOException {
+        while (true) {
+            try {
+                return replies.read(decoder);
+            } catch (SocketTimeoutException expected) {
+                // The next read continues.
+            }
+        }
+    }
+
+    /** A stream whose every third read times out. */
+    private static InputStream timingOut(String bytes, int piece) {
+        return new FilterInputStream(new ByteArrayInputStream(bytes.getBytes(UTF_8))) {
+            private int reads;
+
+            @Override
+            public int read(byte[] target, int at, int length) throws IOException {
+                if (++reads % 3 == 0) {
+                    throw new SocketTimeoutException();
+                }
+                return super.read(target, at, Math.min(piece, length));
+            }
+        };
+    }
+}
