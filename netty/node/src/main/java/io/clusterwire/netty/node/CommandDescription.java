@@ -1,10 +1,5 @@
 package io.clusterwire.netty.node;
 
-import io.clusterwire.resp.RespAggregate;
-import io.clusterwire.resp.RespScalar;
-import io.clusterwire.resp.RespText;
-import io.clusterwire.resp.RespType;
-import io.clusterwire.resp.RespValue;
 import java.util.List;
 import java.util.Locale;
 
@@ -73,22 +68,5 @@ public record CommandDescription(String name, int arity, List<String> flags, int
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException(invalid, e);
         }
-    }
-
-    boolean allows(int arguments) {
-        return arity < 0 ? arguments >= -arity : arguments == arity;
-    }
-
-    /** The entry in the form of Redis 6.2: later releases add fields that clients do not need. */
-    RespValue toReply() {
-        List<RespValue> words = flags.stream().<RespValue>map(RespText::simple).toList();
-        return RespAggregate.array(
-                RespText.bulk(name),
-                RespScalar.of(arity),
-                RespAggregate.of(RespType.SET, false, words),
-                RespScalar.of(firstKey),
-                RespScalar.of(lastKey),
-                RespScalar.of(step),
-                RespAggregate.of(RespType.SET, false, List.of()));
     }
 }

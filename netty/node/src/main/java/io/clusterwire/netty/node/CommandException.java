@@ -12,14 +12,4 @@ public final class CommandException extends RuntimeException {
     public CommandException(String error) {
         super(error, null, false, false);
     }
-
-    static void require(boolean condition, String error) {
-        if (!condition) {
-            throw new CommandException(error);
-        }
-    }
-
-    static void requireSyntax(boolean condition) {
-        require(condition, "ERR syntax error");
-    }
 }

@@ -1,7 +1,25 @@
 package io.clusterwire.netty.node;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.clusterwire.netty.node.internal.client.ClientContext;
+import io.clusterwire.netty.node.internal.client.ClientPort;
+import io.clusterwire.netty.node.internal.client.Passwords;
+import io.clusterwire.netty.node.internal.client.Subscriptions;
+import io.clusterwire.netty.node.internal.command.Backend;
+import io.clusterwire.netty.node.internal.command.CommandCatalog;
+import io.clusterwire.netty.node.internal.command.Dispatcher;
+import io.clusterwire.netty.node.internal.command.Settings;
+import io.clusterwire.netty.node.internal.io.Lifetime;
+import io.clusterwire.netty.node.internal.io.Listeners;
+import io.clusterwire.netty.node.internal.io.Network;
+import io.clusterwire.netty.node.internal.io.NodeFolder;
+import io.clusterwire.netty.node.internal.io.NodeLog;
+import io.clusterwire.netty.node.internal.io.Setup;
+import io.clusterwire.netty.node.internal.member.Member;
 import io.clusterwire.node.NodeCommands;
 import io.clusterwire.node.NodeCore;
+import io.clusterwire.node.NodeOptions;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.NodeId;
 import io.netty.channel.ChannelFuture;
@@ -10,8 +28,10 @@ import io.netty.channel.EventLoop;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.System.Logger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -32,29 +52,34 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NettyNode implements AutoCloseable {
     private final Store store;
+    private final Backend backend;
+    private final Setup setup;
     private final NodeLog log;
-    private final Settings settings;
+    private final Passwords passwords = new Passwords();
     private final CommandCatalog catalog;
     private final Network network;
     private final Listeners listeners;
+    private final NodeOptions options;
     private final NodeFolder folder;
     private final Lifetime lifetime;
     private @Nullable Member member;
     private @Nullable ClientPort clients;
 
-    NettyNode(NodeBuilder builder) throws IOException {
-        store = builder.store;
-        catalog = new CommandCatalog(store);
-        network = new Network(builder);
-        log = new NodeLog(builder.logger);
+    NettyNode(Store store, Setup setup, @Nullable Path path, String password, Logger logger) throws IOException {
+        this.store = store;
+        this.setup = setup;
+        backend = new StoreAdapter(store);
+        passwords.setBoth(password);
+        catalog = new CommandCatalog(backend);
+        network = new Network(setup);
+        log = new NodeLog(logger);
         lifetime = new Lifetime(network, log);
         try {
-            folder = NodeFolder.lock(builder.folder);
+            folder = NodeFolder.lock(path);
             lifetime.onEnd(save -> folder.unlock());
-            listeners = new Listeners(builder, network);
+            listeners = new Listeners(setup, network);
             log.name(listeners.address());
-            settings = new Settings(
-                    builder, listeners.announce(builder), listeners.address().getPort());
+            options = listeners.announce(setup);
         } catch (IOException | RuntimeException e) {
             lifetime.endAndWait(false);
             throw e;
@@ -114,13 +139,17 @@ public final class NettyNode implements AutoCloseable {
         try {
             Subscriptions subscriptions = new Subscriptions();
             Member started =
-                    new Member(settings.options, cluster, isNew, store, folder, network, lifetime, subscriptions, log);
+                    new Member(options, cluster, isNew, backend, folder, network, lifetime, subscriptions, log);
             member = started;
-            clients = new ClientPort(started, catalog, settings, subscriptions, network, lifetime, log);
+            ClientContext context = new ClientContext(setup.clientMemory(), passwords, lifetime::later, log);
+            ClientPort port = new ClientPort(context, started.state(), network, setup.maxClients());
+            clients = port;
+            Settings settings = new Settings(setup, options, address().getPort(), passwords);
+            Dispatcher dispatcher = new Dispatcher(started, backend, catalog, settings, subscriptions, port);
             store.start(this);
             lifetime.onEnd(store::stop);
             started.start();
-            listeners.accept(clients::accept, started.bus::accept);
+            listeners.accept(channel -> port.accept(channel, dispatcher), started::accept);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -138,7 +167,7 @@ public final class NettyNode implements AutoCloseable {
 
     /** {@return the loop on which the node calls its store} */
     public EventLoop eventLoop() {
-        return network.loop;
+        return network.loop();
     }
 
     /** {@return the id of this node; it changes with CLUSTER RESET HARD} */
@@ -195,12 +224,12 @@ public final class NettyNode implements AutoCloseable {
      * @param password empty for none
      */
     public void password(String password) {
-        lifetime.run(() -> settings.password(password));
+        lifetime.run(() -> passwords.setBoth(password));
     }
 
     /** {@return {@code masterauth}, the password that a replicating store sends to its primary; empty for none} */
     public String primaryPassword() {
-        return lifetime.call(settings::primaryPassword);
+        return lifetime.call(() -> new String(passwords.primary(), UTF_8));
     }
 
     /**
@@ -208,7 +237,7 @@ public final class NettyNode implements AutoCloseable {
      * own, such as deleting an expired key.
      */
     public boolean isFailingOver() {
-        return lifetime.call(() -> started(member).pauses.isFailingOver());
+        return lifetime.call(() -> started(member).pauses().isFailingOver());
     }
 
     /**
@@ -217,7 +246,7 @@ public final class NettyNode implements AutoCloseable {
      * @param until ends the pause when it completes, normally or not, in any thread
      */
     public void pauseWrites(CompletionStage<?> until) {
-        lifetime.run(() -> started(member).pauses.hold(until));
+        lifetime.run(() -> started(member).pauses().hold(until));
     }
 
     /**

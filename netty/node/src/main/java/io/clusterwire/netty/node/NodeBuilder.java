@@ -1,5 +1,6 @@
 package io.clusterwire.netty.node;
 
+import io.clusterwire.netty.node.internal.io.Setup;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.nodes.ServerVersion;
 import io.netty.channel.EventLoopGroup;
@@ -20,38 +21,26 @@ public final class NodeBuilder {
     private static final int MAX_PORT = 65_535;
     private static final long MIN_MEMORY = 1 << 20;
 
-    final Store store;
-    NodeOptions options = NodeOptions.of(ServerVersion.valkey(9, 1, 0));
-    InetAddress host = InetAddress.getLoopbackAddress();
-    int port;
-    int busPort;
-    int plainPort;
-    int announcedPort;
-    int announcedPlainPort;
-    int announcedBusPort;
-
-    @Nullable
-    Path folder;
-
-    String password = "";
-
-    @Nullable
-    SslContext clientTls;
-
-    @Nullable
-    SslContext busTls;
-
-    @Nullable
-    SslContext outgoingTls;
-
-    @Nullable
-    EventLoopGroup group;
-
-    Class<? extends ServerSocketChannel> serverChannel = NioServerSocketChannel.class;
-    Class<? extends SocketChannel> socketChannel = NioSocketChannel.class;
-    int maxClients = 10_000;
-    long clientMemory = Runtime.getRuntime().maxMemory() / 4;
-    Logger logger = System.getLogger(NettyNode.class.getName());
+    private final Store store;
+    private NodeOptions options = NodeOptions.of(ServerVersion.valkey(9, 1, 0));
+    private InetAddress host = InetAddress.getLoopbackAddress();
+    private int port;
+    private int busPort;
+    private int plainPort;
+    private int announcedPort;
+    private int announcedPlainPort;
+    private int announcedBusPort;
+    private @Nullable Path folder;
+    private String password = "";
+    private @Nullable SslContext clientTls;
+    private @Nullable SslContext busTls;
+    private @Nullable SslContext outgoingTls;
+    private @Nullable EventLoopGroup group;
+    private Class<? extends ServerSocketChannel> serverChannel = NioServerSocketChannel.class;
+    private Class<? extends SocketChannel> socketChannel = NioSocketChannel.class;
+    private int maxClients = 10_000;
+    private long clientMemory = Runtime.getRuntime().maxMemory() / 4;
+    private Logger logger = System.getLogger(NettyNode.class.getName());
 
     NodeBuilder(Store store) {
         this.store = Objects.requireNonNull(store, "store");
@@ -260,7 +249,18 @@ public final class NodeBuilder {
                             ? "plainPort without TLS (expected: with tls or clusterTls)"
                             : "tls alone (expected: with clusterTls, or with a plainPort for the other nodes)");
         }
-        return new NettyNode(this);
+        Setup setup = new Setup(
+                options,
+                host,
+                new Setup.Ports(port, plainPort, busPort),
+                new Setup.Ports(announcedPort, announcedPlainPort, announcedBusPort),
+                new Setup.Tls(clientTls, busTls, outgoingTls),
+                group,
+                serverChannel,
+                socketChannel,
+                maxClients,
+                clientMemory);
+        return new NettyNode(store, setup, folder, password, logger);
     }
 
     private static int checked(String name, int port) {

@@ -2,12 +2,11 @@ package io.clusterwire.netty.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterwire.netty.node.internal.client.Call;
+import io.clusterwire.netty.node.internal.command.Backend;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespWriter;
 import io.netty.channel.Channel;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -15,35 +14,27 @@ import java.util.concurrent.CompletionStage;
  * reply may be used only during {@link Store#execute}.
  */
 public final class Request {
-    private static final int MAX_QUOTED = 128;
+    private final Call call;
+    private final Backend.Services node;
 
-    final ClientConnection client;
-    /** The slot of the keys that the command can change, -1 for none. */
-    final int writtenSlot;
-
-    private final String name;
-    private final byte[][] arguments;
-
-    Request(ClientConnection client, String name, byte[][] arguments, int writtenSlot) {
-        this.client = client;
-        this.name = name;
-        this.arguments = arguments;
-        this.writtenSlot = writtenSlot;
+    Request(Call call, Backend.Services node) {
+        this.call = call;
+        this.node = node;
     }
 
     /** {@return the name in lower case, such as {@code get}; a declared subcommand follows its command and a bar} */
     public String name() {
-        return name;
+        return call.name();
     }
 
     /** {@return the number of arguments, the name included} */
     public int size() {
-        return arguments.length;
+        return call.size();
     }
 
     /** {@return the name as it was sent and all arguments; not a copy} */
     public byte[][] arguments() {
-        return arguments;
+        return call.arguments();
     }
 
     /**
@@ -53,10 +44,7 @@ public final class Request {
      * @throws CommandException with the servers' error if the client has sent too few arguments
      */
     public byte[] bytes(int index) {
-        if (index >= arguments.length) {
-            throw new CommandException(wrongArity());
-        }
-        return arguments[index];
+        return call.bytes(index);
     }
 
     /**
@@ -76,7 +64,7 @@ public final class Request {
      * @throws CommandException with the servers' error if it is missing or not a signed 64-bit integer
      */
     public long integer(int index) {
-        return integer(index, "ERR value is not an integer or out of range");
+        return call.integer(index);
     }
 
     /**
@@ -87,14 +75,7 @@ public final class Request {
      * @throws CommandException if it is missing or not such a number
      */
     public long integer(int index, String error) {
-        String text = quoted(index);
-        try {
-            long value = Long.parseLong(text);
-            CommandException.require(Long.toString(value).equals(text), error);
-            return value;
-        } catch (NumberFormatException e) {
-            throw new CommandException(error);
-        }
+        return call.integer(index, error);
     }
 
     /**
@@ -103,8 +84,7 @@ public final class Request {
      * @throws IllegalStateException after {@link Store#execute} has returned, or after {@link #replyLater}
      */
     public RespWriter reply() {
-        client.requireRunning(this);
-        return client.reply();
+        return call.reply();
     }
 
     /**
@@ -115,23 +95,22 @@ public final class Request {
      * @throws IllegalStateException inside a transaction, after {@link Store#execute} has returned, or at the second call
      */
     public void replyLater(CompletionStage<? extends RespValue> reply) {
-        client.await(this, reply, value -> reply().value(value));
+        node.replyLater(call, reply);
     }
 
     /** Replies with the servers' error for an unknown command. */
     public void replyUnknown() {
-        client.requireRunning(this);
-        client.replyUnknown(this);
+        node.replyUnknown(call);
     }
 
     /** {@return whether EXEC runs this command} */
     public boolean isInTransaction() {
-        return client.transaction.isRunning();
+        return call.client().transaction().isRunning();
     }
 
     /** {@return the connection of the client, for its addresses, attributes and close future} Write to it only after {@link #markReplica}. */
     public Channel channel() {
-        return client.channel;
+        return call.client().channel();
     }
 
     /**
@@ -139,33 +118,6 @@ public final class Request {
      * closed by {@link NettyNode#isolate} instead of {@link NettyNode#closeClients}. The store must observe the channel's writability itself.
      */
     public void markReplica() {
-        client.requireRunning(this);
-        client.markReplica();
-    }
-
-    /** The start of an argument, for errors. */
-    String quoted(int index) {
-        return quoted(bytes(index));
-    }
-
-    static String quoted(byte[] argument) {
-        return new String(argument, 0, Math.min(argument.length, MAX_QUOTED), UTF_8);
-    }
-
-    /** An option in lower case. */
-    String word(int index) {
-        return quoted(index).toLowerCase(Locale.ROOT);
-    }
-
-    List<byte[]> from(int index) {
-        return Arrays.asList(arguments).subList(index, arguments.length);
-    }
-
-    String wrongArity() {
-        return "ERR wrong number of arguments for '" + name + "' command";
-    }
-
-    void replyOk() {
-        reply().simpleString("OK");
+        node.markReplica(call);
     }
 }

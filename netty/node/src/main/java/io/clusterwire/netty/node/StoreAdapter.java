@@ -1,0 +1,94 @@
+package io.clusterwire.netty.node;
+
+import io.clusterwire.netty.node.internal.client.Call;
+import io.clusterwire.netty.node.internal.command.Backend;
+import io.clusterwire.nodes.ClusterNode;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** Presents a {@link Store} to the internal packages, which do not depend on the public interfaces. */
+final class StoreAdapter implements Backend {
+    private final Store store;
+
+    StoreAdapter(Store store) {
+        this.store = store;
+    }
+
+    @Override
+    public List<CommandDescription> commands() {
+        return store.commands();
+    }
+
+    @Override
+    public void execute(Call request, Services node) {
+        store.execute(new Request(request, node));
+    }
+
+    @Override
+    public void info(Map<String, Map<String, Object>> sections) {
+        store.info(sections);
+    }
+
+    @Override
+    public String explainUnknown(String command) {
+        return store.explainUnknown(command);
+    }
+
+    @Override
+    public boolean exists(byte[] key) {
+        return store.exists(key);
+    }
+
+    @Override
+    public long count(int slot) {
+        return store.count(slot);
+    }
+
+    @Override
+    public List<byte[]> keys(int slot, int limit) {
+        return store.keys(slot, limit);
+    }
+
+    @Override
+    public void drop(int slot) {
+        store.drop(slot);
+    }
+
+    @Override
+    public boolean hasTransactions() {
+        return store instanceof TransactionalStore;
+    }
+
+    @Override
+    public Object version(byte[] key) {
+        return ((TransactionalStore) store).version(key);
+    }
+
+    @Override
+    public void transaction(Runnable commands) {
+        ((TransactionalStore) store).transaction(commands);
+    }
+
+    @Override
+    public boolean replicates() {
+        return store instanceof ReplicatingStore;
+    }
+
+    @Override
+    public void follow(@Nullable ClusterNode primary) {
+        ((ReplicatingStore) store).follow(primary);
+    }
+
+    @Override
+    public @Nullable Progress progress() {
+        ReplicatingStore.Progress progress = ((ReplicatingStore) store).progress();
+        return progress == null ? null : new Progress(progress.source(), progress.offset(), progress.dataTime());
+    }
+
+    @Override
+    public CompletionStage<Boolean> sendToReplicas(byte[][] command, long timeoutMillis) {
+        return ((ReplicatingStore) store).sendToReplicas(command, timeoutMillis);
+    }
+}

@@ -1,0 +1,276 @@
+package io.clusterwire.netty.node.internal.client;
+
+import io.clusterwire.netty.node.CommandException;
+import io.clusterwire.netty.node.internal.io.BoundedConnection;
+import io.clusterwire.netty.node.internal.io.NodeLog;
+import io.clusterwire.netty.node.internal.member.Pauses;
+import io.clusterwire.node.ClientView;
+import io.clusterwire.resp.RespException;
+import io.clusterwire.resp.RespLimits;
+import io.clusterwire.resp.RespRequestReader;
+import io.clusterwire.resp.RespWriter;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import java.lang.System.Logger.Level;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The connection of a client. Executes its requests in order. The replies to all requests of one read are sent with one write. */
+@SuppressWarnings("FutureReturnValueIgnored") // A connection that fails is closed.
+public final class ClientConnection extends BoundedConnection implements Pauses.Waiter {
+    /** About what the JVM needs for an argument, beside its bytes. */
+    static final int ARGUMENT_OVERHEAD = 32;
+    /** No request is executed while so many bytes of replies are unsent. */
+    private static final int MAX_UNSENT = 256 * 1024;
+
+    private static final int MAX_INPUT_BEFORE_AUTH = 256 * 1024;
+
+    /** Each state is entered from READY. */
+    enum State {
+        /** Requests are executed as they arrive. */
+        READY,
+        /** The next request waits for the end of a pause, and is then read again. */
+        PAUSED,
+        /** The last request has no reply yet. */
+        AWAITING_REPLY,
+        /** The connection is closed when its replies have been sent. */
+        CLOSING
+    }
+
+    private final long id;
+    private final long since = System.currentTimeMillis();
+    private final Session session = new Session();
+    private final Transaction transaction = new Transaction(this::charge);
+    private final ClientView view;
+    private final ClientContext context;
+    private final RequestHandler handler;
+    private final RespRequestReader reader;
+    private final Replies replies;
+    private State state = State.READY;
+    /** The request whose handler is running. */
+    private @Nullable Call running;
+
+    ClientConnection(Channel channel, long id, ClientView view, ClientContext context, RequestHandler handler) {
+        super(channel, context.budget, context.log);
+        this.id = id;
+        this.view = view;
+        this.context = context;
+        this.handler = handler;
+        int max = context.budget.maxBuffer();
+        reader = new RespRequestReader(RespLimits.DEFAULT
+                .withBulk(Math.min(max, RespLimits.DEFAULT.bulk()))
+                .withArguments(max / ARGUMENT_OVERHEAD));
+        replies = new Replies(this, context.buffers);
+        session.isAuthenticated = !context.passwords.isRequired();
+    }
+
+    public long id() {
+        return id;
+    }
+
+    /** When the client connected, in milliseconds since 1970. */
+    public long since() {
+        return since;
+    }
+
+    public Session session() {
+        return session;
+    }
+
+    public Transaction transaction() {
+        return transaction;
+    }
+
+    public ClientView view() {
+        return view;
+    }
+
+    public boolean needsPassword() {
+        return !session.isAuthenticated && context.passwords.isRequired();
+    }
+
+    public boolean isReplica() {
+        return session.isReplica;
+    }
+
+    State state() {
+        return state;
+    }
+
+    private void enter(State next) {
+        if (state != State.CLOSING) {
+            state = next;
+        }
+    }
+
+    @Override
+    protected int maxInput() {
+        return needsPassword() ? MAX_INPUT_BEFORE_AUTH : super.maxInput();
+    }
+
+    @Override
+    protected boolean handle(ByteBuf input) {
+        boolean needsMore = false;
+        try {
+            while (!needsMore
+                    && state == State.READY
+                    && unsent() < MAX_UNSENT
+                    && channel().isOpen()) {
+                int start = input.readerIndex();
+                int arguments = reader.authenticated(!needsPassword()).next(input);
+                needsMore = arguments == RespRequestReader.NEED_MORE;
+                if (arguments > 0 && !handler.dispatch(this, reader, input)) {
+                    input.readerIndex(start);
+                    enter(State.PAUSED);
+                }
+                if (replies.size() > READ_SIZE) {
+                    flush();
+                }
+            }
+        } catch (RespException e) {
+            // The message is not logged: it quotes the request, which can contain a password.
+            log.line(
+                    Level.DEBUG,
+                    "malformed request from " + NodeLog.text(channel().remoteAddress()) + ": "
+                            + e.kind().code() + " at byte " + e.offset());
+            error(Objects.requireNonNullElse(
+                    e.serverText(), "ERR Protocol error: " + e.kind().code()));
+            quit();
+        } finally {
+            flush();
+        }
+        if (state == State.CLOSING && unsent() == 0) {
+            channel().close();
+        }
+        return needsMore;
+    }
+
+    @Override
+    protected void sent() {
+        if (unsent() < MAX_UNSENT) {
+            context.loop.execute(this::proceed);
+        }
+    }
+
+    @Override
+    public void resume() {
+        if (state == State.PAUSED) {
+            enter(State.READY);
+        }
+        proceed();
+    }
+
+    private void proceed() {
+        try {
+            handleInput();
+        } catch (Throwable e) {
+            channel().pipeline().fireExceptionCaught(e);
+        }
+    }
+
+    /** Runs a command, and makes sure that the request has a reply or will get one. */
+    public void execute(Call request, Consumer<Call> command) {
+        Call outer = running;
+        running = request;
+        int start = replies.begin();
+        try {
+            command.accept(request);
+            boolean needsReply = state != State.AWAITING_REPLY && !(isReplica() && outer == null);
+            if (!replies.closeIfOverflowed() && needsReply && replies.size() == start) {
+                throw new IllegalStateException("no reply was written");
+            }
+        } catch (Throwable e) {
+            failed(request, e, start);
+        } finally {
+            running = outer;
+            replies.end();
+        }
+        handler.executed(request);
+    }
+
+    private void failed(Call request, Throwable failure, int start) {
+        if (replies.closeIfOverflowed()) {
+            return;
+        }
+        replies.truncate(start);
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        if (!(cause instanceof CommandException)) {
+            log.error("command " + NodeLog.oneLine(request.name()) + " failed", cause);
+        }
+        if (state != State.AWAITING_REPLY) {
+            error(
+                    cause instanceof CommandException
+                            ? String.valueOf(cause.getMessage())
+                            : "ERR '" + request.name() + "' failed: see the log of the node");
+        }
+    }
+
+    /** Executes no further request until a stage has completed and its result is handled, which also happens if the client has left. */
+    public <T> void await(Call request, CompletionStage<T> stage, Consumer<T> then) {
+        requireRunning(request);
+        if (transaction.isRunning()) {
+            throw new IllegalStateException("a late reply inside a transaction (expected: a reply at once)");
+        }
+        stage.whenComplete((result, failure) -> context.loop.execute(() -> {
+            enter(State.READY);
+            execute(request, same -> {
+                if (failure != null) {
+                    throw failure instanceof CompletionException wrapped ? wrapped : new CompletionException(failure);
+                }
+                then.accept(result);
+            });
+            flush();
+            proceed();
+        }));
+        enter(State.AWAITING_REPLY);
+    }
+
+    public void requireRunning(Call request) {
+        if (running != request
+                || state == State.AWAITING_REPLY
+                || !channel().eventLoop().inEventLoop()) {
+            throw new IllegalStateException(
+                    "the request has been answered or has ended (expected: one reply or replyLater, during Store.execute)");
+        }
+    }
+
+    public RespWriter reply() {
+        return replies.writer();
+    }
+
+    public void error(String text) {
+        reply().error(NodeLog.oneLine(text));
+    }
+
+    /** Sends a published message. */
+    void push(byte[]... parts) {
+        replies.push(parts);
+    }
+
+    void flush() {
+        replies.flush();
+    }
+
+    public int protocol() {
+        return replies.protocol();
+    }
+
+    public void protocol(int version) {
+        replies.protocol(version);
+    }
+
+    /** Ends the connection when the replies have been sent. */
+    public void quit() {
+        enter(State.CLOSING);
+    }
+
+    @Override
+    protected void closed() {
+        flush();
+        handler.closed(this);
+    }
+}

@@ -1,0 +1,65 @@
+package io.clusterwire.netty.node.internal.client;
+
+import io.clusterwire.netty.node.internal.io.Network;
+import io.clusterwire.node.ClientView;
+import io.clusterwire.node.NodeState;
+import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslHandler;
+import java.net.Inet6Address;
+import java.net.InetSocketAddress;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Admits clients, and lists those that are connected. */
+public final class ClientPort {
+    private final ClientContext context;
+    private final NodeState state;
+    private final Network network;
+    private final int maxClients;
+    private final Set<ClientConnection> connections = new LinkedHashSet<>();
+    private long lastId;
+
+    public ClientPort(ClientContext context, NodeState state, Network network, int maxClients) {
+        this.context = context;
+        this.state = state;
+        this.network = network;
+        this.maxClients = maxClients;
+    }
+
+    /** A live view. */
+    public Set<ClientConnection> connections() {
+        return Collections.unmodifiableSet(connections);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // Adding a listener cannot fail.
+    public void accept(Channel channel, RequestHandler handler) {
+        boolean isIpv6 = ((InetSocketAddress) channel.remoteAddress()).getAddress() instanceof Inet6Address;
+        ClientView view = state.forClient(channel.pipeline().get(SslHandler.class) != null, isIpv6);
+        ClientConnection client = new ClientConnection(channel, ++lastId, view, context, handler);
+        client.open();
+        if (connections.size() < maxClients) {
+            connections.add(client);
+            channel.closeFuture().addListener(done -> connections.remove(client));
+        } else {
+            client.error("ERR max number of clients reached");
+            client.quit();
+            context.loop.execute(client::resume);
+        }
+    }
+
+    /** Treats a connection as one between nodes from now on. */
+    public void markReplica(ClientConnection client) {
+        client.session().isReplica = true;
+        network.addPeer(client.channel());
+    }
+
+    public void closeClients() {
+        for (ClientConnection client : List.copyOf(connections)) {
+            if (!client.isReplica()) {
+                Network.abort(client.channel());
+            }
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package io.clusterwire.netty.node.internal.client;
+
+import static io.clusterwire.netty.node.internal.client.Checks.require;
+
+import io.clusterwire.slot.SlotHash;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+
+/** The transaction of one client. Commands between MULTI and EXEC are queued; EXEC runs them without others in between, unless a watched key has changed. */
+public final class Transaction {
+    /** What a transaction needs from the store. */
+    public interface Hooks {
+        Object version(byte[] key);
+
+        void transaction(Runnable commands);
+    }
+
+    public static final String COMMANDS = """
+        multi 1 noscript,loading,stale,fast,allow_busy
+        exec 1 noscript,loading,stale,skip_slowlog
+        discard 1 noscript,loading,stale,fast,allow_busy
+        watch -2 noscript,loading,stale,fast,allow_busy 1 -1 1
+        unwatch 1 noscript,loading,stale,fast,allow_busy
+        """;
+    private static final Set<String> NOT_QUEUED = Set.of("multi", "exec", "discard", "watch", "quit", "reset");
+    private static final int ENTRY_OVERHEAD = 128;
+
+    private final LongConsumer budget;
+    private Map<ByteBuffer, BooleanSupplier> watched = new HashMap<>();
+    private List<Runnable> queue = new ArrayList<>();
+    private List<byte[]> keys = new ArrayList<>();
+    private long memory;
+    private boolean isOpen;
+    private boolean isRunning;
+    private boolean isWrite;
+    private boolean isFailed;
+    private boolean isChanged;
+    private boolean isCrossSlot;
+
+    Transaction(LongConsumer budget) {
+        this.budget = budget;
+    }
+
+    /** Whether the client has sent MULTI. */
+    public boolean isOpen() {
+        return isOpen;
+    }
+
+    public boolean isRunning() {
+        return isRunning;
+    }
+
+    /** Whether a queued command writes. */
+    public boolean isWrite() {
+        return isWrite;
+    }
+
+    /** The keys of all queued commands. */
+    public List<byte[]> keys() {
+        return keys;
+    }
+
+    /** A command was refused: EXEC will not run the others. Valkey also forgets them, so that their keys cause no other error. */
+    public void fail(boolean forgetsKeys) {
+        isFailed = isOpen;
+        if (forgetsKeys) {
+            keys.clear();
+        }
+    }
+
+    public boolean queues(String name) {
+        return isOpen && !NOT_QUEUED.contains(name);
+    }
+
+    public void queue(Call request, Consumer<Call> handler, List<byte[]> commandKeys, boolean writes) {
+        // Servers queue nothing after a watched key has changed. That shows only if EXEC would reply CROSSSLOT.
+        if (!isCrossSlot && !keys.isEmpty() && !commandKeys.isEmpty()) {
+            isCrossSlot = SlotHash.slot(keys.get(0)) != SlotHash.slot(commandKeys.get(0)) && !isChanged();
+        }
+        if (!isFailed && !isChanged) {
+            queue.add(() -> request.client().execute(request, handler));
+            keys.addAll(commandKeys);
+            isWrite |= writes;
+            charge(request.from(0).stream()
+                    .mapToLong(word -> (long) word.length + ClientConnection.ARGUMENT_OVERHEAD)
+                    .sum());
+        }
+    }
+
+    public void execute(Call request, Hooks store) {
+        switch (request.name()) {
+            case "exec" -> {
+                require(isOpen, "ERR EXEC without MULTI");
+                run(request, store);
+                return;
+            }
+            case "multi" -> {
+                require(!isOpen, "ERR MULTI calls can not be nested");
+                isOpen = true;
+            }
+            case "discard" -> {
+                require(isOpen, "ERR DISCARD without MULTI");
+                discard();
+            }
+            case "watch" -> {
+                require(!isOpen, "ERR WATCH inside MULTI is not allowed");
+                for (byte[] key : request.from(1)) {
+                    Object version = store.version(key);
+                    BooleanSupplier hasChanged = () -> !version.equals(store.version(key));
+                    if (request.client().channel().isOpen()
+                            && watched.putIfAbsent(ByteBuffer.wrap(key), hasChanged) == null) {
+                        charge(key.length);
+                    }
+                }
+            }
+            default -> discard(); // UNWATCH, which never runs while commands are queued.
+        }
+        request.replyOk();
+    }
+
+    private boolean isChanged() {
+        isChanged = isChanged || watched.values().stream().anyMatch(BooleanSupplier::getAsBoolean);
+        return isChanged;
+    }
+
+    private void run(Call request, Hooks store) {
+        List<Runnable> commands = queue;
+        boolean isStale = isChanged();
+        boolean isAborted = isFailed;
+        discard();
+        require(!isAborted, "EXECABORT Transaction discarded because of previous errors.");
+        if (isStale) {
+            request.reply().nullArray();
+            return;
+        }
+        request.reply().array(commands.size());
+        isRunning = true;
+        try {
+            store.transaction(() -> commands.forEach(Runnable::run));
+        } finally {
+            isRunning = false;
+        }
+    }
+
+    private void charge(long bytes) {
+        memory += bytes + ENTRY_OVERHEAD;
+        budget.accept(bytes + ENTRY_OVERHEAD);
+    }
+
+    /** Forgets the queued commands and the watched keys. */
+    public void discard() {
+        queue = new ArrayList<>();
+        keys = new ArrayList<>();
+        watched = new HashMap<>();
+        budget.accept(-memory);
+        memory = 0;
+        isOpen = false;
+        isWrite = false;
+        isFailed = false;
+        isChanged = false;
+        isCrossSlot = false;
+    }
+}

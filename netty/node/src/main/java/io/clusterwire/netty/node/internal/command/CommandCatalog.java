@@ -1,0 +1,156 @@
+package io.clusterwire.netty.node.internal.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.clusterwire.netty.node.CommandDescription;
+import io.clusterwire.netty.node.internal.client.Call;
+import io.clusterwire.netty.node.internal.client.Transaction;
+import io.clusterwire.resp.RespAggregate;
+import io.clusterwire.resp.RespScalar;
+import io.clusterwire.resp.RespText;
+import io.clusterwire.resp.RespType;
+import io.clusterwire.resp.RespValue;
+import io.clusterwire.resp.command.CommandCursor;
+import io.clusterwire.resp.command.CommandInfo;
+import io.clusterwire.resp.command.CommandTable;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The commands of a node and of its store. */
+public final class CommandCatalog {
+    /** Who executes a command. */
+    enum Group {
+        CONNECTION(ConnectionCommands.COMMANDS),
+        CLIENT(ClientCommands.COMMANDS),
+        SERVER(ServerCommands.COMMANDS),
+        CHANNELS(ChannelCommands.COMMANDS),
+        TRANSACTION(Transaction.COMMANDS),
+        CLUSTER("cluster -2"),
+        STORE("");
+
+        private final String table;
+
+        Group(String table) {
+            this.table = table;
+        }
+    }
+
+    record Entry(CommandDescription description, Group group) {
+        boolean allows(int arguments) {
+            int arity = description.arity();
+            return arity < 0 ? arguments >= -arity : arguments == arity;
+        }
+    }
+
+    private static final List<Entry> OWN = Arrays.stream(Group.values())
+            .flatMap(group -> CommandDescription.parse(group.table).stream().map(command -> new Entry(command, group)))
+            .toList();
+
+    private final Map<String, Entry> entries = new LinkedHashMap<>();
+    private final Set<String> containers = new HashSet<>();
+    private final boolean isComplete;
+    private final CommandTable table;
+
+    public CommandCatalog(Backend store) {
+        OWN.stream()
+                .filter(entry -> entry.group != Group.TRANSACTION || store.hasTransactions())
+                .forEach(this::add);
+        List<CommandDescription> declared = store.commands();
+        declared.forEach(command -> add(new Entry(command, Group.STORE)));
+        isComplete = !declared.isEmpty();
+        table = CommandTable.builtIn()
+                .extendedBy(RespAggregate.of(
+                        RespType.ARRAY,
+                        false,
+                        list().stream().map(CommandCatalog::toReply).toList()));
+        declared.forEach(this::requireRoutable);
+    }
+
+    private void add(Entry entry) {
+        String name = entry.description.name();
+        int bar = name.indexOf('|');
+        if (bar > 0) {
+            String container = name.substring(0, bar);
+            containers.add(container);
+            entries.putIfAbsent(
+                    container, new Entry(new CommandDescription(container, -2, List.of(), 0, 0, 0), entry.group));
+        } else {
+            containers.remove(name);
+        }
+        entries.put(name, entry);
+    }
+
+    /** A command whose keys are not found would be executed at any node. */
+    private void requireRoutable(CommandDescription command) {
+        boolean hasKeys = command.firstKey() > 0 || command.flags().contains("write");
+        if (command.flags().contains("movablekeys") || (command.name().contains("|") && hasKeys)) {
+            CommandInfo known = new CommandCursor(CommandTable.builtIn())
+                    .read(Arrays.stream(command.name().split("\\|", -1))
+                            .map(word -> word.getBytes(UTF_8))
+                            .toArray(byte[][]::new))
+                    .info();
+            if (known == null || !known.name().equals(command.name())) {
+                throw new IllegalArgumentException(
+                        "command " + command.name()
+                                + " cannot be routed (expected: a command of servers, or one without subcommands and with keys at fixed positions)");
+            }
+        }
+    }
+
+    CommandTable table() {
+        return table;
+    }
+
+    /** Whether the store has declared its commands, so that all others are unknown. */
+    boolean isComplete() {
+        return isComplete;
+    }
+
+    /** Returns the name under which a request is listed, or would be. */
+    String name(byte[][] request) {
+        String name = word(request[0]);
+        if (request.length == 1 || !containers.contains(name)) {
+            return name;
+        }
+        String subcommand = name + "|" + word(request[1]);
+        return name.equals("cluster") && !entries.containsKey(subcommand) ? name : subcommand;
+    }
+
+    /** Only the catalog joins names with a bar. */
+    private static String word(byte[] argument) {
+        return Call.quoted(argument).toLowerCase(Locale.ROOT).replace('|', '?');
+    }
+
+    @Nullable
+    Entry find(String name) {
+        return entries.get(name);
+    }
+
+    /** Returns all commands without the subcommands. */
+    List<CommandDescription> list() {
+        return entries.values().stream()
+                .map(Entry::description)
+                .filter(command -> !command.name().contains("|"))
+                .toList();
+    }
+
+    /** The entry in the form of Redis 6.2: later releases add fields that clients do not need. */
+    static RespValue toReply(CommandDescription command) {
+        List<RespValue> words =
+                command.flags().stream().<RespValue>map(RespText::simple).toList();
+        return RespAggregate.array(
+                RespText.bulk(command.name()),
+                RespScalar.of(command.arity()),
+                RespAggregate.of(RespType.SET, false, words),
+                RespScalar.of(command.firstKey()),
+                RespScalar.of(command.lastKey()),
+                RespScalar.of(command.step()),
+                RespAggregate.of(RespType.SET, false, List.of()));
+    }
+}

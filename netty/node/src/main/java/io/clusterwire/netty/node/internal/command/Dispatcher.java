@@ -1,0 +1,195 @@
+package io.clusterwire.netty.node.internal.command;
+
+import io.clusterwire.netty.node.internal.client.Call;
+import io.clusterwire.netty.node.internal.client.ClientConnection;
+import io.clusterwire.netty.node.internal.client.ClientPort;
+import io.clusterwire.netty.node.internal.client.RequestHandler;
+import io.clusterwire.netty.node.internal.client.Subscriptions;
+import io.clusterwire.netty.node.internal.client.Transaction;
+import io.clusterwire.netty.node.internal.command.CommandCatalog.Group;
+import io.clusterwire.netty.node.internal.member.Member;
+import io.clusterwire.node.RequestRouter;
+import io.clusterwire.nodes.ServerVersion;
+import io.clusterwire.resp.RespRequestReader;
+import io.clusterwire.resp.command.CommandCursor;
+import io.clusterwire.slot.SlotHash;
+import io.netty.buffer.ByteBuf;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks requests in the order of servers: that the command is known, that its arguments are complete, that the client has authenticated, that this node
+ * serves the keys, and that writes are allowed. Then passes them to their handlers.
+ */
+public final class Dispatcher implements RequestHandler {
+    private static final Set<String> WHILE_SUBSCRIBED = Set.of(
+            "subscribe",
+            "unsubscribe",
+            "psubscribe",
+            "punsubscribe",
+            "ssubscribe",
+            "sunsubscribe",
+            "ping",
+            "quit",
+            "reset");
+    private static final String NO_AUTH = "NOAUTH Authentication required.";
+
+    private final Member member;
+    private final CommandCatalog catalog;
+    private final Subscriptions subscriptions;
+    private final ServerVersion version;
+    private final CommandCursor cursor;
+    private final RequestRouter router;
+    private final StoreCommands storeCommands;
+    private final Map<Group, Consumer<Call>> handlers = new EnumMap<>(Group.class);
+
+    public Dispatcher(
+            Member member,
+            Backend store,
+            CommandCatalog catalog,
+            Settings settings,
+            Subscriptions subscriptions,
+            ClientPort clients) {
+        this.member = member;
+        this.catalog = catalog;
+        this.subscriptions = subscriptions;
+        version = settings.version();
+        cursor = new CommandCursor(catalog.table());
+        router = member.newRouter();
+        storeCommands = new StoreCommands(store, clients, version);
+        ServerInfo info = new ServerInfo(member, store, settings, clients.connections());
+        handlers.put(Group.STORE, storeCommands::execute);
+        handlers.put(
+                Group.CONNECTION,
+                new ConnectionCommands(member, settings.passwords(), subscriptions, version)::execute);
+        handlers.put(Group.CLIENT, new ClientCommands(clients.connections(), subscriptions, version)::execute);
+        handlers.put(Group.SERVER, new ServerCommands(info, settings, catalog)::execute);
+        handlers.put(Group.CHANNELS, new ChannelCommands(member, subscriptions)::execute);
+        handlers.put(Group.CLUSTER, new ClusterRequests(member, store)::execute);
+        handlers.put(
+                Group.TRANSACTION, request -> request.client().transaction().execute(request, store));
+    }
+
+    @Override
+    public void executed(Call request) {
+        if (request.writtenSlot() >= 0) {
+            member.written(request.writtenSlot());
+        }
+    }
+
+    @Override
+    public void closed(ClientConnection client) {
+        subscriptions.remove(client);
+        member.pauses().remove(client);
+    }
+
+    @Override
+    public boolean dispatch(ClientConnection client, RespRequestReader reader, ByteBuf in) {
+        byte[][] arguments = reader.copyArguments(in);
+        String name = catalog.name(arguments);
+        if (name.equals("post") || name.equals("host:")) {
+            client.abort("it sends HTTP"); // A web page can make a browser send commands to the loopback address.
+            return true;
+        }
+        Transaction transaction = client.transaction();
+        boolean isExec = transaction.isOpen() && name.equals("exec");
+        cursor.read(reader, in);
+        boolean isWrite = isExec ? transaction.isWrite() : RequestRouter.isWrite(cursor);
+        int slot = isWrite && cursor.keyCount() > 0 ? SlotHash.slot(arguments[cursor.keyArgument(0)]) : -1;
+        Call request = new Call(client, name, arguments, slot);
+        CommandCatalog.Entry entry = catalog.find(name);
+        String refusal = refusal(request, entry);
+        if (refusal == null) {
+            refusal = redirection(client, isExec);
+        } else if (entry != null && name.equals("exec")) {
+            refusal = "EXECABORT Transaction discarded because of: " + refusal.replaceFirst("^ERR ", "");
+        }
+        if (refusal != null) {
+            refuse(request, refusal);
+            return true;
+        }
+        if (member.pauses().isPaused() && (isWrite || cursor.info() == null || ClusterRequests.isSetSlot(request))) {
+            member.pauses().await(client);
+            return false;
+        }
+        client.session().lastCommand = entry == null && cursor.info() == null ? "NULL" : name;
+        Consumer<Call> handler = Objects.requireNonNull(handlers.get(entry == null ? Group.STORE : entry.group()));
+        if (transaction.queues(name)) {
+            transaction.queue(
+                    request,
+                    handler,
+                    IntStream.range(0, cursor.keyCount())
+                            .mapToObj(key -> arguments[cursor.keyArgument(key)])
+                            .toList(),
+                    isWrite);
+            client.reply().simpleString("QUEUED");
+        } else {
+            client.execute(request, handler);
+            // ASKING is for one command, or for one transaction.
+            client.session().isAsking &= transaction.isOpen() || name.equals("asking");
+        }
+        return true;
+    }
+
+    private void refuse(Call request, String refusal) {
+        ClientConnection client = request.client();
+        if (request.name().equals("exec")) {
+            client.transaction().discard();
+        }
+        client.transaction().fail(version.isValkey(8, 0));
+        client.session().isAsking &= client.transaction().isOpen();
+        client.error(refusal);
+    }
+
+    /** Returns the error if this client may not send the command now, otherwise null. */
+    private @Nullable String refusal(Call request, CommandCatalog.@Nullable Entry entry) {
+        ClientConnection client = request.client();
+        String name = request.name();
+        List<String> flags = entry == null ? List.of() : entry.description().flags();
+        boolean isLockedOut = client.needsPassword() && !flags.contains("no_auth");
+        if (isLockedOut && version.isValkey(9, 0)) {
+            return NO_AUTH; // Others report an unknown command first.
+        }
+        if (entry == null && (catalog.isComplete() || name.contains("|"))) {
+            return storeCommands.unknown(request);
+        }
+        // Without a declaration, the store might execute a command whose keys were not found.
+        if (entry == null ? cursor.keyCount() == CommandCursor.BAD_ARGUMENTS : !entry.allows(request.size())) {
+            return request.wrongArity();
+        }
+        if (isLockedOut) {
+            return NO_AUTH;
+        }
+        if (client.transaction().isOpen()) {
+            boolean isNested = version.isValkey(8, 0) && (name.equals("multi") || name.equals("watch"));
+            if (isNested || flags.contains("no_multi") || ClusterRequests.isSetSlot(request)) {
+                return "ERR Command " + (version.isValkey(9, 0) ? "'" + name + "' " : "")
+                        + "not allowed inside a transaction";
+            }
+        }
+        if (client.protocol() == 2 && subscriptions.has(client) && !WHILE_SUBSCRIBED.contains(name)) {
+            return "ERR Can't execute '" + name + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT /"
+                    + " RESET are allowed in this context";
+        }
+        return null;
+    }
+
+    private @Nullable String redirection(ClientConnection client, boolean isExec) {
+        boolean isAsking = client.session().isAsking;
+        boolean isReadOnly = client.session().isReadOnly && member.hasCopy();
+        return isExec
+                ? router.refusal(
+                        client.transaction().keys(),
+                        client.transaction().isWrite(),
+                        client.view(),
+                        isAsking,
+                        isReadOnly)
+                : router.refusal(cursor, client.view(), isAsking, isReadOnly);
+    }
+}

@@ -1,0 +1,90 @@
+package io.clusterwire.netty.node.internal.command;
+
+import io.clusterwire.netty.node.internal.client.ClientConnection;
+import io.clusterwire.netty.node.internal.io.NodeLog;
+import io.clusterwire.netty.node.internal.member.Member;
+import io.clusterwire.nodes.ServerVersion;
+import io.clusterwire.slot.SlotHash;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** The text of INFO, with the fields that tools and clients read. */
+final class ServerInfo {
+    private final Member member;
+    private final Backend store;
+    private final Settings settings;
+    private final Set<ClientConnection> clients;
+    private final long started = Member.now();
+
+    ServerInfo(Member member, Backend store, Settings settings, Set<ClientConnection> clients) {
+        this.member = member;
+        this.store = store;
+        this.settings = settings;
+        this.clients = clients;
+    }
+
+    static String number(ServerVersion version) {
+        return version.major() + "." + version.minor() + "." + version.patch();
+    }
+
+    long keys() {
+        return IntStream.range(0, SlotHash.SLOT_COUNT).mapToLong(store::count).sum();
+    }
+
+    /** Returns the sections with these names in lower case, or all if there are no names. */
+    String text(List<String> wanted) {
+        boolean isAll = wanted.isEmpty() || !Collections.disjoint(wanted, List.of("all", "default", "everything"));
+        List<String> texts = new ArrayList<>();
+        sections(isAll || wanted.contains("keyspace") ? keys() : 0).forEach((section, fields) -> {
+            if (isAll || wanted.contains(section.toLowerCase(Locale.ROOT))) {
+                StringBuilder text = new StringBuilder("# " + section + "\r\n");
+                fields.forEach((name, value) ->
+                        text.append(NodeLog.oneLine(name + ":" + value)).append("\r\n"));
+                texts.add(text.toString());
+            }
+        });
+        return String.join("\r\n", texts);
+    }
+
+    private Map<String, Map<String, Object>> sections(long keys) {
+        Runtime jvm = Runtime.getRuntime();
+        Map<String, Map<String, Object>> sections = new LinkedHashMap<>();
+        sections.put("Server", server());
+        sections.put(
+                "Clients",
+                Map.of(
+                        "connected_clients",
+                        clients.stream().filter(client -> !client.isReplica()).count()));
+        sections.put("Memory", Map.of("used_memory", jvm.totalMemory() - jvm.freeMemory()));
+        sections.put("Persistence", Map.of("loading", 0));
+        sections.put("Replication", Map.of("role", member.isPrimary() ? "master" : "slave"));
+        sections.put("Cluster", Map.of("cluster_enabled", 1));
+        sections.put("Keyspace", keys == 0 ? Map.of() : Map.of("db0", "keys=" + keys + ",expires=0,avg_ttl=0"));
+        sections.replaceAll((name, fields) -> new LinkedHashMap<>(fields));
+        store.info(sections);
+        return sections;
+    }
+
+    private Map<String, Object> server() {
+        ServerVersion version = settings.version();
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("redis_version", number(version));
+        if (version.family() == ServerVersion.Family.VALKEY) {
+            fields.put("redis_version", "7.2.4"); // Valkey reports the release that it is compatible with.
+            fields.put("server_name", "valkey");
+            fields.put("valkey_version", number(version));
+        }
+        fields.put("redis_mode", "cluster");
+        fields.put("process_id", ProcessHandle.current().pid());
+        fields.put("run_id", member.state().id());
+        fields.put("tcp_port", settings.port());
+        fields.put("uptime_in_seconds", (Member.now() - started) / 1000);
+        return fields;
+    }
+}

@@ -1,0 +1,177 @@
+package io.clusterwire.netty.node.internal.io;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.NotSslRecordException;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import javax.net.ssl.SSLException;
+
+/** A connection whose unhandled input and unsent output count against a {@link MemoryBudget}. */
+@SuppressWarnings("FutureReturnValueIgnored") // A connection that fails is closed.
+public abstract class BoundedConnection extends ChannelInboundHandlerAdapter {
+    /** About what Netty needs for a queued write, beside its bytes. */
+    private static final int WRITE_OVERHEAD = 256;
+    /** The most that Netty reads at once. */
+    public static final int READ_SIZE = 64 * 1024;
+
+    protected final NodeLog log;
+    private final Channel channel;
+    private final MemoryBudget budget;
+    private ByteBuf in = Unpooled.EMPTY_BUFFER;
+    private long memory;
+    private long unsent;
+    private boolean isHandling;
+
+    protected BoundedConnection(Channel channel, MemoryBudget budget, NodeLog log) {
+        this.channel = channel;
+        this.budget = budget;
+        this.log = log;
+    }
+
+    /** Consumes what is complete. Returns false if it has stopped for another reason than missing bytes. */
+    protected abstract boolean handle(ByteBuf input);
+
+    /** Called once, when the channel has been closed. */
+    protected abstract void closed();
+
+    /** Called when a write has reached the socket. */
+    protected void sent() {}
+
+    /** How many bytes may wait for {@link #handle}. */
+    protected int maxInput() {
+        return budget.maxBuffer();
+    }
+
+    public final Channel channel() {
+        return channel;
+    }
+
+    public final void open() {
+        budget.add(this);
+        channel.pipeline().addLast(this);
+        channel.closeFuture().addListener(done -> {
+            budget.remove(this);
+            if (!isHandling) {
+                replaceInput(Unpooled.EMPTY_BUFFER);
+            }
+            closed();
+        });
+    }
+
+    @Override
+    public final void channelRead(ChannelHandlerContext context, Object message) {
+        ByteBuf bytes = (ByteBuf) message;
+        if (!in.isReadable()) {
+            replaceInput(bytes);
+        } else {
+            try {
+                append(bytes);
+            } finally {
+                bytes.release();
+            }
+        }
+        handleInput();
+    }
+
+    /** Grows by doubling: Netty grows large buffers in steps of 4 MiB, which takes quadratic time. */
+    private void append(ByteBuf bytes) {
+        if (in.writableBytes() >= bytes.readableBytes()) {
+            in.writeBytes(bytes);
+        } else {
+            int needed = in.readableBytes() + bytes.readableBytes();
+            int capacity = (int) Math.max(needed, Math.min(2L * needed, maxInput()));
+            replaceInput(channel.alloc().buffer(capacity).writeBytes(in).writeBytes(bytes));
+        }
+    }
+
+    private void replaceInput(ByteBuf next) {
+        int change = next.capacity() - in.capacity();
+        in.release();
+        in = next;
+        charge(change);
+    }
+
+    protected final void handleInput() {
+        if (isHandling) {
+            return;
+        }
+        isHandling = true;
+        try {
+            boolean needsMore = channel.isOpen() && handle(in);
+            if (needsMore && in.readableBytes() > maxInput()) {
+                abort("it sends a message of more than " + maxInput() + " bytes");
+            }
+            // Reading continues while requests wait: many clients read no reply before they have sent a whole pipeline.
+            channel.config().setAutoRead(needsMore || in.readableBytes() < maxInput() / 2);
+        } finally {
+            isHandling = false;
+            if (!in.isReadable() || !channel.isOpen()) {
+                replaceInput(Unpooled.EMPTY_BUFFER);
+            }
+        }
+    }
+
+    /** Sends and releases a buffer. */
+    public final void send(ByteBuf bytes) {
+        long size = (long) bytes.capacity() + WRITE_OVERHEAD;
+        ChannelFuture write = channel.writeAndFlush(bytes);
+        if (!write.isDone()) {
+            unsent += size;
+            charge(size);
+            write.addListener(done -> {
+                unsent -= size;
+                charge(-size);
+                if (done.isSuccess()) {
+                    sent();
+                } else {
+                    Network.abort(channel);
+                }
+            });
+        } else if (!write.isSuccess()) {
+            Network.abort(channel);
+        }
+    }
+
+    public final long unsent() {
+        return unsent;
+    }
+
+    public final long memory() {
+        return memory;
+    }
+
+    /** Counts memory that this connection has taken, or has freed if negative. This can close it, or another one. */
+    public final void charge(long bytes) {
+        if (channel.isOpen()) {
+            memory += bytes;
+            budget.changed(bytes);
+        }
+    }
+
+    public final void abort(String reason) {
+        if (channel.isOpen()) {
+            log.line(
+                    Level.WARNING,
+                    "closes the connection with " + NodeLog.text(channel.remoteAddress()) + ": " + reason);
+            Network.abort(channel);
+        }
+    }
+
+    @Override
+    public final void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        String failed = "connection with " + NodeLog.text(channel.remoteAddress()) + " failed";
+        if (cause.getCause() instanceof SSLException tls) {
+            log.rarely(failed + ": " + (tls instanceof NotSslRecordException ? "the peer does not use TLS" : tls));
+        } else if (cause instanceof IOException) {
+            log.line(Level.DEBUG, failed + ": " + cause);
+        } else {
+            log.error(failed, cause);
+        }
+        Network.abort(channel);
+    }
+}

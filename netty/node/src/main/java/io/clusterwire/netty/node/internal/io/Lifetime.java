@@ -1,0 +1,136 @@
+package io.clusterwire.netty.node.internal.io;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.System.Logger.Level;
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Runs tasks on the loop of a node while it lives, and ends it once. Thread-safe. */
+@SuppressWarnings("FutureReturnValueIgnored") // The listeners only complete other futures.
+public final class Lifetime {
+    /** Something to end with the node. */
+    public interface Resource {
+        void end(boolean save) throws IOException;
+    }
+
+    private final Network network;
+    private final NodeLog log;
+    private final Deque<Resource> resources = new ConcurrentLinkedDeque<>();
+    private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
+    private final AtomicBoolean isRunning = new AtomicBoolean(true);
+    private volatile @Nullable Throwable failure;
+
+    public Lifetime(Network network, NodeLog log) {
+        this.network = network;
+        this.log = log;
+    }
+
+    /** Adds a resource. The last one is ended first. */
+    public void onEnd(Resource resource) {
+        resources.push(resource);
+    }
+
+    public boolean isRunning() {
+        return isRunning.get();
+    }
+
+    public CompletableFuture<@Nullable Void> ended() {
+        return ended.copy();
+    }
+
+    /** Runs a task on the loop and waits for it. */
+    public <T extends @Nullable Object> T call(Supplier<T> task) {
+        if (!isRunning()) {
+            throw new IllegalStateException("the node has ended", failure);
+        }
+        if (network.loop().inEventLoop()) {
+            return task.get();
+        }
+        try {
+            return network.loop().submit(() -> call(task)).syncUninterruptibly().getNow();
+        } catch (RejectedExecutionException e) {
+            throw new IllegalStateException("the node has ended", e);
+        }
+    }
+
+    public void run(Runnable task) {
+        call(() -> {
+            task.run();
+            return true;
+        });
+    }
+
+    /** Runs a task later on the loop, unless the node has ended by then. */
+    public void later(Runnable task) {
+        try {
+            network.loop().execute(() -> guarded(task));
+        } catch (RejectedExecutionException e) {
+            log.line(Level.DEBUG, "task dropped: the event loop has ended");
+        }
+    }
+
+    /** Runs a task without which the node cannot continue. On the loop only. */
+    public void guarded(Runnable task) {
+        try {
+            if (isRunning()) {
+                task.run();
+            }
+        } catch (Throwable e) {
+            failed(e instanceof UncheckedIOException && e.getCause() != null ? e.getCause() : e);
+            endAndWait(true);
+        }
+    }
+
+    /** Ends the node. Returns what went wrong during the end, if this call has caused it. */
+    public @Nullable Throwable endAndWait(boolean save) {
+        boolean isFirst;
+        if (network.loop().inEventLoop()) {
+            return end(save) ? failure : null;
+        }
+        try {
+            isFirst =
+                    network.loop().submit(() -> end(save)).syncUninterruptibly().getNow();
+        } catch (RejectedExecutionException e) {
+            network.loop().terminationFuture().awaitUninterruptibly();
+            isFirst = end(save);
+        }
+        ended.handle((result, cause) -> true).join();
+        return isFirst ? failure : null;
+    }
+
+    private boolean end(boolean save) {
+        if (!isRunning.getAndSet(false)) {
+            return false;
+        }
+        network.closeChannels();
+        for (Resource resource : resources) {
+            try {
+                resource.end(save);
+            } catch (Throwable e) {
+                failed(e);
+            }
+        }
+        network.end(() -> {
+            Throwable cause = failure;
+            if (cause == null) {
+                ended.complete(null);
+            } else {
+                ended.completeExceptionally(cause);
+            }
+        });
+        return true;
+    }
+
+    private void failed(Throwable cause) {
+        log.error("ends with a failure: " + cause.getMessage(), cause);
+        if (failure == null) {
+            failure = cause;
+        }
+    }
+}

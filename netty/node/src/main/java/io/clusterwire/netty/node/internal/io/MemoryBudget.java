@@ -1,0 +1,45 @@
+package io.clusterwire.netty.node.internal.io;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Set;
+
+/** The memory that some connections may use together. Above the limit, the one that uses most is closed. */
+public final class MemoryBudget {
+    private static final int MAX_BUFFER = 1 << 30;
+
+    private final long limit;
+    private final Set<BoundedConnection> connections = new HashSet<>();
+    private long used;
+
+    public MemoryBudget(long limit) {
+        this.limit = limit;
+    }
+
+    /** The size of the largest request, reply or frame. While a buffer grows, it exists twice. */
+    public int maxBuffer() {
+        return (int) Math.min(limit / 2, MAX_BUFFER);
+    }
+
+    void add(BoundedConnection connection) {
+        connections.add(connection);
+    }
+
+    void remove(BoundedConnection connection) {
+        if (connections.remove(connection)) {
+            used -= connection.memory();
+        }
+    }
+
+    void changed(long bytes) {
+        used += bytes;
+        while (used > limit) {
+            BoundedConnection largest =
+                    Collections.max(connections, Comparator.comparingLong(BoundedConnection::memory));
+            remove(largest);
+            largest.abort("it uses " + largest.memory() + " bytes of memory (expected: at most " + limit
+                    + " for all connections)");
+        }
+    }
+}

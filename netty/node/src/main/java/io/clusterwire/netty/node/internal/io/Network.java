@@ -1,0 +1,146 @@
+package io.clusterwire.netty.node.internal.io;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLParameters;
+import org.jspecify.annotations.Nullable;
+
+/** The event loop of a node, and all its channels. */
+@SuppressWarnings("FutureReturnValueIgnored") // A connection that fails is closed.
+public final class Network {
+    private final EventLoop loop;
+    private final boolean ownsLoop;
+    private final InetAddress host;
+    private final Class<? extends SocketChannel> socketChannel;
+    private final @Nullable SslContext outgoingTls;
+    private final Set<Channel> channels = ConcurrentHashMap.newKeySet();
+    /** The connections with other nodes. */
+    private final Set<Channel> peers = new HashSet<>();
+
+    private boolean isIsolated;
+    private boolean isClosed;
+
+    public Network(Setup setup) {
+        ownsLoop = setup.group() == null;
+        loop = Objects.requireNonNullElseGet(setup.group(), Network::newGroup).next();
+        if (loop.inEventLoop()) {
+            throw new IllegalStateException("a node cannot be created on its own event loop: use another thread");
+        }
+        host = setup.host();
+        socketChannel = setup.socketChannel();
+        outgoingTls = setup.tls().outgoing();
+    }
+
+    @SuppressWarnings("deprecation") // The only group that Netty 4.1 and 4.2 have in common.
+    private static EventLoopGroup newGroup() {
+        return new NioEventLoopGroup(1, new DefaultThreadFactory("clusterwire-node"));
+    }
+
+    public EventLoop loop() {
+        return loop;
+    }
+
+    /** Closes a channel when the node ends. */
+    void add(Channel channel) {
+        track(channels, channel, isClosed);
+    }
+
+    /** Closes a connection when the node is isolated, which may be now. */
+    public void addPeer(Channel channel) {
+        track(peers, channel, isIsolated);
+    }
+
+    private static void track(Set<Channel> set, Channel channel, boolean isRefused) {
+        if (isRefused) {
+            abort(channel);
+        } else if (set.add(channel)) {
+            channel.closeFuture().addListener(done -> set.remove(channel));
+        }
+    }
+
+    public void isolate(boolean isolated) {
+        isIsolated = isolated;
+        if (isolated) {
+            List.copyOf(peers).forEach(Network::abort);
+        }
+    }
+
+    public ChannelFuture connect(InetSocketAddress remote, ChannelHandler handler) {
+        Bootstrap bootstrap = new Bootstrap()
+                .group(loop)
+                .channel(socketChannel)
+                .option(ChannelOption.TCP_NODELAY, true)
+                .option(ChannelOption.SO_KEEPALIVE, true)
+                .handler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        if (outgoingTls != null) {
+                            channel.pipeline().addLast(withoutNameCheck(outgoingTls.newHandler(channel.alloc())));
+                        }
+                        channel.pipeline().addLast(handler);
+                        add(channel);
+                        addPeer(channel);
+                    }
+                });
+        if (!host.isAnyLocalAddress()) {
+            bootstrap.localAddress(host, 0); // Peers take the source of a connection for the address of the node.
+        }
+        return bootstrap.connect(remote);
+    }
+
+    /** Nodes know each other by IP address, and trust the authority of the cluster. Netty 4.2 checks names by default. */
+    private static SslHandler withoutNameCheck(SslHandler tls) {
+        SSLParameters parameters = tls.engine().getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("");
+        tls.engine().setSSLParameters(parameters);
+        return tls;
+    }
+
+    /** Closes a channel at once. Its TLS handler would wait for a peer that does not read. */
+    public static void abort(Channel channel) {
+        ChannelHandlerContext tls = channel.pipeline().context(SslHandler.class);
+        if (tls == null) {
+            channel.close();
+        } else {
+            tls.close();
+        }
+    }
+
+    void closeChannels() {
+        isClosed = true;
+        List.copyOf(channels).forEach(Network::abort);
+    }
+
+    /** Ends the loop if it belongs to the node, and runs a task when the ports are free. */
+    void end(Runnable then) {
+        if (ownsLoop) {
+            loop.parent().shutdownGracefully(0, 0, TimeUnit.SECONDS);
+        }
+        if (loop.isShuttingDown()) {
+            loop.terminationFuture().addListener(done -> then.run());
+        } else {
+            // NIO frees the port of a closed channel at its next selection.
+            loop.schedule(() -> {}, 1, TimeUnit.MILLISECONDS).addListener(done -> then.run());
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package io.clusterwire.netty.node.internal.io;
+
+import io.netty.util.NetUtil;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The log of a node. Each line starts with its address. */
+public final class NodeLog {
+    private final Logger logger;
+    private volatile String prefix = "";
+    private long quietUntil = System.nanoTime();
+
+    public NodeLog(Logger logger) {
+        this.logger = logger;
+    }
+
+    public void name(InetSocketAddress address) {
+        prefix = "node " + text(address) + ": ";
+    }
+
+    public void line(Level level, String line) {
+        logger.log(level, prefix + line);
+    }
+
+    /** Warns of something that peers repeat ten times a second: at most every ten seconds, and otherwise at the level DEBUG. */
+    public void rarely(String line) {
+        boolean isDue = System.nanoTime() - quietUntil >= 0;
+        if (isDue) {
+            quietUntil = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
+        }
+        line(isDue ? Level.WARNING : Level.DEBUG, line);
+    }
+
+    public void error(String line, Throwable cause) {
+        logger.log(Level.ERROR, prefix + line, cause);
+    }
+
+    /** Replaces line ends by blanks. */
+    public static String oneLine(String text) {
+        return text.replace('\r', ' ').replace('\n', ' ');
+    }
+
+    /** Returns {@code ip:port}. */
+    public static String text(@Nullable SocketAddress address) {
+        return address instanceof InetSocketAddress ip
+                ? NetUtil.toSocketAddressString(NetUtil.toAddressString(ip.getAddress()), ip.getPort())
+                : "?:0";
+    }
+}

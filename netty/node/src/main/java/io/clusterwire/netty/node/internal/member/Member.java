@@ -1,0 +1,294 @@
+package io.clusterwire.netty.node.internal.member;
+
+import io.clusterwire.netty.node.internal.io.Lifetime;
+import io.clusterwire.netty.node.internal.io.Network;
+import io.clusterwire.netty.node.internal.io.NodeFolder;
+import io.clusterwire.netty.node.internal.io.NodeLog;
+import io.clusterwire.node.ClusterHandler;
+import io.clusterwire.node.NodeCore;
+import io.clusterwire.node.NodeCore.Event;
+import io.clusterwire.node.NodeOptions;
+import io.clusterwire.node.NodeState;
+import io.clusterwire.node.RequestRouter;
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.slot.NodeId;
+import io.clusterwire.slot.SlotHash;
+import io.clusterwire.slot.SlotSet;
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.Future;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.System.Logger.Level;
+import java.security.SecureRandom;
+import java.util.BitSet;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Drives the {@link NodeCore}: reports the time and the state of the store to it, and executes its events. On the event loop only. */
+public final class Member {
+    private static final long MAX_SLEEP = 100;
+    /** A primary refuses clients in its first two seconds, because it may have been replaced. A new cluster need not wait. */
+    private static final long START_DELAY = 2000;
+
+    private final NodeCore core;
+    private final Data store;
+    private final BusPort bus;
+    private final Pauses pauses;
+    private final NodeFolder folder;
+    private final EventLoop loop;
+    private final Lifetime lifetime;
+    private final Subscribers subscriptions;
+    private final NodeLog log;
+    private final boolean isNewCluster;
+    /** The slots whose number of keys may have changed since the core was told. */
+    private final BitSet written = new BitSet();
+
+    private @Nullable Future<?> timer;
+    private long timerDeadline;
+    /** True while events are executed, and before the start. Inputs are then taken, and their events follow. */
+    private boolean isBusy = true;
+
+    private boolean hasCopy;
+    private boolean wasServing;
+    /** The role as the store was last told it. */
+    private String role = "";
+
+    public Member(
+            NodeOptions options,
+            @Nullable ClusterView cluster,
+            boolean isNew,
+            Data store,
+            NodeFolder folder,
+            Network network,
+            Lifetime lifetime,
+            Subscribers subscriptions,
+            NodeLog log)
+            throws IOException {
+        this.store = store;
+        this.folder = folder;
+        this.lifetime = lifetime;
+        this.subscriptions = subscriptions;
+        this.log = log;
+        loop = network.loop();
+        long seed = new SecureRandom().nextLong();
+        NodeCore saved = folder.restore(view -> NodeCore.restore(options, view, seed, now()));
+        isNewCluster = saved == null && cluster != null && isNew;
+        if (saved != null) {
+            core = saved;
+        } else if (cluster != null) {
+            core = NodeCore.restore(options, cluster, seed, now() - (isNewCluster ? START_DELAY : 0));
+        } else {
+            core = NodeCore.create(options, seed, now());
+        }
+        pauses = new Pauses(lifetime::later);
+        bus = new BusPort(core, this::input, network, log);
+    }
+
+    public static long now() {
+        return System.currentTimeMillis();
+    }
+
+    /** Starts after the store has loaded its data. */
+    public void start() {
+        lifetime.onEnd(save -> cancelTimer());
+        written.set(0, SlotHash.SLOT_COUNT);
+        reportKeys();
+        core.loaded(now() - (isNewCluster ? START_DELAY : 0));
+        core.commands().saveConfig(now()); // A folder that cannot be written fails the start.
+        follow();
+        core.advance(now());
+        isBusy = false;
+        executeEvents();
+    }
+
+    /** Takes a connection to the bus port. */
+    public void accept(Channel channel) {
+        bus.accept(channel);
+    }
+
+    public NodeState state() {
+        return core.state();
+    }
+
+    public Pauses pauses() {
+        return pauses;
+    }
+
+    public RequestRouter newRouter() {
+        return new RequestRouter(core, store);
+    }
+
+    /** The handler changes the core, so it is to be used inside {@link #call}. */
+    public ClusterHandler newClusterHandler() {
+        return new ClusterHandler(core, store);
+    }
+
+    public void publish(int type, byte[] channel, byte[] content) {
+        input(() -> core.publish(type, channel, content));
+    }
+
+    public boolean isPrimary() {
+        return core.state().primary() == null;
+    }
+
+    /** Whether this replica may serve reads. */
+    public boolean hasCopy() {
+        return hasCopy;
+    }
+
+    /** A command may have added the first key of a slot, or removed the last one. */
+    public void written(int slot) {
+        written.set(slot);
+    }
+
+    /** Gives the core an input; an exception ends the node. */
+    private void input(Runnable input) {
+        lifetime.guarded(() -> call(used -> {
+            input.run();
+            return true;
+        }));
+    }
+
+    public <T extends @Nullable Object> T call(Function<NodeCore, T> use) {
+        if (isBusy) {
+            return use.apply(core);
+        }
+        isBusy = true;
+        try {
+            reportKeys();
+            reportProgress();
+            return use.apply(core);
+        } finally {
+            isBusy = false;
+            lifetime.guarded(this::executeEvents);
+        }
+    }
+
+    private void reportKeys() {
+        for (int slot = written.nextSetBit(0); slot >= 0; slot = written.nextSetBit(slot + 1)) {
+            core.filled(slot, store.count(slot) > 0);
+        }
+        written.clear();
+    }
+
+    private void reportProgress() {
+        Data.Progress progress = store.replicates() ? store.progress() : null;
+        hasCopy = progress != null;
+        if (progress != null) {
+            core.replicated(isPrimary() ? null : progress.source(), progress.offset(), progress.dataTime(), now());
+        } else if (!isPrimary()) {
+            core.copyUnusable(now());
+        }
+    }
+
+    private void executeEvents() {
+        isBusy = true;
+        for (Event event = core.next(); event != Event.NONE && lifetime.isRunning(); event = core.next()) {
+            switch (event) {
+                case SAVE -> save();
+                case SEND -> bus.send();
+                case OPEN -> bus.open();
+                case CLOSE -> bus.close();
+                case REPLICATE -> follow();
+                case CHANGED -> changed();
+                case DROP -> drop(core.slots());
+                case MESSAGE ->
+                    subscriptions.deliver(
+                            core.message().type(),
+                            core.message().channel(),
+                            core.message().content());
+                case PAUSE -> {
+                    pauses.failOver(core.pausedUntil());
+                    reportProgress();
+                }
+                default -> {}
+            }
+        }
+        for (String notice = core.nextNotice(); notice != null; notice = core.nextNotice()) {
+            log.line(Level.INFO, notice);
+        }
+        isBusy = false;
+        schedule();
+    }
+
+    private void schedule() {
+        long now = now();
+        long deadline = Math.min(core.deadline(), now + MAX_SLEEP);
+        if (lifetime.isRunning() && (timer == null || deadline < timerDeadline)) {
+            cancelTimer();
+            timerDeadline = deadline;
+            timer = loop.schedule(() -> input(this::advance), Math.max(0, deadline - now), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void cancelTimer() {
+        if (timer != null) {
+            timer.cancel(false);
+        }
+    }
+
+    private void advance() {
+        timer = null;
+        core.advance(now());
+    }
+
+    private void save() {
+        try {
+            folder.save(core);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        core.saved(now());
+        dropForeignChannels();
+    }
+
+    private void follow() {
+        NodeId id = core.state().primary();
+        ClusterNode primary = id == null ? null : core.state().view().node(id).orElseThrow();
+        String current =
+                primary == null ? "a primary" : "a replica of " + id + " at " + primary.host() + ":" + primary.port();
+        if (current.equals(role)) {
+            return;
+        }
+        role = current;
+        log.line(Level.INFO, "is " + role);
+        written.set(0, SlotHash.SLOT_COUNT); // Replication adds keys without requests.
+        if (store.replicates()) {
+            store.follow(primary);
+        } else if (primary != null) {
+            log.line(
+                    Level.WARNING,
+                    "has no slots and its store does not replicate: it serves no keys and starts no election");
+        }
+        reportProgress();
+    }
+
+    private void changed() {
+        follow();
+        if (wasServing != core.state().isServing()) {
+            wasServing = !wasServing;
+            log.line(Level.INFO, "cluster state: " + (wasServing ? "ok" : "fail"));
+        }
+        dropForeignChannels();
+    }
+
+    /** Each change of a slot's owner is saved; only those of the node's own slots are reported as a change. */
+    private void dropForeignChannels() {
+        NodeState state = core.state();
+        NodeId shard = Objects.requireNonNullElse(state.primary(), state.id());
+        subscriptions.dropShardChannels(
+                slot -> !Objects.equals(shard, state.owner(slot)) && state.importingFrom(slot) == null);
+    }
+
+    private void drop(SlotSet slots) {
+        log.line(Level.INFO, "deletes the keys of slots that it does not own: " + slots);
+        for (int slot = slots.nextSet(0); slot < SlotHash.SLOT_COUNT; slot = slots.nextSet(slot + 1)) {
+            store.drop(slot);
+            written.set(slot);
+        }
+    }
+}
