@@ -35,6 +35,11 @@ public final class RespRequestReader extends LineReader {
     private static final int FEW = 32;
     private static final int MANY = 1 << 16;
 
+    // Four letters, the first in the lowest bits.
+    private static final int POST = 'p' | 'o' << 8 | 's' << 16 | 't' << 24;
+    private static final int HOST = 'h' | 'o' << 8 | 's' << 16 | 't' << 24;
+    private static final int LOWER_CASE = 0x20202020;
+
     private final RespLimits limits;
     private final InlineWords words = new InlineWords();
     private boolean authenticated = true;
@@ -160,6 +165,23 @@ public final class RespRequestReader extends LineReader {
             source.getBytes(argumentIndex(i), copies[i]);
         }
         return copies;
+    }
+
+    /**
+     * {@return whether the last request is a line of HTTP: its name is {@code POST} or {@code Host:}, in any case} A web page can make a browser send
+     * HTTP to any port, with commands in the body. Servers therefore close the connection at once, without a reply and before they check
+     * authentication. Your server or proxy should do the same. Allocates nothing.
+     *
+     * @param in the buffer that was given to {@link #next}
+     */
+    public boolean isHttp(ByteBuf in) {
+        int length = count == 0 ? 0 : argumentLength(0);
+        if (length != 4 && length != 5) {
+            return false;
+        }
+        ByteBuf source = arguments(in);
+        int letters = source.getIntLE(argumentIndex(0)) | LOWER_CASE;
+        return length == 4 ? letters == POST : letters == HOST && source.getByte(argumentIndex(0) + 4) == ':';
     }
 
     private int multibulk(ByteBuf in, int start, int end) {

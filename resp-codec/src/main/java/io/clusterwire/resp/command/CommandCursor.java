@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A command with its arguments, read in place: what kind of command it is, and which arguments are keys. Finds the same
  * keys as a server does for {@code COMMAND GETKEYS}.
  *
- * <p>What it returns is valid until the next call of {@code read}, the next request of the reader, or a change of the
+ * <p>What it returns is valid until the next call of {@code read} or {@code wrap}, the next request of the reader, or a change of the
  * buffer. Nothing is retained. Reading a request allocates nothing, unless it has more keys than any before. Not
  * thread-safe.
  */
@@ -30,6 +30,9 @@ public final class CommandCursor {
 
     private RespRequestReader request = new RespRequestReader();
     private ByteBuf buffer = Unpooled.EMPTY_BUFFER;
+    /** The arguments after {@link #wrap}, until somebody needs them in a buffer. */
+    private byte @Nullable [][] arrays;
+
     private @Nullable CommandInfo info;
     private int[] keys = new int[16];
     private int keyCount = UNKNOWN_KEYS;
@@ -54,6 +57,11 @@ public final class CommandCursor {
     public CommandCursor read(RespRequestReader reader, ByteBuf in) {
         request = reader;
         buffer = reader.arguments(in);
+        arrays = null;
+        return examine();
+    }
+
+    private CommandCursor examine() {
         info = argumentCount() == 0 ? null : find();
         keyCount = 0;
         keyCount = info == null ? UNKNOWN_KEYS : findKeys(info);
@@ -68,11 +76,39 @@ public final class CommandCursor {
      * @throws IllegalArgumentException if there is no name
      */
     public CommandCursor read(byte[]... arguments) {
-        ByteBuf copy = Unpooled.buffer();
-        new RespWriter().wrap(copy).command(arguments);
-        RespRequestReader reader = new RespRequestReader();
-        reader.next(copy);
-        return read(reader, copy);
+        wrap(arguments).copyToBuffer();
+        return this;
+    }
+
+    /**
+     * Reads a command from its arguments, without copying them or allocating. Only {@link #buffer()} and {@link #index} make a copy; use
+     * {@link #keyArgument} as an index into the arguments instead.
+     *
+     * @param arguments the name of the command and its arguments; they must not change while the cursor is on this command
+     * @return this cursor
+     * @throws IllegalArgumentException if there is no name
+     */
+    public CommandCursor wrap(byte[][] arguments) {
+        if (arguments.length == 0) {
+            throw new IllegalArgumentException("arguments: 0 (expected: 1 or more, the name included)");
+        }
+        arrays = arguments;
+        return examine();
+    }
+
+    private void copyToBuffer() {
+        if (arrays != null) {
+            buffer = Unpooled.buffer();
+            new RespWriter().wrap(buffer).command(arrays);
+            request = new RespRequestReader();
+            request.next(buffer);
+            arrays = null;
+        }
+    }
+
+    private byte byteAt(int argument, int i) {
+        byte[][] wrapped = arrays;
+        return wrapped == null ? buffer.getByte(request.argumentIndex(argument) + i) : wrapped[argument][i];
     }
 
     private @Nullable CommandInfo find() {
@@ -96,9 +132,8 @@ public final class CommandCursor {
         if (length > name.length - at) {
             return -1;
         }
-        int index = index(argument);
         for (int i = 0; i < length; i++) {
-            byte b = buffer.getByte(index + i);
+            byte b = byteAt(argument, i);
             if (b == '|') {
                 return -1; // Only the table joins names with it.
             }
@@ -215,11 +250,12 @@ public final class CommandCursor {
 
     /** {@return the number of arguments, the name of the command included} */
     public int argumentCount() {
-        return request.argumentCount();
+        return arrays == null ? request.argumentCount() : arrays.length;
     }
 
     /** {@return the buffer that contains the arguments} */
     public ByteBuf buffer() {
+        copyToBuffer();
         return buffer;
     }
 
@@ -229,6 +265,7 @@ public final class CommandCursor {
      * @param argument 0 for the name of the command
      */
     public int index(int argument) {
+        copyToBuffer();
         return request.argumentIndex(argument);
     }
 
@@ -238,7 +275,7 @@ public final class CommandCursor {
      * @param argument 0 for the name of the command
      */
     public int length(int argument) {
-        return request.argumentLength(argument);
+        return arrays == null ? request.argumentLength(argument) : arrays[argument].length;
     }
 
     /**
@@ -251,9 +288,8 @@ public final class CommandCursor {
         if (length(argument) != word.length()) {
             return false;
         }
-        int index = index(argument);
         for (int i = 0; i < word.length(); i++) {
-            if (lower(buffer.getByte(index + i)) != word.charAt(i)) {
+            if (lower(byteAt(argument, i)) != word.charAt(i)) {
                 return false;
             }
         }
@@ -266,13 +302,12 @@ public final class CommandCursor {
      */
     int number(int argument) {
         int length = length(argument);
-        int index = index(argument);
-        if (length == 0 || length > 10 || (length > 1 && buffer.getByte(index) == '0')) {
+        if (length == 0 || length > 10 || (length > 1 && byteAt(argument, 0) == '0')) {
             return -1;
         }
         long number = 0;
         for (int i = 0; i < length; i++) {
-            int digit = buffer.getByte(index + i) - '0';
+            int digit = byteAt(argument, i) - '0';
             if (digit < 0 || digit > 9) {
                 return -1;
             }

@@ -49,6 +49,10 @@ class CommandCursorAllocationTest {
             })
     void inAnyCommand(String line) {
         measure(Unpooled.copiedBuffer(line + "\r\n", UTF_8));
+        byte[][] words = CommandCursorTest.words(line);
+        CommandCursor command = new CommandCursor(CommandTable.builtIn());
+        assertThat(Allocation.bytesPerCall(() -> keys += command.wrap(words).keyCount()))
+                .isZero();
     }
 
     @ParameterizedTest

@@ -51,6 +51,7 @@ class CommandCursorTest {
     @MethodSource("serverReplies")
     void findsTheKeysThatAServerFinds(String line, String reply) {
         String keys = keys(command.read(words(line)));
+        assertThat(keys(command.wrap(words(line)))).isEqualTo(keys);
         if (line.equals("SINTERCARD 02 a b") || reply.equals("-ERR Invalid arguments specified for command")) {
             // The server refuses the command itself in both cases.
             assertThat(keys).isEqualTo("-1");

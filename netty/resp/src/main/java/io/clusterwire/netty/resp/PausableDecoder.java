@@ -1,17 +1,22 @@
 package io.clusterwire.netty.resp;
 
+import io.netty.channel.Channel;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Collects bytes and passes on one message at a time. Netty's {@code ByteToMessageDecoder} cannot stop between two messages of one read, continues after
  * an exception, and copies a long message once for every 4 MiB.
+ *
+ * <p>The option {@code autoRead} belongs to the application. A full decoder turns it off only until the current read is complete, which makes the channel
+ * stop reading, and then holds back the calls of {@code read} that would start it again.
  */
-abstract class PausableDecoder extends ChannelInboundHandlerAdapter {
+abstract class PausableDecoder extends ChannelDuplexHandler {
     /** A paused decoder reads this many bytes, because only a channel that reads notices that its peer has closed. */
     private static final int READ_AHEAD = 64 << 10;
 
@@ -24,15 +29,24 @@ abstract class PausableDecoder extends ChannelInboundHandlerAdapter {
 
     private boolean paused;
     private boolean decoding;
-    /** After a failure, the end of the connection or the removal of the handler. */
+    /** After a failure, a request to close, the end of the connection or the removal of the handler. */
     private boolean ended;
 
-    private boolean disabledAutoRead;
+    /** Whether {@code autoRead} has to be turned on again when the current read is complete. */
+    private boolean interruptedRead;
+    /** Whether the application has called {@code read} with {@code autoRead} off, and has not got a message since. */
+    private boolean demand;
+
     private boolean firedSinceRead;
     private boolean inputShutdownPending;
 
-    /** Returns the next message, or null if more bytes are needed. */
-    abstract @Nullable Object decode(ByteBuf in);
+    /** Returns the next message, or null if more bytes are needed or the channel is being closed. */
+    abstract @Nullable Object decode(ChannelHandlerContext context, ByteBuf in);
+
+    /** Passes on what has been decoded and not yet returned, when the decoder is removed. Returns whether there was anything. */
+    boolean drain(ChannelHandlerContext context) {
+        return false;
+    }
 
     /**
      * Passes on no more messages until {@link #resume()}, also none that have already arrived. The channel stops reading when 64 KiB are waiting.
@@ -42,7 +56,10 @@ abstract class PausableDecoder extends ChannelInboundHandlerAdapter {
         paused = true;
     }
 
-    /** Continues after {@link #pause()}. Waiting messages are passed on after this method has returned, followed by {@code channelReadComplete}. */
+    /**
+     * Continues after {@link #pause()}. Waiting messages are passed on after this method has returned, followed by {@code channelReadComplete}. The
+     * option {@code autoRead} keeps the value that the application gave it.
+     */
     public void resume() {
         ChannelHandlerContext context = attached;
         boolean wasPaused = paused;
@@ -51,9 +68,23 @@ abstract class PausableDecoder extends ChannelInboundHandlerAdapter {
             context.executor().execute(() -> {
                 if (!ended) {
                     decodeAll(context);
-                    channelReadComplete(context);
+                    firedSinceRead = false;
+                    context.fireChannelReadComplete();
+                    continueReading(context);
                 }
             });
+        }
+    }
+
+    /**
+     * Passes on no more messages, for good. Waiting and later bytes are discarded. Closing the channel has the same effect; call this method if the
+     * channel is closed later, such as when the reply to QUIT has been written.
+     */
+    public void discardInput() {
+        boolean wasFull = isFull();
+        end();
+        if (wasFull && attached != null) {
+            continueReading(attached);
         }
     }
 
@@ -77,6 +108,10 @@ abstract class PausableDecoder extends ChannelInboundHandlerAdapter {
         } else {
             append(context, in);
             decodeAll(context);
+            if (isFull() && context.channel().config().isAutoRead()) {
+                interruptedRead = true;
+                context.channel().config().setAutoRead(false);
+            }
         }
     }
 
@@ -114,12 +149,13 @@ abstract class PausableDecoder extends ChannelInboundHandlerAdapter {
         }
         decoding = true;
         try {
-            while (!paused && !ended) {
-                Object message = decode(buffer);
+            while (!paused && !ended && attached != null) {
+                Object message = decode(context, buffer);
                 if (message == null) {
                     break;
                 }
                 firedSinceRead = true;
+                demand = false;
                 context.fireChannelRead(message);
             }
             if (!buffer.isReadable()) {
@@ -132,19 +168,51 @@ abstract class PausableDecoder extends ChannelInboundHandlerAdapter {
         } finally {
             decoding = false;
         }
-        updateAutoRead(context);
+        if (attached == null) {
+            handOver(context);
+        }
         if (inputShutdownPending && (!paused || ended)) {
             inputShutdownPending = false;
             context.fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
         }
     }
 
-    private void updateAutoRead(ChannelHandlerContext context) {
-        boolean full = paused && buffer.readableBytes() >= READ_AHEAD;
-        if (full ? context.channel().config().isAutoRead() : disabledAutoRead) {
-            disabledAutoRead = full;
-            context.channel().config().setAutoRead(!full);
+    final boolean isEnded() {
+        return ended;
+    }
+
+    private boolean isFull() {
+        return paused && buffer.readableBytes() >= READ_AHEAD;
+    }
+
+    /** Repeats a call of {@code read} that may have been held back. */
+    private void continueReading(ChannelHandlerContext context) {
+        Channel channel = context.channel();
+        if (!isFull() && channel.isActive() && (demand || channel.config().isAutoRead())) {
+            context.read();
         }
+    }
+
+    private void restoreAutoRead(ChannelHandlerContext context) {
+        if (interruptedRead) {
+            interruptedRead = false;
+            context.channel().config().setAutoRead(true);
+        }
+    }
+
+    @Override
+    public void read(ChannelHandlerContext context) {
+        demand |= !context.channel().config().isAutoRead();
+        if (!isFull()) {
+            context.read();
+        }
+    }
+
+    @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // It is the promise of the caller.
+    public void close(ChannelHandlerContext context, ChannelPromise promise) {
+        end();
+        context.close(promise);
     }
 
     private void fail(ChannelHandlerContext context, Throwable cause) {
@@ -159,6 +227,7 @@ abstract class PausableDecoder extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
+        restoreAutoRead(context);
         // A handler that reads on demand has asked for a message, not for a part of one.
         boolean needsMore = !firedSinceRead && !paused && !ended;
         firedSinceRead = false;
@@ -187,14 +256,28 @@ abstract class PausableDecoder extends ChannelInboundHandlerAdapter {
 
     @Override
     public void handlerRemoved(ChannelHandlerContext context) {
+        attached = null;
+        // Otherwise the message that is being handled passes the whole pipeline first.
+        if (!decoding) {
+            decodeAll(context);
+        }
+    }
+
+    /** Passes on everything that a removed decoder holds. */
+    private void handOver(ChannelHandlerContext context) {
+        boolean fired = !ended && drain(context);
         ByteBuf rest = buffer.retain();
         end();
-        attached = null;
         if (rest.isReadable()) {
-            context.fireChannelRead(rest).fireChannelReadComplete();
+            fired = true;
+            context.fireChannelRead(rest);
         } else {
             rest.release();
         }
-        updateAutoRead(context);
+        if (fired) {
+            context.fireChannelReadComplete();
+        }
+        restoreAutoRead(context);
+        continueReading(context);
     }
 }

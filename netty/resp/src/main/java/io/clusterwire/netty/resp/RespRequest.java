@@ -1,5 +1,8 @@
 package io.clusterwire.netty.resp;
 
+import java.util.List;
+import io.clusterwire.resp.command.CommandTable;
+import io.clusterwire.resp.command.CommandCursor;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.resp.RespText;
@@ -89,6 +92,22 @@ public final class RespRequest {
     /** {@return all arguments, the name first, not copied} */
     public byte[][] arguments() {
         return arguments;
+    }
+
+    /**
+     * {@return the keys of the command, not copied; null if they cannot be found} That is the case if the table does not know the command, or if the
+     * arguments do not fit it. {@link CommandCursor#wrap} tells these cases apart, and allocates nothing.
+     *
+     * @param commands the commands to know, usually {@link CommandTable#builtIn()}
+     */
+    public @Nullable List<byte[]> keys(CommandTable commands) {
+        CommandCursor command = new CommandCursor(commands).wrap(arguments);
+        if (command.keyCount() < 0) {
+            return null;
+        }
+        byte[][] keys = new byte[command.keyCount()][];
+        Arrays.setAll(keys, i -> arguments[command.keyArgument(i)]);
+        return List.of(keys);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.clusterwire.netty.resp;
 
+import java.lang.System.Logger.Level;
+import io.netty.channel.ChannelHandlerContext;
 import io.clusterwire.resp.RespException;
 import io.clusterwire.resp.RespLimits;
 import io.clusterwire.resp.RespRequestReader;
@@ -12,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Input that is malformed or above a limit causes one {@code exceptionCaught} with a {@link RespException}, after all earlier requests. Later bytes
  * are discarded: send {@link RespException#serverText()} and close the channel. If the decoder is removed, it passes on the bytes that it has not decoded.
+ *
+ * <p>No request is passed on once the channel is closed or the application has called {@code close}. As servers do, the decoder closes the channel
+ * without a reply if the peer {@linkplain RespRequestReader#isHttp sends HTTP}.
  *
  * <p>Not thread-safe: once it is in a pipeline, call it on the event loop of the channel.
  */
@@ -62,7 +67,12 @@ public final class RespRequestDecoder extends PausableDecoder {
 
     @Override
     @Nullable
-    RespRequest decode(ByteBuf in) {
+    @SuppressWarnings("FutureReturnValueIgnored") // Nothing can be done if closing fails.
+    RespRequest decode(ChannelHandlerContext context, ByteBuf in) {
+        if (!context.channel().isOpen()) {
+            discardInput(); // A handler nearer to the socket has closed the channel.
+            return null;
+        }
         int words = RespRequestReader.NO_REQUEST;
         while (words == RespRequestReader.NO_REQUEST) {
             long start = reader.offset();
@@ -74,6 +84,13 @@ public final class RespRequestDecoder extends PausableDecoder {
                         start,
                         "request exceeds limit maxRequestBytes (expected: at most " + maxRequestBytes + " bytes)");
             }
+        }
+        if (words > 0 && reader.isHttp(in)) {
+            System.getLogger(RespRequestDecoder.class.getPackageName())
+                    .log(Level.DEBUG, "closing {0}: the peer sends HTTP", context.channel());
+            context.channel().close();
+            discardInput();
+            return null;
         }
         return words == RespRequestReader.NEED_MORE ? null : RespRequest.of(reader.copyArguments(in));
     }

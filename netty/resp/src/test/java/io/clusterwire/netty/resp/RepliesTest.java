@@ -1,5 +1,7 @@
 package io.clusterwire.netty.resp;
 
+import java.util.List;
+import java.util.ArrayList;
 import static io.clusterwire.netty.resp.RespRequestDecoderTest.assertError;
 import static io.clusterwire.resp.RespValue.parse;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -34,6 +36,52 @@ class RepliesTest {
             pipeline.onMessage = message -> decoder.protocol(2);
             pipeline.receive("#t\r\n#t\r\n");
             assertError(pipeline.seen.get(1), Kind.TYPE, 4);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "*2\r\n:1\r\n", "|1\r\n+k\r\n+v\r\n$3\r\na", "?\r\n", "*2\r\n:1\r\n?\r\n"})
+    void shouldLoseNothingWhenRemovedWhileAPushIsHandled(String rest) {
+        for (String reply : new String[] {"", ":1\r\n"}) {
+            RespReplyDecoder decoder = new RespReplyDecoder();
+            try (Pipeline pipeline = new Pipeline(decoder)) {
+                pipeline.onMessage = message -> pipeline.channel.pipeline().remove(decoder);
+                pipeline.onMessage = pipeline.onMessage.andThen(message -> pipeline.onMessage = later -> {});
+                pipeline.receive(">1\r\n+a\r\n>1\r\n+b\r\n" + reply + rest);
+                List<Object> expected = new ArrayList<>(List.of(parse(">[+\"a\"]"), parse(">[+\"b\"]"), parse(":1"), rest));
+                expected.removeIf(item -> item.equals("") || (reply.isEmpty() && item.equals(parse(":1"))));
+                assertThat(pipeline.seen).isEqualTo(expected);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 300_000})
+    void shouldPassOnAnIncompleteReplyWhenRemovedOrReportItsLoss(int elements) {
+        RespReplyDecoder decoder = new RespReplyDecoder();
+        try (Pipeline pipeline = new Pipeline(decoder)) {
+            String part = "*" + (elements + 1) + "\r\n" + ":1\r\n".repeat(elements) + ":";
+            pipeline.receive(part + "2\r\n" + part, elements);
+            assertThat(decoder.bufferedBytes()).isEqualTo(1);
+            pipeline.channel.pipeline().remove(decoder);
+            assertThat(pipeline.seen).hasSize(2);
+            assertThat(((RespAggregate) pipeline.seen.get(0)).size()).isEqualTo(elements + 1);
+            if (elements == 3) {
+                assertThat(pipeline.seen.get(1)).isEqualTo(part);
+            } else {
+                assertThat(pipeline.seen.get(1)).isInstanceOf(IllegalStateException.class);
+            }
+        }
+    }
+
+    @Test
+    void shouldPassOnNothingAfterARequestToClose() {
+        try (Pipeline pipeline = new Pipeline(new RespReplyDecoder())) {
+            pipeline.onMessage = message -> {
+                Object unused = pipeline.channel.pipeline().close();
+            };
+            pipeline.receive(">1\r\n+a\r\n>1\r\n+b\r\n:1\r\n:2\r\n");
+            assertThat(pipeline.seen).hasSize(1);
         }
     }
 

@@ -1,5 +1,8 @@
 package io.clusterwire.netty.resp;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import io.netty.channel.ChannelPromise;
+import io.clusterwire.resp.command.CommandTable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -69,19 +72,118 @@ class RespRequestDecoderTest {
 
     @Test
     void shouldStopWithinAReadAndThenStopReading() {
+        AtomicInteger reads = countReads();
         pipeline.onMessage = message -> decoder.pause();
         pipeline.receive("PING\r\nPING\r\n");
         assertThat(decoder.bufferedBytes()).isEqualTo(6);
-        assertThat(pipeline.channel.config().isAutoRead()).isTrue();
+        assertThat(reads).hasValue(1);
         pipeline.receive("PING\r\n".repeat(11_000));
         assertThat(pipeline.seen).hasSize(1);
-        assertThat(pipeline.channel.config().isAutoRead()).isFalse();
+        assertThat(reads).hasValue(1);
 
         pipeline.onMessage = message -> {};
         decoder.resume();
         pipeline.channel.runPendingTasks();
         assertThat(pipeline.seen).hasSize(11_002);
+        assertThat(reads).hasValue(2);
         assertThat(pipeline.channel.config().isAutoRead()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"before", "while full", "in a handler"})
+    void shouldLeaveAutoReadOffIfTheApplicationTurnsItOff(String when) {
+        AtomicInteger reads = countReads();
+        pipeline.channel.config().setAutoRead(!when.equals("before"));
+        decoder.pause();
+        pipeline.receive("PING\r\n".repeat(11_000));
+        if (when.equals("while full")) {
+            pipeline.channel.config().setAutoRead(false);
+        }
+        pipeline.onMessage = message -> pipeline.channel.config().setAutoRead(false);
+        decoder.resume();
+        pipeline.channel.runPendingTasks();
+        assertThat(pipeline.seen).hasSize(11_000);
+        assertThat(pipeline.channel.config().isAutoRead()).isFalse();
+        assertThat(reads).hasValue(0);
+    }
+
+    @Test
+    void shouldReadAfterAPauseOnlyIfTheApplicationIsWaitingForARequest() {
+        AtomicInteger reads = countReads();
+        pipeline.channel.config().setAutoRead(false);
+        for (int expected : new int[] {0, 2}) {
+            decoder.pause();
+            pipeline.receive("P");
+            decoder.resume();
+            pipeline.channel.runPendingTasks();
+            assertThat(reads).hasValue(expected);
+            pipeline.channel.read();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"close", "disconnect", "close nearer to the socket", "close that takes time", "discard"})
+    void shouldPassOnNothingAfterARequestToClose(String how) {
+        AtomicBoolean delayed = new AtomicBoolean(how.equals("close that takes time"));
+        pipeline.channel.pipeline().addFirst(new ChannelOutboundHandlerAdapter() {
+            @Override
+            public void close(ChannelHandlerContext context, ChannelPromise promise) throws Exception {
+                if (!delayed.getAndSet(false)) {
+                    super.close(context, promise);
+                }
+            }
+        });
+        pipeline.onMessage = message -> {
+            Object unused =
+                    switch (how) {
+                        case "disconnect" -> pipeline.channel.pipeline().disconnect();
+                        case "close nearer to the socket" ->
+                            pipeline.channel.pipeline().firstContext().close();
+                        case "discard" -> {
+                            decoder.discardInput();
+                            yield decoder;
+                        }
+                        default -> pipeline.channel.pipeline().close();
+                    };
+        };
+        pipeline.receive("QUIT\r\nFLUSHALL\r\n");
+        if (pipeline.channel.isOpen()) {
+            pipeline.receive("FLUSHDB\r\n");
+            pipeline.channel.pipeline().remove(decoder);
+        }
+        assertThat(pipeline.seen).containsExactly(RespRequest.of("QUIT"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"POST / HTTP/1.1", "Host: localhost:6379", "hOsT:", "*1\r\n$4\r\npost", "'post'"})
+    void shouldCloseAConnectionThatSendsHttp(String line) {
+        pipeline.receive("HOST x\r\nposts\r\nhost;\r\nGET post\r\n" + line + "\r\n\r\nFLUSHALL\r\n");
+        assertThat(pipeline.seen).hasSize(4).endsWith(RespRequest.of("GET", "post"));
+        assertThat(pipeline.channel.isOpen()).isFalse();
+    }
+
+    @Test
+    void shouldFindTheKeysOfARequestWithoutCopying() {
+        CommandTable table = CommandTable.builtIn();
+        RespRequest request = RespRequest.of("mset", "a", "1", "b", "2");
+        assertThat(request.keys(table))
+                .satisfiesExactly(
+                        key -> assertThat(key).isSameAs(request.bytes(1)),
+                        key -> assertThat(key).isSameAs(request.bytes(3)));
+        assertThat(PING.keys(table)).isEmpty();
+        assertThat(RespRequest.of("GET").keys(table)).isNull();
+        assertThat(RespRequest.of("unknown", "a").keys(table)).isNull();
+    }
+
+    private AtomicInteger countReads() {
+        AtomicInteger reads = new AtomicInteger();
+        pipeline.channel.pipeline().addFirst(new ChannelOutboundHandlerAdapter() {
+            @Override
+            public void read(ChannelHandlerContext context) {
+                reads.incrementAndGet();
+            }
+        });
+        return reads;
     }
 
     @Test
@@ -96,14 +198,8 @@ class RespRequestDecoderTest {
 
     @Test
     void shouldReadOnDemandUntilARequestIsComplete() {
-        AtomicInteger reads = new AtomicInteger();
+        AtomicInteger reads = countReads();
         pipeline.channel.config().setAutoRead(false);
-        pipeline.channel.pipeline().addFirst(new ChannelOutboundHandlerAdapter() {
-            @Override
-            public void read(ChannelHandlerContext context) {
-                reads.incrementAndGet();
-            }
-        });
         pipeline.receive("PING\r\n", 2);
         decoder.pause();
         pipeline.receive("PI");
