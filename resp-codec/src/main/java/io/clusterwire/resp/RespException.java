@@ -139,7 +139,7 @@ public final class RespException extends RuntimeException {
         BULK("bulk", "invalid length of an argument", "invalid bulk length"),
         /** An argument is not a bulk string. */
         EXPECTED_DOLLAR("expected-$", "invalid argument", "expected '$', got '%'"),
-        /** An inline request has a quote without an end, or one that does not end its word. */
+        /** An inline request has a quote without an end, or a word that {@linkplain RespRequestReader#joinQuotedParts may not continue} after it. */
         QUOTES("quotes", "unbalanced quotes", "unbalanced quotes in request"),
         /** An inline request contains a NUL. */
         INLINE("inline", "NUL in an inline request"),

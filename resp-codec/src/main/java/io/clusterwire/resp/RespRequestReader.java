@@ -23,7 +23,7 @@ import java.util.Arrays;
  * request, after which servers wait forever. {@link RespException#serverText()} is the error that a server sends before it closes the connection.
  *
  * <p>After a {@link RespException}, the reader throws it again until {@link #reset()}. Not thread-safe. Source: {@code networking.c} and {@code sds.c} of
- * Redis 2.8 to 8.0 and Valkey 7.2 to 8.1.
+ * Redis 2.8 to 8.0 and Valkey 7.2 to 8.1, and replies of Valkey 9.1.
  */
 public final class RespRequestReader extends LineReader {
     /** Returned by {@link #next} if the request is incomplete. */
@@ -84,6 +84,18 @@ public final class RespRequestReader extends LineReader {
         return this;
     }
 
+    /**
+     * Sets whether a word of an inline request may continue after a closing quote. By default it may, as in Valkey since 9.0: {@code "a"b} is the word
+     * {@code ab}. Redis and earlier releases of Valkey reject such a request.
+     *
+     * @param join false to reject it with {@link RespException.Kind#QUOTES}
+     * @return this reader
+     */
+    public RespRequestReader joinQuotedParts(boolean join) {
+        words.joinParts(join);
+        return this;
+    }
+
     @Override
     public void reset() {
         super.reset();
@@ -94,7 +106,7 @@ public final class RespRequestReader extends LineReader {
      * Reads the next request.
      *
      * <p>An inline request is split at blanks, tabs and CRs. In double quotes, {@code \n \r \t \b \a} and {@code \xHH} are escapes, and a
-     * backslash before any other byte is removed; in single quotes, only {@code \'} is an escape. A closing quote ends the word.
+     * backslash before any other byte is removed; in single quotes, only {@code \'} is an escape. See also {@link #joinQuotedParts}.
      *
      * @param in its reader index moves to the end of the request, or stays
      * @return the number of arguments, the command's name included, {@link #NO_REQUEST} or {@link #NEED_MORE}

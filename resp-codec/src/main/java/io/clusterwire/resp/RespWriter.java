@@ -319,7 +319,7 @@ public final class RespWriter extends CommandWriter {
     }
 
     /**
-     * Writes any value. For RESP2, attributes are left out and streamed values are written with their length or count. Nested values allocate a little.
+     * Writes any value; for RESP3 exactly, so that reading it gives an equal value. For RESP2, attributes are left out and streamed values are written with their length or count. Nested values allocate a little.
      *
      * @param value any reply or push
      * @return this writer
@@ -327,7 +327,21 @@ public final class RespWriter extends CommandWriter {
      */
     public RespWriter value(RespValue value) {
         ValueWriter.check(value);
-        ValueWriter.write(value, start(), protocol == 3);
+        ValueWriter.write(value, start(), protocol == 3, false);
+        return end();
+    }
+
+    /**
+     * Writes any value as a server would. This differs from {@link #value} only for RESP3, where the two nulls of RESP2 are written as {@code _}, also
+     * inside aggregates. So {@link RespScalar#NULL_ARRAY} is the right reply to a BLPOP that has timed out under both protocols.
+     *
+     * @param value any reply or push
+     * @return this writer
+     * @throws IllegalArgumentException as {@link #value} does
+     */
+    public RespWriter reply(RespValue value) {
+        ValueWriter.check(value);
+        ValueWriter.write(value, start(), protocol == 3, protocol == 3);
         return end();
     }
 

@@ -29,13 +29,14 @@ final class ValueWriter {
         }
     }
 
-    static void write(RespValue root, OutputWindow out, boolean resp3) {
+    /** With {@code oneNull}, the nulls of RESP2 are written as the null of RESP3. */
+    static void write(RespValue root, OutputWindow out, boolean resp3, boolean oneNull) {
         for (ValueWalk walk = new ValueWalk(root); walk.next(); ) {
             RespValue value = walk.value();
             if (value instanceof RespText text) {
                 text(text, out, resp3);
             } else if (value instanceof RespScalar scalar) {
-                scalar(scalar, out, resp3);
+                scalar(oneNull && scalar.isNull() ? RespScalar.NULL : scalar, out, resp3);
             } else if (value.type() == RespType.ATTRIBUTE && !resp3) {
                 walk.skip();
             } else if (value instanceof RespAggregate aggregate) {

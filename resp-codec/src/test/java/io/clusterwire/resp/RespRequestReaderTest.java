@@ -73,7 +73,30 @@ class RespRequestReaderTest {
                 "\"a\"\u000b'b', a|b",
                 "a\u000bb c, a\u000bb|c",
             })
-    void shouldSplitInlineRequestsLikeServers(String line, String words) {
+    void shouldSplitInlineRequestsLikeRedis(String line, String words) {
+        reader.joinQuotedParts(false);
+        assertWords(line, words);
+    }
+
+    /** The words are those that Valkey 9.1.0 passed to RPUSH. */
+    @ParameterizedTest
+    @CsvSource(
+            quoteCharacter = '`',
+            value = {
+                "\"a\"b, ab",
+                "\"a\"'b'c, abc",
+                "\"\"x, x",
+                "a\"b c\"d e, ab cd|e",
+                "\"a\"\u000bb, a\u000bb",
+                "'a\\'b'\"\\x41\", a'bA",
+                "\"a\"\\x41, a\\x41",
+                "\"a\"b\", unbalanced",
+            })
+    void shouldJoinQuotedPartsLikeValkey(String line, String words) {
+        assertWords(line, words);
+    }
+
+    private void assertWords(String line, String words) {
         // Bytes after the line, which belong to the next request.
         ByteBuf in = Unpooled.copiedBuffer(line + "\n'\"41 ", ISO_8859_1);
         if (words.equals("unbalanced")) {

@@ -12,6 +12,13 @@ public final class InlineWords {
     private int index;
     private boolean balanced;
 
+    private boolean joinsParts = true;
+
+    /** Sets whether a word continues after a closing quote, as in Valkey since 9.0. */
+    public void joinParts(boolean join) {
+        joinsParts = join;
+    }
+
     /** Starts with the line between {@code from} and {@code to}. */
     public void start(ByteBuf in, int from, int to) {
         line = in;
@@ -31,7 +38,7 @@ public final class InlineWords {
         return b == ' ' || b == '\t' || b == '\r' || b == '\n';
     }
 
-    /** {@return false if a quote has no end, or does not end its word} */
+    /** {@return false if a quote has no end, or does not end its word where it must} */
     public boolean isBalanced() {
         return balanced;
     }
@@ -61,10 +68,14 @@ public final class InlineWords {
         while (at < end && !endsWord(line.getByte(at))) {
             byte b = line.getByte(at++);
             if (b == '"' || b == '\'') {
-                balanced = (b == '"' ? doubleQuoted() : singleQuoted()) && (at == end || isSpace(line.getByte(at)));
-                return balanced;
+                balanced = b == '"' ? doubleQuoted() : singleQuoted();
+                if (!joinsParts || !balanced) {
+                    balanced &= at == end || isSpace(line.getByte(at));
+                    return balanced;
+                }
+            } else {
+                words.writeByte(b);
             }
-            words.writeByte(b);
         }
         return true;
     }

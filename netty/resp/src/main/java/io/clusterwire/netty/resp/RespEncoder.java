@@ -13,8 +13,8 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * Encodes {@link RespValue}s and {@link RespRequest}s. Other messages, such as buffers, pass unchanged. Under RESP2, values are converted as servers
- * convert them: see {@link RespWriter}.
+ * Encodes {@link RespValue}s and {@link RespRequest}s. Other messages, such as buffers, pass unchanged. Values are converted to the current protocol
+ * as servers convert them: see {@link RespWriter#reply}.
  *
  * <p>If a value cannot be encoded, none of it is written. Its promise fails, and the same exception goes to {@code exceptionCaught}, because the peer
  * would take the next reply for the missing one.
@@ -55,7 +55,7 @@ public final class RespEncoder extends ChannelOutboundHandlerAdapter {
         try {
             if (message instanceof RespValue value) {
                 out = allocate(context, estimate(value));
-                writer.wrap(out).value(value);
+                writer.wrap(out).reply(value);
                 encoded = out;
             } else if (message instanceof RespRequest request) {
                 out = allocate(context, estimate(request));

@@ -1,11 +1,11 @@
 package io.clusterwire.netty.resp;
 
-import io.netty.channel.ChannelHandlerContext;
 import io.clusterwire.resp.RespException;
 import io.clusterwire.resp.RespLimits;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespValueReader;
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,13 @@
 package io.clusterwire.netty.resp;
 
-import java.util.List;
-import io.clusterwire.resp.command.CommandTable;
-import io.clusterwire.resp.command.CommandCursor;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespType;
+import io.clusterwire.resp.command.CommandCursor;
+import io.clusterwire.resp.command.CommandTable;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

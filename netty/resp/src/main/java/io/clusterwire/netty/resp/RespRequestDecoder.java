@@ -1,11 +1,11 @@
 package io.clusterwire.netty.resp;
 
-import java.lang.System.Logger.Level;
-import io.netty.channel.ChannelHandlerContext;
 import io.clusterwire.resp.RespException;
 import io.clusterwire.resp.RespLimits;
 import io.clusterwire.resp.RespRequestReader;
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import java.lang.System.Logger.Level;
 import org.jspecify.annotations.Nullable;
 
 /**

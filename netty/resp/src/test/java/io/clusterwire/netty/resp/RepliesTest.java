@@ -1,7 +1,5 @@
 package io.clusterwire.netty.resp;
 
-import java.util.List;
-import java.util.ArrayList;
 import static io.clusterwire.netty.resp.RespRequestDecoderTest.assertError;
 import static io.clusterwire.resp.RespValue.parse;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +9,8 @@ import io.clusterwire.resp.RespException.Kind;
 import io.clusterwire.resp.RespLimits;
 import io.clusterwire.resp.RespValue;
 import io.netty.buffer.Unpooled;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,7 +48,8 @@ class RepliesTest {
                 pipeline.onMessage = message -> pipeline.channel.pipeline().remove(decoder);
                 pipeline.onMessage = pipeline.onMessage.andThen(message -> pipeline.onMessage = later -> {});
                 pipeline.receive(">1\r\n+a\r\n>1\r\n+b\r\n" + reply + rest);
-                List<Object> expected = new ArrayList<>(List.of(parse(">[+\"a\"]"), parse(">[+\"b\"]"), parse(":1"), rest));
+                List<Object> expected =
+                        new ArrayList<>(List.of(parse(">[+\"a\"]"), parse(">[+\"b\"]"), parse(":1"), rest));
                 expected.removeIf(item -> item.equals("") || (reply.isEmpty() && item.equals(parse(":1"))));
                 assertThat(pipeline.seen).isEqualTo(expected);
             }
@@ -103,6 +104,19 @@ class RepliesTest {
             assertThat(pipeline.encode(value)).isEqualTo("%1\r\n+k\r\n~2\r\n#t\r\n_\r\n");
             assertThat(pipeline.encode(RespRequest.of("GET", ""))).isEqualTo("*2\r\n$3\r\nGET\r\n$0\r\n\r\n");
             assertThat(pipeline.encode(Unpooled.buffer().writeByte('x'))).isEqualTo("x");
+        }
+    }
+
+    @Test
+    void shouldEncodeTheNullsOfEachProtocol() {
+        RespEncoder encoder = new RespEncoder();
+        try (Pipeline pipeline = new Pipeline(encoder)) {
+            RespValue nested = parse("*[*nil, $nil, nil]");
+            assertThat(pipeline.encode(parse("*nil")) + pipeline.encode(nested))
+                    .isEqualTo("*-1\r\n*3\r\n*-1\r\n$-1\r\n$-1\r\n");
+            encoder.protocol(3);
+            assertThat(pipeline.encode(parse("*nil")) + pipeline.encode(nested))
+                    .isEqualTo("_\r\n*3\r\n_\r\n_\r\n_\r\n");
         }
     }
 

@@ -1,17 +1,17 @@
 package io.clusterwire.netty.resp;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import io.netty.channel.ChannelPromise;
-import io.clusterwire.resp.command.CommandTable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.clusterwire.resp.RespException;
 import io.clusterwire.resp.RespException.Kind;
 import io.clusterwire.resp.RespLimits;
+import io.clusterwire.resp.command.CommandTable;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -134,17 +134,16 @@ class RespRequestDecoderTest {
             }
         });
         pipeline.onMessage = message -> {
-            Object unused =
-                    switch (how) {
-                        case "disconnect" -> pipeline.channel.pipeline().disconnect();
-                        case "close nearer to the socket" ->
-                            pipeline.channel.pipeline().firstContext().close();
-                        case "discard" -> {
-                            decoder.discardInput();
-                            yield decoder;
-                        }
-                        default -> pipeline.channel.pipeline().close();
-                    };
+            Object unused = switch (how) {
+                case "disconnect" -> pipeline.channel.pipeline().disconnect();
+                case "close nearer to the socket" ->
+                    pipeline.channel.pipeline().firstContext().close();
+                case "discard" -> {
+                    decoder.discardInput();
+                    yield decoder;
+                }
+                default -> pipeline.channel.pipeline().close();
+            };
         };
         pipeline.receive("QUIT\r\nFLUSHALL\r\n");
         if (pipeline.channel.isOpen()) {
