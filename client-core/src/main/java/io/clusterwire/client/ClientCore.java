@@ -1,6 +1,6 @@
 package io.clusterwire.client;
 
-import io.clusterwire.client.internal.engine.Engine;
+import io.clusterwire.client.internal.Engine;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespWriter;
 import io.clusterwire.slot.SlotHash;

@@ -1,0 +1,138 @@
+package io.clusterwire.client.internal;
+
+import io.clusterwire.client.ClientOptions;
+import io.clusterwire.client.TopologyPolicy;
+import io.clusterwire.client.internal.command.Scripts;
+import io.clusterwire.client.internal.link.Connections;
+import io.clusterwire.client.internal.link.Links;
+import io.clusterwire.client.internal.recovery.CacheInvalidation;
+import io.clusterwire.client.internal.recovery.Liveness;
+import io.clusterwire.client.internal.recovery.Recovery;
+import io.clusterwire.client.internal.recovery.Resends;
+import io.clusterwire.client.internal.recovery.Subscriptions;
+import io.clusterwire.client.internal.reply.ErrorReplies;
+import io.clusterwire.client.internal.reply.Inbox;
+import io.clusterwire.client.internal.reply.Refresh;
+import io.clusterwire.client.internal.request.Backlog;
+import io.clusterwire.client.internal.request.Jobs;
+import io.clusterwire.client.internal.request.KnownCommands;
+import io.clusterwire.client.internal.request.Requests;
+import io.clusterwire.client.internal.request.Sessions;
+import io.clusterwire.client.internal.send.Consumers;
+import io.clusterwire.client.internal.send.Dispatcher;
+import io.clusterwire.client.internal.send.Endings;
+import io.clusterwire.client.internal.send.NodeChoice;
+import io.clusterwire.client.internal.send.SlotOrder;
+import io.clusterwire.client.internal.state.Call;
+import io.clusterwire.client.internal.state.Calls;
+import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.Counters;
+import io.clusterwire.client.internal.state.Link;
+import io.clusterwire.client.internal.state.Node;
+import io.clusterwire.client.internal.state.Shard;
+import io.clusterwire.client.internal.state.Timers;
+import io.clusterwire.client.internal.state.Trouble;
+import io.clusterwire.client.internal.wire.ReplyStream;
+import io.clusterwire.resp.RespLimits;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** Creates the parts of a core, from the lowest package up, and gives each its collaborators. */
+final class Parts {
+    final Timers timers;
+    final Links links = new Links();
+    final Cluster cluster;
+    final Sessions sessions;
+    final Requests requests;
+    final Counters counters = new Counters();
+    final Calls calls;
+    final Connections connections;
+    final SlotOrder order;
+    final Endings endings;
+    final Dispatcher dispatcher;
+    private final Liveness liveness;
+    private final Recovery recovery;
+    final Inbox inbox;
+    final Refresh refresh;
+
+    final Backlog backlog;
+
+    Parts(ClientOptions given, List<InetSocketAddress> seeds, long seed, long now) {
+        RespLimits limits = given.limits();
+        ClientOptions options = given.withLimits(limits.withReply(Math.min(limits.reply(), ReplyStream.LONGEST_REPLY)));
+        timers = new Timers(now);
+        SplittableRandom random = new SplittableRandom(seed);
+        cluster = new Cluster(seeds, options.connections());
+        TopologyPolicy<Node, Shard> topology = new TopologyPolicy<>(cluster.owners(), Shard::primary, random, now);
+        KnownCommands known = new KnownCommands(options.commands());
+        long timeout = options.timeout().toMillis();
+        Scripts scripts = new Scripts();
+        Upcalls upcalls = new Upcalls();
+
+        calls = new Calls(options, timers, upcalls::due);
+        connections = new Connections(options, timers, random, links, calls, counters, upcalls);
+
+        order = new SlotOrder(timers, known.newParser());
+        Consumers consumers = new Consumers();
+        endings = new Endings(calls, connections, order, consumers);
+        NodeChoice choice = new NodeChoice(options, timers, random, cluster);
+        dispatcher = new Dispatcher(
+                timers, cluster, topology, choice, calls, connections, order, endings, known.newParser());
+
+        CacheInvalidation cache = new CacheInvalidation(options, cluster, calls, known.newParser());
+        Subscriptions subscriptions = new Subscriptions(timers, cluster, topology, calls, dispatcher);
+        Resends resends = new Resends(
+                timers, cluster, calls, order, endings, dispatcher, consumers, known.newParser(), options.isOrdered());
+        liveness = new Liveness(timers, cluster, topology, calls, connections, dispatcher, cache, timeout);
+        recovery = new Recovery(timers, topology, order, dispatcher, resends, subscriptions, cache);
+
+        ErrorReplies errors = new ErrorReplies(
+                timers,
+                random,
+                cluster,
+                topology,
+                calls,
+                connections,
+                order,
+                endings,
+                dispatcher,
+                recovery,
+                counters,
+                scripts);
+        inbox = new Inbox(options.limits(), timers, calls, connections, order, endings, errors, subscriptions, cache);
+        refresh = new Refresh(
+                timers, cluster, topology, calls, connections, endings, dispatcher, recovery, counters, timeout);
+
+        sessions = new Sessions(connections);
+        backlog = new Backlog(timers, cluster, calls, connections, endings, dispatcher, refresh, known);
+        Jobs jobs = new Jobs(
+                timers,
+                random,
+                cluster,
+                calls,
+                endings,
+                dispatcher,
+                cache,
+                scripts,
+                options.limits().reply());
+        requests = new Requests(options, timers, cluster, calls, dispatcher, backlog, known.newParser(), jobs);
+    }
+
+    /** Takes what lower parts report to those that are created after them. */
+    private final class Upcalls implements Connections.Listener {
+        void due(Call call) {
+            dispatcher.due(call);
+        }
+
+        @Override
+        public void lost(Link link, Trouble trouble) {
+            recovery.lost(link, trouble);
+        }
+
+        @Override
+        public void check(Link link) {
+            liveness.check(link);
+        }
+    }
+}

@@ -1,0 +1,338 @@
+package io.clusterwire.client.internal.link;
+
+import io.clusterwire.client.ClientException.Reason;
+import io.clusterwire.client.ClientOptions;
+import io.clusterwire.client.internal.command.CommandParser;
+import io.clusterwire.client.internal.state.Call;
+import io.clusterwire.client.internal.state.Calls;
+import io.clusterwire.client.internal.state.Counters;
+import io.clusterwire.client.internal.state.Link;
+import io.clusterwire.client.internal.state.Node;
+import io.clusterwire.client.internal.state.NodeHealth;
+import io.clusterwire.client.internal.state.ReplyHandler;
+import io.clusterwire.client.internal.state.Session;
+import io.clusterwire.client.internal.state.Timers;
+import io.clusterwire.client.internal.state.Trouble;
+import io.clusterwire.client.internal.wire.Confirmations;
+import io.clusterwire.client.internal.wire.Greeting;
+import io.clusterwire.client.internal.wire.ReplyFrame;
+import io.netty.buffer.ByteBuf;
+import java.util.List;
+import java.util.Objects;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** Opens, greets, authenticates and closes the connections to the nodes. */
+public final class Connections {
+    /** Takes care of what happens to connections. */
+    public interface Listener {
+        /** The connection is gone. Its calls are still in its queues. */
+        void lost(Link link, Trouble trouble);
+
+        /** The timer of the connection is due. */
+        void check(Link link);
+    }
+
+    /** The time after a write at which the listener checks the connection. */
+    public static final long FIRST_CHECK = 2_000;
+
+    private final Timers timers;
+    private final RandomGenerator random;
+    private final Links links;
+    private final Calls calls;
+    private final Counters counters;
+    private final Listener listener;
+    /** With the current credentials. */
+    private ClientOptions options;
+
+    public Connections(
+            ClientOptions options,
+            Timers timers,
+            RandomGenerator random,
+            Links links,
+            Calls calls,
+            Counters counters,
+            Listener listener) {
+        this.options = options;
+        this.timers = timers;
+        this.random = random;
+        this.links = links;
+        this.calls = calls;
+        this.counters = counters;
+        this.listener = listener;
+    }
+
+    /** {@return a connection for a call; null before {@link NodeHealth#retryAt}, while it drains, or above the limit} */
+    public @Nullable Link link(Node node, Call call) {
+        return switch (call.traits().use()) {
+            case ORDINARY -> ordinary(node, call.slot());
+            case EXCLUSIVE -> call.session() == null ? exclusive(node) : ofSession(node, call.session());
+            case SUBSCRIPTIONS -> subscriptions(node);
+        };
+    }
+
+    private @Nullable Link ordinary(Node node, int slot) {
+        int place = node.placeOf(slot);
+        Link link = node.ordinary(place);
+        return link == null ? open(node, Link.Use.ORDINARY, place) : link.state() == Link.State.DRAINING ? null : link;
+    }
+
+    private @Nullable Link exclusive(Node node) {
+        Link link = node.spare();
+        if (link == null) {
+            return open(node, Link.Use.EXCLUSIVE, 0);
+        }
+        link.moveTo(Link.State.IN_USE);
+        return link;
+    }
+
+    private @Nullable Link ofSession(Node node, Session session) {
+        Link link = session.link() == null ? exclusive(node) : session.link();
+        if (link != null) {
+            session.borrow(link);
+        }
+        return link;
+    }
+
+    private @Nullable Link subscriptions(Node node) {
+        return node.subscriptions() == null ? open(node, Link.Use.SUBSCRIPTIONS, 0) : node.subscriptions();
+    }
+
+    /** {@return whether the limit forbids another connection} */
+    public boolean isFull(Link.Use use) {
+        return links.size() >= options.maxLinks() - (use == Link.Use.EXCLUSIVE ? options.maxLinks() / 10 : 0);
+    }
+
+    public Trouble overload() {
+        return new Trouble(Reason.OVERLOAD, "no connection is left within the limit of " + options.maxLinks());
+    }
+
+    private @Nullable Link open(Node node, Link.Use use, int place) {
+        if (node.health().retryAt() > timers.now()) {
+            return null;
+        }
+        if (isFull(use)) {
+            links.all().stream()
+                    .filter(link ->
+                            link.isIdle() && (link.state() == Link.State.SPARE || link.use() == Link.Use.ORDINARY))
+                    .findFirst()
+                    .ifPresent(this::drain);
+            if (isFull(use)) {
+                return null;
+            }
+        }
+        Link link = new Link(links.nextId(), node, use, place, options.limits(), listener::check);
+        link.heard(timers.now());
+        links.open(link);
+        node.attach(link);
+        counters.opened();
+        watch(link);
+        return link;
+    }
+
+    /** The host has opened the connection. */
+    public void connected(Link link) {
+        if (link.stage() == Link.Stage.CONNECTING) {
+            link.advance();
+            link.heard(timers.now());
+            link.greeting().start(options);
+        }
+        links.offer(link);
+    }
+
+    /** Takes a reply to the greeting. */
+    public void greeted(Link link, ReplyFrame reply) {
+        connected(link);
+        Greeting greeting = link.greeting();
+        Greeting.Result result = greeting.reply(reply.value());
+        if (result == Greeting.Result.READY) {
+            link.advance();
+            link.node().reportZone(greeting.zone());
+            link.node().health().greeted(true);
+            if (!greeting.uses(options)) {
+                sendCredentials(link);
+            }
+        } else if (result != Greeting.Result.UNFINISHED) {
+            boolean isFinal = result == Greeting.Result.REFUSED && greeting.uses(options);
+            String text = link.node() + " refuses the connection: " + greeting.refusal();
+            close(
+                    link,
+                    Link.End.REFUSED,
+                    isFinal ? new Trouble(Reason.REFUSED_CONNECTION, text) : Trouble.temporary(text));
+        }
+        links.offer(link);
+    }
+
+    public boolean hasPassword() {
+        return options.password() != null;
+    }
+
+    /** Changes the credentials of all connections. */
+    public void authenticate(String user, String password) {
+        if (!user.equals(options.user()) || !password.equals(options.password())) {
+            options = options.withPassword(user, password);
+            links.all().stream().filter(Link::isReady).forEach(this::sendCredentials);
+        }
+    }
+
+    private void sendCredentials(Link link) {
+        // With the user, also the default one, unless the server may be too old for that.
+        String password = Objects.requireNonNull(options.password());
+        String[] words = link.greeting().isResp3()
+                ? new String[] {"AUTH", options.user(), password}
+                : Greeting.auth(options.user(), password);
+        // A subscriber in RESP2 is refused too. The greeting of the next connection succeeds, or reports the error.
+        sendOrReplace(link, words);
+    }
+
+    /** Closes a connection from our side. */
+    public void close(Link link, Link.End end, Trouble trouble) {
+        if (!link.isClosed()) {
+            links.close(link);
+            lost(link, end, trouble);
+        }
+    }
+
+    /** The host reports that the connection was closed, or could not be opened. */
+    public void closed(Link link, @Nullable Throwable cause, boolean isRefused) {
+        links.remove(link);
+        boolean wasOpen = link.stage() != Link.Stage.CONNECTING;
+        String text = wasOpen
+                ? "connection to " + link.node() + " lost" + (link.isReady() ? "" : " during its setup")
+                : "cannot connect to " + link.node();
+        Trouble trouble = new Trouble(isRefused ? Reason.REFUSED_CONNECTION : Reason.CONNECTION_LOST, text);
+        lost(
+                link,
+                isRefused ? Link.End.REFUSED : wasOpen ? Link.End.LOST : Link.End.UNREACHABLE,
+                trouble.because(cause));
+    }
+
+    /** Closes all connections, without regard to their calls. */
+    public void closeAll() {
+        for (Link link : links.all()) {
+            links.close(link);
+            counters.closed(Link.End.SHUTDOWN);
+        }
+    }
+
+    private void lost(Link link, Link.End end, Trouble trouble) {
+        timers.cancel(link);
+        counters.closed(end);
+        Node node = link.node();
+        node.detach(link);
+        Session session = link.session();
+        if (session != null) {
+            session.lostLink(trouble);
+        }
+        if (end != Link.End.ABANDONED && end != Link.End.UNUSED && (!link.isReady() || !link.isIdle())) {
+            node.health().connectionFailed(trouble, link.isReady(), timers.now(), random);
+        }
+        listener.lost(link, trouble);
+    }
+
+    /** Keeps an exclusive connection for the next call, if nothing uses it any more. */
+    public void release(Link link) {
+        if (link.state() == Link.State.IN_USE && link.session() == null && link.isIdle()) {
+            link.moveTo(Link.State.SPARE);
+            watch(link);
+        }
+    }
+
+    /** Gives back the connection of a session that has ended, without the keys that it watched. */
+    public void releaseIfOver(Session session) {
+        Link link = session.link();
+        if (session.isOver() && link != null) {
+            session.leaveLink();
+            sendOrReplace(link, "UNWATCH");
+        }
+    }
+
+    /** Sends a command without which the connection cannot be used further. */
+    private void sendOrReplace(Link link, String... words) {
+        send(
+                link,
+                new ReplyHandler() {
+                    @Override
+                    public void reply(Call call, ReplyFrame reply) {
+                        if (reply.isError()) {
+                            drain(link);
+                        }
+                    }
+
+                    @Override
+                    public void failed(Call call, Trouble trouble) {
+                        drain(link);
+                    }
+                },
+                words);
+    }
+
+    /** Sends a command on this connection or not at all. */
+    public void send(Link link, @Nullable ReplyHandler handler, String... words) {
+        Call call = calls.internal(CommandParser.encode(words), handler, Timers.NEVER);
+        call.traits().require(link.use());
+        call.tryOnce();
+        add(link, call);
+    }
+
+    public void add(Link link, Call call) {
+        link.add(call);
+        links.offer(link);
+        Confirmations confirmations = call.traits().confirmations();
+        if (confirmations != null && confirmations.areAmbiguous()) {
+            separate(link);
+        }
+    }
+
+    /**
+     * Sends PING after SUNSUBSCRIBE. The push of a slot that moves looks like the confirmation, and the real reply
+     * would then reach the next command. PING is never redirected, so that reply is recognized.
+     */
+    private void separate(Link link) {
+        ReplyHandler handler = new ReplyHandler() {
+            @Override
+            public void reply(Call call, ReplyFrame reply) {}
+
+            @Override
+            public void failed(Call call, Trouble trouble) {
+                // An error such as BUSY may belong to either command.
+                close(link, Link.End.UNREADABLE, trouble);
+            }
+        };
+        send(link, handler, "PING");
+    }
+
+    /** Writes what waits for the connection of the last event. */
+    public void write(ByteBuf out) {
+        Link link = links.write();
+        if (!link.isClosed()) {
+            link.writeTo(out, timers.now(), counters);
+            watch(link);
+        }
+    }
+
+    private void watch(Link link) {
+        long at = timers.now() + FIRST_CHECK;
+        if (link.dueAt() > at) {
+            timers.schedule(link, at);
+        }
+    }
+
+    /** Closes a connection as soon as its calls are answered. Until then, it takes no new ones. */
+    public void drain(Link link) {
+        if (!link.isClosed() && link.state() != Link.State.DRAINING) {
+            link.moveTo(Link.State.DRAINING);
+        }
+        closeIfDrained(link);
+    }
+
+    public void closeIfDrained(Link link) {
+        if (link.state() == Link.State.DRAINING && link.isIdle()) {
+            close(link, Link.End.UNUSED, Trouble.temporary("connection to " + link.node() + " closed"));
+        }
+    }
+
+    public List<Link> all() {
+        return links.all();
+    }
+}

@@ -1,0 +1,125 @@
+package io.clusterwire.client.internal.recovery;
+
+import io.clusterwire.client.internal.command.CommandParser;
+import io.clusterwire.client.internal.send.Dispatcher;
+import io.clusterwire.client.internal.state.Call;
+import io.clusterwire.client.internal.state.Calls;
+import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.Link;
+import io.clusterwire.client.internal.state.ReplyHandler;
+import io.clusterwire.client.internal.state.Shard;
+import io.clusterwire.client.internal.state.Timer;
+import io.clusterwire.client.internal.state.Timers;
+import io.clusterwire.client.internal.state.Trouble;
+import io.clusterwire.client.internal.wire.ReplyFrame;
+import io.netty.buffer.ByteBuf;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes sure that a server does not execute the writes of a lost connection later, by closing that connection there.
+ * CLIENT KILL names both its number and its address: after a restart, the number alone may be that of another client.
+ */
+final class Fence extends Timer implements ReplyHandler {
+    private static final long INTERVAL = 100;
+    /** How long a node that cannot be reached delays commands for other nodes. */
+    private static final long LONGEST_DELAY = 10_000;
+
+    private final Timers timers;
+    private final Cluster cluster;
+    private final Calls calls;
+    private final Dispatcher dispatcher;
+    private final Link lost;
+    private final int[] slots;
+    private final long start;
+    /** Null when it has the result. */
+    private @Nullable Result result;
+
+    private boolean isAsking;
+
+    /** Takes the end of a fence. */
+    interface Result {
+        /** Takes why the writes may still take effect; null if they cannot */
+        void accept(@Nullable Trouble refusal);
+    }
+
+    Fence(
+            Timers timers,
+            Cluster cluster,
+            Calls calls,
+            Dispatcher dispatcher,
+            Link lost,
+            List<Call> writes,
+            Result result) {
+        this.timers = timers;
+        this.cluster = cluster;
+        this.calls = calls;
+        this.dispatcher = dispatcher;
+        this.lost = lost;
+        this.result = result;
+        slots = writes.stream()
+                .mapToInt(call -> call.scope().isWide() ? Call.NO_SLOT : call.slot())
+                .distinct()
+                .toArray();
+        start = timers.now();
+    }
+
+    @Override
+    protected void due() {
+        long now = timers.now();
+        String address = lost.greeting().address();
+        if (address != null && !isAsking && lost.node().health().retryAt() <= now) {
+            isAsking = true;
+            ByteBuf kill = CommandParser.encode(
+                    "CLIENT", "KILL", "ID", String.valueOf(lost.greeting().connectionId()), "ADDR", address);
+            dispatcher.sendOnce(calls.internal(kill, this, Timers.NEVER), lost.node());
+        }
+        if (lost.node().isReplaced() && now - lost.silentSince() >= Liveness.REPLACED_SILENCE && now > start) {
+            // What a former primary executes does not reach its successor, unless it is promoted again first.
+            // To exclude that, the slots would have to wait for ever for a node that has crashed.
+            end(null);
+        } else if (address == null && !lost.node().isReplaced()) {
+            refuse("CLIENT INFO has not reported its address");
+        } else if (now - start >= LONGEST_DELAY && !Arrays.stream(slots).allMatch(this::delaysNoOtherNode)) {
+            refuse("the node does not answer");
+        } else if (result != null) {
+            timers.schedule(this, now + INTERVAL);
+        }
+    }
+
+    private boolean delaysNoOtherNode(int slot) {
+        Shard owner = slot == Call.NO_SLOT ? null : cluster.owner(slot);
+        return owner != null && owner.primary() == lost.node();
+    }
+
+    @Override
+    public void reply(Call call, ReplyFrame reply) {
+        if (reply.isError()) {
+            refuse(reply.errorText());
+        } else {
+            end(null);
+        }
+    }
+
+    @Override
+    public void failed(Call call, Trouble trouble) {
+        isAsking = false;
+        if (trouble.isRefusal()) {
+            refuse(trouble.text());
+        }
+    }
+
+    private void refuse(String why) {
+        end(Trouble.temporary("not sent again, because CLIENT KILL cannot end the old connection: " + why));
+    }
+
+    private void end(@Nullable Trouble refusal) {
+        Result waiting = result;
+        result = null;
+        timers.cancel(this);
+        if (waiting != null) {
+            waiting.accept(refusal);
+        }
+    }
+}

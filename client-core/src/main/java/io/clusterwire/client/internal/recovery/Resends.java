@@ -1,0 +1,117 @@
+package io.clusterwire.client.internal.recovery;
+
+import io.clusterwire.client.ResendRule;
+import io.clusterwire.client.internal.command.CommandParser;
+import io.clusterwire.client.internal.send.Consumers;
+import io.clusterwire.client.internal.send.Dispatcher;
+import io.clusterwire.client.internal.send.Endings;
+import io.clusterwire.client.internal.send.SlotOrder;
+import io.clusterwire.client.internal.state.Call;
+import io.clusterwire.client.internal.state.CallState;
+import io.clusterwire.client.internal.state.Calls;
+import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.Link;
+import io.clusterwire.client.internal.state.Timers;
+import io.clusterwire.client.internal.state.Trouble;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Decides what becomes of the calls of a lost connection. Only this class repeats what may have been executed. */
+public final class Resends {
+
+    private final Timers timers;
+    private final Cluster cluster;
+    private final Calls calls;
+    private final SlotOrder order;
+    private final Endings endings;
+    private final Dispatcher dispatcher;
+    private final Consumers consumers;
+    private final CommandParser parser;
+    private final boolean isOrdered;
+
+    public Resends(
+            Timers timers,
+            Cluster cluster,
+            Calls calls,
+            SlotOrder order,
+            Endings endings,
+            Dispatcher dispatcher,
+            Consumers consumers,
+            CommandParser parser,
+            boolean isOrdered) {
+        this.timers = timers;
+        this.cluster = cluster;
+        this.calls = calls;
+        this.order = order;
+        this.endings = endings;
+        this.dispatcher = dispatcher;
+        this.consumers = consumers;
+        this.parser = parser;
+        this.isOrdered = isOrdered;
+    }
+
+    public void lost(Link link, Trouble trouble) {
+        List<Call> writes = new ArrayList<>();
+        while (link.first() != null) {
+            Call call = link.takeFirst();
+            call.loseReply(trouble);
+            if (!call.isAbandoned() && !isRepeatable(call)) {
+                endings.giveUp(call, trouble);
+            }
+            if (call.traits().isRead() || call.traits().use() == Link.Use.SUBSCRIPTIONS) {
+                sendAgain(call, link);
+            } else {
+                holdSlot(call);
+                writes.add(call);
+            }
+        }
+        for (Call call = link.firstUnwritten(); call != null; call = link.firstUnwritten()) {
+            link.withdraw(call);
+            call.attempts().note(trouble);
+            if (trouble.isRefusal()) {
+                endings.fail(call, trouble);
+            } else {
+                sendAgain(call, link);
+            }
+        }
+        if (!writes.isEmpty()) {
+            new Fence(timers, cluster, calls, dispatcher, link, writes, refusal -> fenced(writes, refusal)).due();
+        }
+    }
+
+    /** The first condition. A write also needs a {@link Fence}, and {@link SlotOrder} stops what is overtaken. */
+    private boolean isRepeatable(Call call) {
+        return call.traits().use() == Link.Use.SUBSCRIPTIONS
+                || call.traits().resendRule() == ResendRule.ALWAYS
+                || (parser.resendRule(call.command()).compareTo(call.traits().resendRule()) <= 0
+                        && !consumers.mayHaveTaken(call));
+    }
+
+    /** The write keeps its place, also if its caller has a failure: later commands must not run before it. */
+    private void holdSlot(Call call) {
+        call.moveTo(CallState.FENCING);
+        if (call.isOrdered()) {
+            order.hold(call.slot());
+            order.executed(call);
+        } else if (isOrdered && call.traits().use() == Link.Use.EXCLUSIVE && call.slot() != Call.NO_SLOT) {
+            order.reenter(call);
+        }
+    }
+
+    private void fenced(List<Call> writes, @Nullable Trouble refusal) {
+        for (Call call : writes) {
+            call.moveTo(CallState.LOOSE);
+            if (refusal == null || call.traits().resendRule() == ResendRule.ALWAYS) {
+                dispatcher.sendAgain(call, timers.now());
+            } else {
+                endings.fail(call, refusal.after(call.attempts().last()));
+            }
+        }
+    }
+
+    private void sendAgain(Call call, Link link) {
+        dispatcher.sendAgain(
+                call, call.mayUseReplica() ? timers.now() : link.node().health().retryAt());
+    }
+}

@@ -1,0 +1,225 @@
+package io.clusterwire.client.internal.reply;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.clusterwire.client.ClientException.Reason;
+import io.clusterwire.client.ErrorDecision;
+import io.clusterwire.client.TopologyPolicy;
+import io.clusterwire.client.internal.command.Scripts;
+import io.clusterwire.client.internal.link.Connections;
+import io.clusterwire.client.internal.recovery.Recovery;
+import io.clusterwire.client.internal.send.Dispatcher;
+import io.clusterwire.client.internal.send.Endings;
+import io.clusterwire.client.internal.send.SlotOrder;
+import io.clusterwire.client.internal.state.Call;
+import io.clusterwire.client.internal.state.Calls;
+import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.Counters;
+import io.clusterwire.client.internal.state.Link;
+import io.clusterwire.client.internal.state.Node;
+import io.clusterwire.client.internal.state.Shard;
+import io.clusterwire.client.internal.state.Timers;
+import io.clusterwire.client.internal.state.Trouble;
+import io.clusterwire.client.internal.wire.ReplyFrame;
+import io.clusterwire.nodes.reply.Redirect;
+import io.clusterwire.nodes.reply.RedirectCursor;
+import io.clusterwire.resp.ErrorReply;
+import io.netty.buffer.ByteBuf;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/** Acts on error replies that are not for the caller: follows redirections, and sends commands again that a node could not execute. */
+public final class ErrorReplies {
+
+    private final Timers timers;
+    private final RandomGenerator random;
+    private final Cluster cluster;
+    private final TopologyPolicy<Node, Shard> topology;
+    private final Calls calls;
+    private final Connections connections;
+    private final SlotOrder order;
+    private final Endings endings;
+    private final Dispatcher dispatcher;
+    private final Recovery recovery;
+    private final Counters counters;
+    private final Scripts scripts;
+
+    private final RedirectCursor redirection = new RedirectCursor();
+
+    public ErrorReplies(
+            Timers timers,
+            RandomGenerator random,
+            Cluster cluster,
+            TopologyPolicy<Node, Shard> topology,
+            Calls calls,
+            Connections connections,
+            SlotOrder order,
+            Endings endings,
+            Dispatcher dispatcher,
+            Recovery recovery,
+            Counters counters,
+            Scripts scripts) {
+        this.timers = timers;
+        this.random = random;
+        this.cluster = cluster;
+        this.topology = topology;
+        this.calls = calls;
+        this.connections = connections;
+        this.order = order;
+        this.endings = endings;
+        this.dispatcher = dispatcher;
+        this.recovery = recovery;
+        this.counters = counters;
+        this.scripts = scripts;
+    }
+
+    /** Returns whether the error is the final reply of a call. If not, the call is on its way again, or has failed. */
+    boolean isFinal(Call call, Link link, ReplyFrame reply) {
+        ByteBuf error = reply.buffer();
+        int index = reply.textIndex();
+        int length = reply.textLength();
+        ByteBuf cause = link.replies().earlierError();
+        if (cause != null && (link.replies().isMultiRefused() || reply.hasCode(ErrorReply.EXECABORT))) {
+            error = cause;
+            index = 0;
+            length = cause.readableBytes();
+        }
+        ErrorDecision decision =
+                ErrorDecision.of(error, index, length, call.traits().isScript());
+        if (decision.isTopologyStale() && decision != ErrorDecision.FOLLOW) {
+            topology.stale(link.node(), timers.now());
+        }
+        boolean redirects = decision == ErrorDecision.FOLLOW || decision == ErrorDecision.FOLLOW_ASKING;
+        if (redirects && call.node() != null) {
+            return true; // The caller wants this node and no other.
+        }
+        if (decision == ErrorDecision.REPORT || decision == ErrorDecision.REPORT_MAYBE_EXECUTED) {
+            return !hidesEarlierAttempt(call, link, reply);
+        }
+        String text = link.node() + " replied " + error.toString(index, length, UTF_8);
+        Trouble trouble = Trouble.temporary(
+                cause == null || call.traits().earlierReplies() > 0 ? text : text + " after " + cause.toString(UTF_8));
+        call.attempts().note(trouble);
+        if (!redirects) {
+            link.node().health().refused(trouble);
+        }
+        return switch (decision) {
+            case FOLLOW, FOLLOW_ASKING -> !follow(call, link, decision, error, index, length);
+            case AUTHENTICATE -> !authenticate(call, link);
+            case SEND_SCRIPT -> !sendScript(call);
+            default -> !retry(call, link.node(), decision);
+        };
+    }
+
+    /** An error about the state of the node would tell the caller that a repeated write has changed nothing. */
+    private boolean hidesEarlierAttempt(Call call, Link link, ReplyFrame reply) {
+        boolean hides = call.wasLost()
+                && !call.traits().isRead()
+                && Stream.of(
+                                ErrorReply.OOM,
+                                ErrorReply.NOPERM,
+                                ErrorReply.MISCONF,
+                                ErrorReply.NOREPLICAS,
+                                ErrorReply.EXECABORT)
+                        .anyMatch(reply::hasCode);
+        if (hides) {
+            endings.fail(
+                    call,
+                    Trouble.temporary(
+                            "the first reply was lost, then " + link.node() + " replied " + reply.errorText()));
+        }
+        return hides;
+    }
+
+    private boolean follow(Call call, Link link, ErrorDecision decision, ByteBuf error, int index, int length) {
+        Redirect.Kind kind = redirection.read(error, index, length);
+        if (kind == Redirect.Kind.MALFORMED || kind == Redirect.Kind.NONE) {
+            return false;
+        }
+        if (call.traits().isScript() && redirection.slot() != call.slot()) {
+            return false; // The script has made this error itself.
+        }
+        int redirections = call.attempts().redirected();
+        if (redirections > ErrorDecision.MAX_REDIRECTIONS) {
+            String text = "more than " + ErrorDecision.MAX_REDIRECTIONS + " redirections in a row";
+            endings.fail(
+                    call,
+                    new Trouble(Reason.TOO_MANY_REDIRECTIONS, text)
+                            .after(call.attempts().last()));
+            return true;
+        }
+        if (redirection.slot() < 0) {
+            return false; // REDIRECT: the server is no member of a cluster.
+        }
+        if (call.slot() != redirection.slot() && call.session() == null) {
+            // The server has found a key that the client has not.
+            if (call.isOrdered()) {
+                order.leave(call);
+            }
+            call.address(redirection.slot(), null);
+            call.allowReplica(false);
+        }
+        Node target = cluster.target(redirection.toRedirect().target(), link.node());
+        long delay = decision.delayMillis(redirections, random);
+        if (target == null) {
+            topology.unserved(timers.now());
+            dispatcher.sendAgain(call, Timers.NEVER);
+        } else if (decision == ErrorDecision.FOLLOW_ASKING) {
+            counters.asked();
+            target.imports();
+            dispatcher.sendAgain(call, timers.now(), target);
+        } else {
+            counters.moved();
+            if (call.mayUseReplica() && !link.node().isPrimary()) {
+                link.node().health().servesNoReads(timers.now());
+            }
+            if (target == link.node()) {
+                // The name may lead to another server now.
+                connections.drain(link);
+            }
+            if (cluster.moved(redirection.slot(), target)) {
+                recovery.ownerChanged(redirection.slot());
+            }
+            topology.moved(redirection.slot(), target, timers.now());
+            dispatcher.sendAgain(call, timers.now() + delay);
+        }
+        return true;
+    }
+
+    private boolean retry(Call call, Node node, ErrorDecision decision) {
+        counters.retried();
+        int refusals = call.attempts().refused();
+        if (decision == ErrorDecision.REROUTE) {
+            topology.unserved(timers.now());
+        }
+        if (decision == ErrorDecision.RETRY_ELSEWHERE && call.mayUseReplica()) {
+            node.health().servesNoReads(timers.now());
+            if (dispatcher.isServable(call)) {
+                dispatcher.sendAgain(call, timers.now());
+                return true;
+            }
+        }
+        dispatcher.sendAgain(call, timers.now() + 1 + decision.delayMillis(refusals, random));
+        return true;
+    }
+
+    /** Replaces the connection by one that is authenticated, and sends the call once more. */
+    private boolean authenticate(Call call, Link link) {
+        if (!connections.hasPassword() || call.attempts().refused() > 1) {
+            return false;
+        }
+        connections.drain(link);
+        dispatcher.sendAgain(call, timers.now());
+        return true;
+    }
+
+    private boolean sendScript(Call call) {
+        ByteBuf eval = scripts.withScript(call.command());
+        if (eval == null) {
+            return false;
+        }
+        calls.replace(call, eval);
+        dispatcher.sendAgain(call, timers.now());
+        return true;
+    }
+}

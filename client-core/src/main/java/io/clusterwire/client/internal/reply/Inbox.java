@@ -1,0 +1,285 @@
+package io.clusterwire.client.internal.reply;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.clusterwire.client.ClientException.Reason;
+import io.clusterwire.client.internal.link.Connections;
+import io.clusterwire.client.internal.recovery.CacheInvalidation;
+import io.clusterwire.client.internal.recovery.Subscriptions;
+import io.clusterwire.client.internal.send.Endings;
+import io.clusterwire.client.internal.send.SlotOrder;
+import io.clusterwire.client.internal.state.Call;
+import io.clusterwire.client.internal.state.Calls;
+import io.clusterwire.client.internal.state.Link;
+import io.clusterwire.client.internal.state.Node;
+import io.clusterwire.client.internal.state.ReplyHandler;
+import io.clusterwire.client.internal.state.Session;
+import io.clusterwire.client.internal.state.Timers;
+import io.clusterwire.client.internal.state.Trouble;
+import io.clusterwire.client.internal.wire.Confirmations;
+import io.clusterwire.client.internal.wire.ReplyFrame;
+import io.clusterwire.resp.Push;
+import io.clusterwire.resp.RespException;
+import io.clusterwire.resp.RespLimits;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import org.jspecify.annotations.Nullable;
+
+/** Reads what has arrived on a connection and finds the call of each reply. */
+public final class Inbox {
+    public enum Item {
+        /** Nothing more for the host. */
+        NONE,
+        REPLY,
+        PUSH
+    }
+
+    private final Timers timers;
+    private final Connections connections;
+    private final Calls calls;
+    private final SlotOrder order;
+    private final Endings endings;
+    private final CacheInvalidation cache;
+    private final ErrorReplies errors;
+    private final Subscriptions subscriptions;
+    private final ReplyFrame frame;
+
+    /** The connection that is being read; null between two inputs. */
+    private @Nullable Link link;
+
+    private ByteBuf in = Unpooled.EMPTY_BUFFER;
+    private @Nullable Object owner;
+    /** The index after the last reply or push in {@link #in}, wherever the host has read to; -1 if there is none. */
+    private int end = -1;
+
+    public Inbox(
+            RespLimits limits,
+            Timers timers,
+            Calls calls,
+            Connections connections,
+            SlotOrder order,
+            Endings endings,
+            ErrorReplies errors,
+            Subscriptions subscriptions,
+            CacheInvalidation cache) {
+        this.timers = timers;
+        this.calls = calls;
+        this.connections = connections;
+        this.order = order;
+        this.endings = endings;
+        this.errors = errors;
+        this.subscriptions = subscriptions;
+        this.cache = cache;
+        frame = new ReplyFrame(limits);
+    }
+
+    public void open(Link from, ByteBuf bytes) {
+        if (link != null) {
+            throw new IllegalStateException("received before next() returned NONE");
+        }
+        from.heard(timers.now());
+        link = from;
+        in = from.replies().open(bytes);
+    }
+
+    /** {@return the node that sent what {@link #next} found; null after {@link #consume}} */
+    public @Nullable Node node() {
+        return link == null || end < 0 ? null : link.node();
+    }
+
+    /** The reply or push that {@link #next} found. */
+    public ReplyFrame frame() {
+        return frame;
+    }
+
+    /** {@return the object of the host whose reply {@link #next} found} */
+    public @Nullable Object owner() {
+        return owner;
+    }
+
+    /** Moves past the last reply or push. */
+    public void consume() {
+        frame.clear();
+        owner = null;
+        if (end >= 0) {
+            in.readerIndex(end);
+            end = -1;
+        }
+    }
+
+    /** {@return what the next reply or push is} */
+    public Item next() {
+        Link from = link;
+        if (from == null) {
+            return Item.NONE;
+        }
+        while (hasMore(from)) {
+            try {
+                if (from.replies().isDiscarding()) {
+                    if (!from.replies().discard(in)) {
+                        break;
+                    }
+                    endings.finish(answered(from));
+                    continue;
+                }
+                int length = from.replies().measure(in);
+                if (length < 0) {
+                    break;
+                }
+                end = in.readerIndex() + length;
+                Item item = read(from, frame.set(in, in.readerIndex(), length));
+                if (item != Item.NONE) {
+                    return item;
+                }
+                consume();
+            } catch (RespException e) {
+                unreadable(from, e);
+                consume();
+            }
+            if (calls.hasEnd()) {
+                return Item.NONE; // The host gets everything in the order in which it happened.
+            }
+        }
+        noteBlocked(from);
+        from.replies().keepRest(in);
+        link = null;
+        in = Unpooled.EMPTY_BUFFER;
+        return Item.NONE;
+    }
+
+    private boolean hasMore(Link from) {
+        connections.closeIfDrained(from);
+        if (from.isClosed()) {
+            in.skipBytes(in.readableBytes());
+        }
+        return in.isReadable();
+    }
+
+    /** A command blocks if only the PING before it has been answered. Later commands may bring what it waits for. */
+    private void noteBlocked(Link from) {
+        Call call = from.first();
+        if (call != null
+                && call.traits().isBlocking()
+                && call.isOrdered()
+                && from.repliesToSkip() == 0
+                && !in.isReadable()) {
+            endings.leaveOrder(call);
+            Session session = call.session();
+            if (session != null) {
+                session.block(true);
+            }
+        }
+    }
+
+    /** Fails the call of the reply, which would be the same again. If only a limit is exceeded, the others go on. */
+    private void unreadable(Link from, RespException e) {
+        boolean isLimit = e.kind().code().startsWith("limit");
+        String text = "cannot read a reply of " + from.node() + ": " + e.detail();
+        Call call = from.first();
+        if (call != null
+                && end < 0
+                && !from.replies().isDiscarding()
+                && from.use() != Link.Use.SUBSCRIPTIONS
+                && in.getByte(in.readerIndex()) != '>') {
+            endings.giveUp(call, new Trouble(isLimit ? Reason.UNSUPPORTED : Reason.CONNECTION_LOST, text, e, false));
+            if (isLimit && from.repliesToSkip() == 0) {
+                from.replies().startDiscarding();
+                return;
+            }
+        }
+        connections.close(
+                from,
+                Link.End.UNREADABLE,
+                new Trouble(from.isReady() ? Reason.CONNECTION_LOST : Reason.REFUSED_CONNECTION, text, e, false));
+    }
+
+    private Item read(Link from, ReplyFrame reply) {
+        Call call = from.first();
+        if (reply.isPush(from.isReady() && from.use() == Link.Use.SUBSCRIPTIONS)) {
+            if (from.use() != Link.Use.SUBSCRIPTIONS) {
+                cache.pushed();
+                return Item.PUSH;
+            }
+            Push push = reply.changesSubscription() ? Push.ofSubscriber(reply.value()) : null;
+            Confirmations expected = call == null ? null : call.traits().confirmations();
+            if (push == null || !subscriptions.take(from, push, call) || expected == null) {
+                return Item.PUSH;
+            }
+            if (!expected.confirm()) {
+                return Item.NONE;
+            }
+        }
+        if (!from.isReady()) {
+            connections.greeted(from, reply);
+        } else if (call == null) {
+            // Replies and calls no longer match.
+            connections.close(
+                    from, Link.End.UNREADABLE, Trouble.temporary(from.node() + " sent a reply without a command"));
+        } else if (from.repliesToSkip() > 0) {
+            skip(from, call, reply);
+        } else if (!reply.isError()) {
+            return deliver(from, answered(from), reply);
+        } else if (!Subscriptions.isStray(call, reply)) {
+            from.takeFirst();
+
+            boolean isFinal = errors.isFinal(call, from, reply);
+            from.replies().forgetEarlierReplies();
+            if (isFinal) {
+                executed(call);
+                return deliver(from, call, reply);
+            }
+        }
+        return Item.NONE;
+    }
+
+    /** Takes the reply to PING, ASKING, MULTI or a queued command. */
+    private void skip(Link from, Call call, ReplyFrame reply) {
+        ByteBuf error = from.replies().earlierError();
+        if (reply.isError()) {
+            from.replies()
+                    .noteEarlierError(
+                            reply, from.repliesToSkip() == call.traits().earlierReplies());
+        } else if (from.replies().isMultiRefused() && error != null && !call.isAbandoned()) {
+            executed(call);
+            endings.giveUp(
+                    call,
+                    new Trouble(
+                            Reason.UNSUPPORTED,
+                            from.node() + " refused MULTI, and ran the commands singly: " + error.toString(UTF_8)));
+        }
+        from.skipReply();
+    }
+
+    /** Removes the first call of a connection, which was executed. */
+    private Call answered(Link from) {
+        Call call = from.takeFirst();
+        from.replies().forgetEarlierReplies();
+        executed(call);
+        return call;
+    }
+
+    private void executed(Call call) {
+        if (call.isOrdered()) {
+            order.executed(call);
+        }
+    }
+
+    private Item deliver(Link from, Call call, ReplyFrame reply) {
+        if (call.session() != null && call.traits().earlierReplies() > 0 && reply.isNull()) {
+
+            calls.fail(call, new Trouble(Reason.TRANSACTION_ABORTED, "a watched key has changed"));
+        }
+        from.node().health().answered(!call.traits().isInternal(), call.mayUseReplica());
+        owner = calls.disown(call);
+        ReplyHandler handler = call.takeHandler();
+        if (handler != null) {
+            handler.reply(call, reply);
+        }
+        cache.answered(call, from, reply);
+        // The host learns of a renewed subscription: messages before it may be lost.
+        Confirmations confirmations = call.traits().confirmations();
+        boolean renewed = call.traits().isInternal() && confirmations != null && confirmations.subscribes();
+        endings.finish(call);
+        return owner != null ? Item.REPLY : renewed && !reply.isError() ? Item.PUSH : Item.NONE;
+    }
+}

@@ -1,0 +1,301 @@
+package io.clusterwire.client.internal.reply;
+
+import io.clusterwire.client.ClientException.Reason;
+import io.clusterwire.client.ClientOptions;
+import io.clusterwire.client.TopologyPolicy;
+import io.clusterwire.client.internal.command.CommandParser;
+import io.clusterwire.client.internal.link.Connections;
+import io.clusterwire.client.internal.recovery.Liveness;
+import io.clusterwire.client.internal.recovery.Recovery;
+import io.clusterwire.client.internal.send.Dispatcher;
+import io.clusterwire.client.internal.send.Endings;
+import io.clusterwire.client.internal.state.Call;
+import io.clusterwire.client.internal.state.Calls;
+import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.Counters;
+import io.clusterwire.client.internal.state.Link;
+import io.clusterwire.client.internal.state.Node;
+import io.clusterwire.client.internal.state.NodeHealth;
+import io.clusterwire.client.internal.state.Pending;
+import io.clusterwire.client.internal.state.ReplyHandler;
+import io.clusterwire.client.internal.state.Shard;
+import io.clusterwire.client.internal.state.Timer;
+import io.clusterwire.client.internal.state.Timers;
+import io.clusterwire.client.internal.state.Trouble;
+import io.clusterwire.client.internal.wire.ReplyFrame;
+import io.clusterwire.nodes.TopologyException;
+import io.clusterwire.nodes.reply.SlotTableReader;
+import io.clusterwire.resp.RespException;
+import io.clusterwire.slot.SlotHash;
+import io.clusterwire.slot.SlotTable;
+import io.netty.buffer.ByteBuf;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Asks nodes for the topology when the {@link TopologyPolicy} says so or a command needs it, and lets calls follow it. */
+public final class Refresh extends Timer {
+    /** What a command has to know of the nodes. */
+    public enum Need {
+        NOTHING,
+        /** Any topology. */
+        KNOWN,
+        /** One that no reply has contradicted. */
+        CURRENT,
+        /** One that is also less than a second old: a new shard causes no MOVED until one of its keys is used. */
+        RECENT
+    }
+
+    private static final long RECENT_AGE = 1_000;
+    /** The time in which the redirections of a replaced primary arrive, if it lives. */
+    private static final long REDIRECTION_TIME = 500;
+
+    private final Timers timers;
+    private final Cluster cluster;
+    private final TopologyPolicy<Node, Shard> policy;
+    private final Calls calls;
+    private final Connections connections;
+    private final Endings endings;
+    private final Dispatcher dispatcher;
+    private final Recovery recovery;
+    private final Counters counters;
+    private final long timeout;
+    /** Nodes that owe a reply. It counts even if it is so late that another node has been asked. */
+    private final Map<Node, Query> owing = new HashMap<>();
+    /** Before the first topology: why each seed has not given one. */
+    private final Map<Node, Trouble> failures = new LinkedHashMap<>();
+
+    /** The node that the policy waits for; null for none. */
+    private @Nullable Node asked;
+
+    /** The last query with a usable reply, and the one at the time when the policy last accepted a topology. */
+    private @Nullable Query candidate;
+
+    private @Nullable Query accepted;
+    private long queries;
+    /** Queries up to this number were sent before the last topology was accepted. */
+    private long outdated;
+    /** A command waits for the reply to a query with this number or a higher one. */
+    private long demanded;
+    /** When the seeds are asked again for a new command, after they have refused. */
+    private long retryAt = Timers.NEVER;
+
+    public Refresh(
+            Timers timers,
+            Cluster cluster,
+            TopologyPolicy<Node, Shard> policy,
+            Calls calls,
+            Connections connections,
+            Endings endings,
+            Dispatcher dispatcher,
+            Recovery recovery,
+            Counters counters,
+            long timeout) {
+        this.timers = timers;
+        this.cluster = cluster;
+        this.policy = policy;
+        this.calls = calls;
+        this.connections = connections;
+        this.endings = endings;
+        this.dispatcher = dispatcher;
+        this.recovery = recovery;
+        this.counters = counters;
+        this.timeout = Math.max(timeout, ClientOptions.DEFAULT.timeout().toMillis());
+    }
+
+    private final class Query implements ReplyHandler {
+        final Node node;
+        final long number = ++queries;
+        final long sentAt = timers.now();
+        final long doubts = cluster.doubts();
+
+        Query(Node node) {
+            this.node = node;
+        }
+
+        @Override
+        public void reply(Call call, ReplyFrame reply) {
+            owing.remove(node);
+            if (reply.isError()) {
+                failed(
+                        call,
+                        new Trouble(Reason.REFUSED_CONNECTION, node + " refuses CLUSTER SLOTS: " + reply.errorText()));
+            } else if (number > outdated) {
+                read(this, reply);
+            } else if (asked == node) {
+                ask(node);
+            }
+        }
+
+        @Override
+        public void failed(Call call, Trouble trouble) {
+            owing.remove(node);
+            if (number > outdated || asked == node) {
+                note(node, trouble);
+            }
+            if (asked == node) {
+                conclude(false);
+            }
+        }
+    }
+
+    public boolean satisfies(Need need) {
+        Query last = accepted;
+        return switch (need) {
+            case NOTHING -> true;
+            case KNOWN -> last != null;
+            case CURRENT -> last != null && last.doubts == cluster.doubts();
+            case RECENT -> last != null && last.doubts == cluster.doubts() && timers.now() - last.sentAt < RECENT_AGE;
+        };
+    }
+
+    /** Asks for the topology without the usual delay. Returns the argument for {@link #hasAnswered}. */
+    public long demand() {
+        if (accepted == null) {
+            return 1;
+        }
+        demanded = queries + 1;
+        if (asked == null && cluster.trouble() == null) {
+            due();
+        }
+        return demanded;
+    }
+
+    public boolean hasAnswered(long demand) {
+        return accepted != null && accepted.number >= demand;
+    }
+
+    /** Takes the time of the next query from the policy, which other parts of the core tell what they notice. */
+    public void plan(boolean hasCommands) {
+        if (asked != null) {
+            return;
+        }
+        long deadline = hasCommands ? Math.min(policy.deadline(), retryAt) : policy.deadline();
+        if (accepted != null && accepted.number < demanded && cluster.trouble() == null) {
+            deadline = timers.now();
+        }
+        if (deadline != dueAt()) {
+            timers.schedule(this, deadline);
+        }
+    }
+
+    @Override
+    public void due() {
+        Node silent = asked;
+        if (silent != null) {
+            Trouble silence = silent.ordinary().stream()
+                    .filter(link -> !link.isReady())
+                    .findFirst()
+                    .map(link -> link.silence(timers.now()))
+                    .orElse(Trouble.temporary(silent + " has not answered CLUSTER SLOTS"))
+                    .after(silent.health().trouble());
+            Query query = owing.get(silent);
+            if (query != null && timers.now() - query.sentAt >= Liveness.SUSPICION) {
+                note(silent, silence);
+            } else if (refusal() == null) {
+                cluster.noteQuery(silence);
+            }
+            conclude(false);
+            return;
+        }
+        retryAt = Timers.NEVER;
+        Node node = policy.query(cluster.members(), cluster.seeds());
+        asked = node;
+        timers.schedule(this, timers.now() + TopologyPolicy.REPLY_TIMEOUT);
+        ask(node);
+    }
+
+    private void ask(Node node) {
+        if (!owing.containsKey(node)) {
+            Query query = new Query(node);
+            owing.put(node, query);
+            ByteBuf command = CommandParser.encode("CLUSTER", "SLOTS");
+            dispatcher.sendOnce(calls.internal(command, query, timers.in(timeout)), node);
+        }
+    }
+
+    private void read(Query query, ReplyFrame reply) {
+        if (asked == null) {
+            // The late reply takes the place of the next one.
+            asked = policy.query(cluster.members(), cluster.seeds());
+        }
+        SlotTableReader<Shard> reader = new SlotTableReader<>(nodes -> cluster.shard(nodes, query.node));
+        reader.begin(policy.draft());
+        boolean isRead = false;
+        try {
+            isRead = reader.read(reply.bytes());
+            if (policy.draft().unassigned().size() == SlotHash.SLOT_COUNT) {
+                note(query.node, Trouble.temporary(query.node + " reports that no slot is assigned"));
+            } else {
+                candidate = query;
+            }
+        } catch (TopologyException | RespException e) {
+            note(
+                    query.node,
+                    new Trouble(Reason.REFUSED_CONNECTION, query.node + " sent an invalid reply to CLUSTER SLOTS")
+                            .because(e));
+        }
+        conclude(isRead);
+    }
+
+    /** Fails all commands if no seed has given a topology, and one will not do so later either. */
+    private void note(Node node, Trouble trouble) {
+        cluster.noteQuery(trouble);
+        if (accepted != null) {
+            return;
+        }
+        failures.put(node, trouble);
+        Trouble refusal = refusal();
+        if (refusal != null && failures.keySet().containsAll(cluster.seeds())) {
+            failures.clear();
+            cluster.noteQuery(refusal);
+            retryAt = timers.now() + NodeHealth.REFUSED_DELAY;
+            for (Pending pending : calls.pending()) {
+                // A command that has a connection needs no topology.
+                if (pending.owner() != null && !(pending instanceof Call call && call.link() != null)) {
+                    endings.abort(pending, refusal);
+                }
+            }
+        }
+    }
+
+    private @Nullable Trouble refusal() {
+        return failures.values().stream()
+                .filter(trouble -> trouble.isRefusal() || trouble.reason() == Reason.UNSUPPORTED)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private void conclude(boolean isRead) {
+        asked = null;
+        timers.cancel(this);
+        SlotTable.Snapshot<Shard> before = cluster.owners().snapshot();
+        if (isRead ? policy.answered(timers.now()) : policy.failed(timers.now())) {
+            accepted = candidate;
+            outdated = queries;
+            retryAt = Timers.NEVER;
+            failures.clear();
+            cluster.noteQuery(null);
+            counters.refreshed();
+            follow(before);
+        }
+    }
+
+    private void follow(SlotTable.Snapshot<Shard> before) {
+        Set<Node> replaced = new HashSet<>(cluster.update(before, recovery::ownerChanged));
+        recovery.topologyChanged();
+        Set<Node> members = new HashSet<>(cluster.members());
+        for (Link link : connections.all()) {
+            if (replaced.contains(link.node())) {
+                timers.schedule(link, timers.now() + REDIRECTION_TIME);
+            }
+            if (!members.contains(link.node()) && !recovery.keeps(link)) {
+                connections.drain(link);
+            }
+        }
+        cluster.removeDeparted();
+    }
+}

@@ -1,0 +1,73 @@
+package io.clusterwire.client.internal.request;
+
+import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.Node;
+import io.clusterwire.client.internal.wire.ReplyFrame;
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.TopologyException;
+import io.clusterwire.nodes.reply.SlotTableReader;
+import io.clusterwire.nodes.text.NodesTextReader;
+import io.clusterwire.resp.RespException;
+import io.clusterwire.resp.RespText;
+import io.clusterwire.resp.RespValue;
+import io.clusterwire.slot.SlotSet;
+import io.clusterwire.slot.SlotTable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a primary says of itself before and after it is scanned.
+ *
+ * @param slots the slots that it owns and does not migrate
+ * @param stamp changes when the node restarts, which makes cursors invalid, and when slots return to it, which raises
+ *     its epoch
+ */
+record NodeFacts(SlotSet slots, int stamp) {
+    private static final Pattern RUN_ID = Pattern.compile("run_id:(\\w+)");
+
+    /** {@return what identifies the process} Without the right to run INFO, each lost connection may be a restart. */
+    static String run(RespValue info, Node node) {
+        Matcher id = RUN_ID.matcher(info.bare() instanceof RespText text ? text.text() : "");
+        return id.find() ? id.group(1) : String.valueOf(node.losses());
+    }
+
+    /** {@return the facts in a reply to CLUSTER NODES; null if it has none} */
+    static @Nullable NodeFacts ofNodes(RespValue reply, String run) {
+        if (reply.isError() || !(reply.bare() instanceof RespText text)) {
+            return null;
+        }
+        try {
+            return NodesTextReader.NODES
+                    .parse(text.toByteArray())
+                    .myself()
+                    .map(myself -> of(myself, run))
+                    .orElse(null);
+        } catch (TopologyException e) {
+            return null;
+        }
+    }
+
+    private static NodeFacts of(ClusterNode myself, String run) {
+        SlotSet open = SlotSet.ofRanges(
+                myself.migrating().stream().map(ClusterNode.OpenSlot::slots).toList());
+        return new NodeFacts(
+                myself.slots().minus(open), (run + ' ' + myself.id() + ' ' + myself.configEpoch()).hashCode());
+    }
+
+    /** {@return the facts in a reply to CLUSTER SLOTS, which has no open slots and no epochs; null if it is invalid} */
+    static @Nullable NodeFacts ofSlots(ReplyFrame reply, String run, Cluster cluster, Node node) {
+        SlotTable<Node> owners = new SlotTable<>();
+        SlotTable.Draft<Node> draft = owners.draft();
+        SlotTableReader<Node> reader =
+                new SlotTableReader<>(nodes -> cluster.shard(nodes, node).primary());
+        reader.begin(draft);
+        try {
+            reader.read(reply.bytes());
+        } catch (TopologyException | RespException e) {
+            return null;
+        }
+        draft.publish();
+        return new NodeFacts(owners.snapshot().slotsOf(node), run.hashCode());
+    }
+}

@@ -1,0 +1,300 @@
+package io.clusterwire.client.internal.request;
+
+import io.clusterwire.client.CallOptions;
+import io.clusterwire.client.ClientException;
+import io.clusterwire.client.ClientOptions;
+import io.clusterwire.client.CommandRouting;
+import io.clusterwire.client.CommandRouting.Target;
+import io.clusterwire.client.CommandRouting.Use;
+import io.clusterwire.client.ReadRule;
+import io.clusterwire.client.internal.command.BlockingTime;
+import io.clusterwire.client.internal.command.CommandParser;
+import io.clusterwire.client.internal.command.PubSubMerge;
+import io.clusterwire.client.internal.command.Refusals;
+import io.clusterwire.client.internal.command.Scope;
+import io.clusterwire.client.internal.command.Transaction;
+import io.clusterwire.client.internal.reply.Refresh.Need;
+import io.clusterwire.client.internal.send.Dispatcher;
+import io.clusterwire.client.internal.state.Call;
+import io.clusterwire.client.internal.state.Calls;
+import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.Link;
+import io.clusterwire.client.internal.state.Node;
+import io.clusterwire.client.internal.state.Session;
+import io.clusterwire.client.internal.state.Timers;
+import io.clusterwire.client.internal.state.Trouble;
+import io.clusterwire.client.internal.wire.Confirmations;
+import io.clusterwire.resp.RespText;
+import io.clusterwire.resp.command.CommandCursor;
+import io.clusterwire.slot.SlotHash;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Makes calls of the commands of the host, lets them wait in the {@link Backlog}, or refuses them. */
+public final class Requests {
+    private final ClientOptions options;
+    private final long usualTimeout;
+    private final Timers timers;
+    private final Cluster cluster;
+    private final Dispatcher dispatcher;
+    private final Calls calls;
+    private final Backlog backlog;
+    private final CommandParser parser;
+    private final Jobs jobs;
+
+    public Requests(
+            ClientOptions options,
+            Timers timers,
+            Cluster cluster,
+            Calls calls,
+            Dispatcher dispatcher,
+            Backlog backlog,
+            CommandParser parser,
+            Jobs jobs) {
+        this.options = options;
+        usualTimeout = options.timeout().toMillis();
+        this.timers = timers;
+
+        this.cluster = cluster;
+        this.dispatcher = dispatcher;
+        this.calls = calls;
+        this.backlog = backlog;
+        this.parser = parser;
+        this.jobs = jobs;
+    }
+
+    public void awaitReady(Object owner) {
+        Backlog.Entry entry =
+                backlog.new Entry(timers.now(), 0, null, (host, ready) -> calls.end(host, RespText.simple("OK")));
+        entry.need = Need.KNOWN;
+        backlog.add(owner, entry, timers.in(usualTimeout), false, false);
+    }
+
+    /**
+     * Takes the next command of a buffer, or the next transaction as a whole.
+     *
+     * @param waited its place in the backlog, if its turn has come there; null for a new command
+     */
+    public void submit(
+            Object owner, ByteBuf in, CallOptions own, @Nullable Session session, Backlog.@Nullable Entry waited) {
+        int start = in.readerIndex();
+        Target target = parser.next(in);
+        CommandRouting routing = parser.routing();
+        if (target == Target.SLOT
+                && routing.use() == Use.SHARED
+                && session == null
+                && own.slot() == Call.NO_SLOT
+                && own.node() == null) {
+            Scope scope = slotScope(isRead(own));
+            if (waited == null && !backlog.hasOrdered() && !calls.excludes(scope)) {
+                Call call = create(owner, in, start, routing.slot(), null, null, timers.in(timeout(own)));
+                if (call != null) {
+                    describe(call, own, scope);
+                    dispatcher.dispatch(call);
+                }
+                return;
+            }
+        }
+        submitAny(owner, in, start, target, own, session, waited);
+    }
+
+    private void submitAny(
+            Object owner,
+            ByteBuf in,
+            int start,
+            Target routed,
+            CallOptions own,
+            @Nullable Session session,
+            Backlog.@Nullable Entry waited) {
+        Transaction transaction =
+                parser.command().isWord(0, "multi") && in.isReadable() ? new Transaction(parser, in) : null;
+        CommandRouting routing = parser.routing();
+        CommandCursor command = routing.command();
+        int given = session == null ? own.slot() : session.slot();
+        boolean isPlaceGiven = given != Call.NO_SLOT || own.node() != null;
+        Target target = PubSubMerge.of(command) == null ? routed : Target.ALL_NODES;
+        boolean scans = !isPlaceGiven && Scan.isPossible(command);
+        boolean spreads = !isPlaceGiven && (target == Target.ALL_NODES || target == Target.ALL_PRIMARIES);
+        Set<String> unknown = isPlaceGiven || (waited != null && waited.hasAsked) ? Set.of() : unknown(transaction);
+        ClientException refusal = transaction != null
+                ? Refusals.of(transaction, given, isPlaceGiven)
+                : scans || !unknown.isEmpty()
+                        ? null
+                        : Refusals.of(routing, target, given, isPlaceGiven, session != null);
+        if (refusal != null) {
+            Trouble trouble = new Trouble(refusal.reason(), String.valueOf(refusal.getMessage()));
+            calls.refuse(owner, trouble.after(waited == null ? null : waited.undescribed), null);
+            return;
+        }
+        int slot = given != Call.NO_SLOT ? given : transaction != null ? transaction.slot() : slotOf(routing);
+        boolean hasKeys = slot != Call.NO_SLOT || target == Target.SLOTS || transaction != null;
+        Scope scope = routing.use() == Use.SUBSCRIPTION
+                ? Scope.NONE
+                : hasKeys ? slotScope(transaction == null && isRead(own)) : keylessScope();
+        Need need = scans ? Need.CURRENT : spreads ? needOf(command) : unknown.isEmpty() ? Need.NOTHING : Need.KNOWN;
+        boolean hasOrder =
+                scope != Scope.NONE || session != null || routing.use() == Use.SUBSCRIPTION || !unknown.isEmpty();
+        long since = waited == null ? timers.now() : waited.submittedAt;
+        long deadline = deadline(own, since);
+        boolean waits = waited == null
+                ? (hasOrder && backlog.hasOrdered()) || backlog.delays(scope, need)
+                : (waited.scope != scope || waited.need != need) && backlog.delays(scope, need);
+        if (waits || !unknown.isEmpty()) {
+            ByteBuf copy = Unpooled.copiedBuffer(in.slice(start, in.readerIndex() - start));
+            Backlog.Entry entry = backlog
+            .new Entry(since, copy.readableBytes(), session, (host, turn) -> submit(host, copy, own, session, turn));
+            entry.scope = scope;
+            entry.need = need;
+            // Only in its turn: an earlier command may ask for the same description.
+            entry.unknown = waited == null ? Set.of() : unknown;
+            entry.hasAsked = waited != null && waited.hasAsked;
+            backlog.add(owner, entry, deadline, hasOrder, waited != null);
+        } else if (scans) {
+            jobs.scan(owner, command, deadline);
+        } else if (spreads) {
+            ByteBuf bytes = in.slice(start, in.readerIndex() - start);
+            jobs.spread(
+                    owner,
+                    command,
+                    bytes,
+                    target == Target.ALL_PRIMARIES,
+                    deadline,
+                    call -> describe(call, own, scope));
+        } else if (target == Target.SLOTS) {
+            jobs.split(owner, routing, deadline, call -> describe(call, own, scope));
+        } else {
+            InetSocketAddress address = own.node();
+            Call call =
+                    create(owner, in, start, slot, address == null ? null : cluster.node(address), session, deadline);
+            if (call != null) {
+                describe(call, own, scope);
+                specialize(call, transaction, session, since);
+                dispatcher.dispatch(call);
+            }
+        }
+    }
+
+    private Set<String> unknown(@Nullable Transaction transaction) {
+        CommandCursor command = parser.command();
+        return transaction != null
+                ? transaction.unknown()
+                : command.info() == null ? Set.of(CommandParser.text(command, 0)) : Set.of();
+    }
+
+    /** Two commands name a slot by its number. Other nodes than its owner reply that it is empty. */
+    private static int slotOf(CommandRouting routing) {
+        CommandCursor command = routing.command();
+        if (command.argumentCount() > 2
+                && command.isWord(0, "cluster")
+                && (command.isWord(1, "countkeysinslot") || command.isWord(1, "getkeysinslot"))) {
+            String number = CommandParser.text(command, 2);
+            return number.matches("\\d{1,5}") ? Integer.parseInt(number) % SlotHash.SLOT_COUNT : Call.NO_SLOT;
+        }
+        return routing.slot();
+    }
+
+    private boolean isRead(CallOptions own) {
+        return own.isWithoutWrites() || parser.routing().isReplicaAllowed();
+    }
+
+    private Scope slotScope(boolean read) {
+        return !options.isOrdered() ? Scope.NONE : read ? Scope.SLOT_READ : Scope.SLOT_WRITE;
+    }
+
+    private Scope keylessScope() {
+        CommandCursor command = parser.command();
+        boolean continuesScan = Scan.isPossible(command) && !command.isWord(1, "0");
+        return options.isOrdered() && !continuesScan ? Scope.ofKeyless(command) : Scope.NONE;
+    }
+
+    private static Need needOf(CommandCursor command) {
+        // A node that runs a script does not report the topology.
+        boolean stopsScript = command.argumentCount() > 1 && (command.isWord(1, "kill") || command.isWord(1, "stats"));
+        return Scope.ofKeyless(command).isWide() ? Need.RECENT : stopsScript ? Need.KNOWN : Need.CURRENT;
+    }
+
+    private long timeout(CallOptions own) {
+        Duration timeout = own.timeout();
+        return timeout == null ? usualTimeout : timeout.toMillis();
+    }
+
+    private long deadline(CallOptions own, long since) {
+        long block = parser.routing().use() == Use.BLOCKING ? BlockingTime.millis(parser.command()) : -1;
+        long left = Math.max(0, block) + timeout(own) - (timers.now() - since);
+        return block == 0 && own.timeout() == null ? Timers.NEVER : timers.in(Math.max(0, left));
+    }
+
+    /** Returns null if there is no room for the call, which has failed then. */
+    private @Nullable Call create(
+            Object owner,
+            ByteBuf in,
+            int start,
+            int slot,
+            @Nullable Node named,
+            @Nullable Session session,
+            long deadline) {
+        int length = in.readerIndex() - start;
+        Node node = cluster.nodeOf(slot, named);
+        Trouble overload = calls.overload(1, length, node);
+        if (overload != null) {
+            calls.refuse(owner, overload, session);
+            return null;
+        }
+        Call call = calls.create(in, start, length, node, deadline);
+        calls.own(call, owner);
+        call.address(slot, named);
+        return call;
+    }
+
+    /** Describes the command that was read last as an ordinary one. */
+    private void describe(Call call, CallOptions own, Scope scope) {
+        boolean read = isRead(own) && scope != Scope.SETTINGS && scope != Scope.ALL_WRITE;
+        call.traits()
+                .describe(
+                        read,
+                        parser.routing().isScript(),
+                        Objects.requireNonNullElse(own.resendRule(), options.resendRule()));
+        call.makeBarrier(parser.command().keyCount() > 1);
+        call.allowReplica(
+                read && call.node() == null && (call.slot() == Call.NO_SLOT || options.readRule() != ReadRule.PRIMARY));
+        call.keepOrder(options.isOrdered() && call.slot() != Call.NO_SLOT);
+        calls.enterScope(call, scope);
+    }
+
+    private void specialize(Call call, @Nullable Transaction transaction, @Nullable Session session, long since) {
+        CommandCursor command = parser.command();
+        Use use = parser.routing().use();
+        if (transaction != null) {
+            call.traits().asTransaction(transaction.commands());
+            call.makeBarrier(transaction.keys() > 1);
+        } else if (use == Use.BLOCKING) {
+            long block = BlockingTime.millis(command);
+            call.traits().asBlocking(block <= 0 ? Timers.NEVER : since + block);
+        } else if (use == Use.SUBSCRIPTION) {
+            List<String> names = IntStream.range(1, command.argumentCount())
+                    .mapToObj(i -> CommandParser.text(command, i))
+                    .toList();
+            call.traits()
+                    .asSubscription(new Confirmations(
+                            Objects.requireNonNull(command.info()).name(), names));
+            call.makeBarrier(true);
+            call.keepOrder(options.isOrdered() && call.node() == null);
+        } else if (use == Use.TRANSACTION) {
+            // No transaction is sent before its WATCH has succeeded.
+            call.traits().asWatch();
+            call.makeBarrier(true);
+        }
+        if (session != null) {
+            call.join(session);
+        }
+        call.allowReplica(
+                call.mayUseReplica() && call.traits().isRead() && call.traits().use() == Link.Use.ORDINARY);
+    }
+}

@@ -1,0 +1,219 @@
+package io.clusterwire.client.internal.send;
+
+import io.clusterwire.client.TopologyPolicy;
+import io.clusterwire.client.internal.command.CommandParser;
+import io.clusterwire.client.internal.link.Connections;
+import io.clusterwire.client.internal.state.Call;
+import io.clusterwire.client.internal.state.CallState;
+import io.clusterwire.client.internal.state.Calls;
+import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.Link;
+import io.clusterwire.client.internal.state.Node;
+import io.clusterwire.client.internal.state.ReplyHandler;
+import io.clusterwire.client.internal.state.Session;
+import io.clusterwire.client.internal.state.Shard;
+import io.clusterwire.client.internal.state.Timers;
+import io.clusterwire.client.internal.state.Trouble;
+import org.jspecify.annotations.Nullable;
+
+/** Sends calls to the nodes that serve them, and sends them again when they were not executed. */
+public final class Dispatcher implements SlotOrder.Outlet {
+    private final Timers timers;
+    private final Cluster cluster;
+    private final TopologyPolicy<Node, Shard> topology;
+    private final NodeChoice choice;
+    private final Calls calls;
+    private final Connections connections;
+    private final SlotOrder order;
+    private final Endings endings;
+    private final CommandParser parser;
+    private final SessionRouting sessions;
+
+    public Dispatcher(
+            Timers timers,
+            Cluster cluster,
+            TopologyPolicy<Node, Shard> topology,
+            NodeChoice choice,
+            Calls calls,
+            Connections connections,
+            SlotOrder order,
+            Endings endings,
+            CommandParser parser) {
+        this.timers = timers;
+        this.cluster = cluster;
+        this.topology = topology;
+        this.choice = choice;
+        this.calls = calls;
+        this.connections = connections;
+        this.order = order;
+        this.endings = endings;
+        this.parser = parser;
+        sessions = new SessionRouting(timers, cluster, calls, connections, order, endings, this, parser);
+    }
+
+    /** Sends a call, or lets it wait for its turn. */
+    public void dispatch(Call call) {
+        if (!call.isOrdered() || order.enter(call)) {
+            send(call);
+        }
+    }
+
+    /** Sends a call to a node. It fails if the node does not answer this attempt. */
+    public void sendOnce(Call call, Node node) {
+        call.address(call.slot(), node);
+        call.tryOnce();
+        route(call);
+    }
+
+    @Override
+    public void send(Call call) {
+        Session session = call.session();
+        if (session == null) {
+            route(call);
+        } else {
+            sessions.send(call, session);
+        }
+    }
+
+    /** Finds the node and the connection for a call whose turn it is. */
+    void route(Call call) {
+        Node named = call.node();
+        ReplyHandler handler = call.handler();
+        if (named != null && named.isReplaced() && handler != null) {
+            call.address(call.slot(), handler.successor(call));
+            if (call.node() == null) {
+                endings.fail(call, Trouble.temporary(named + " is no primary any more"));
+                return;
+            }
+        }
+        Node node = choice.choose(call);
+        if (node == null) {
+            topology.unserved(timers.now());
+            sendAgain(call, Timers.NEVER);
+            return;
+        }
+        Link link = connections.link(node, call);
+        if (link != null) {
+            connections.add(link, call);
+        } else if (node.health().retryAt() <= timers.now()
+                && connections.isFull(call.traits().use())) {
+            endings.fail(call, connections.overload());
+        } else {
+            Trouble trouble = node.health().trouble();
+            if (trouble != null) {
+                call.attempts().note(trouble);
+            }
+            sendAgain(call, Math.max(node.health().retryAt(), timers.now() + 1));
+        }
+    }
+
+    /** {@return whether there is a node for a call that can be expected to serve it now} */
+    public boolean isServable(Call call) {
+        Node node = choice.choose(call);
+        return node != null && node.health().isUsable(timers.now());
+    }
+
+    /**
+     * Lets a call wait that was not executed, or that is retried after a lost reply.
+     *
+     * @param at when it is sent again; {@link Timers#NEVER} if there is no node for it at present
+     */
+    public void sendAgain(Call call, long at) {
+        sendAgain(call, at, null);
+    }
+
+    /** The same with the node that an ASK reply named; null for the one that serves the call. */
+    public void sendAgain(Call call, long at, @Nullable Node asked) {
+        Session session = call.session();
+        Trouble last = call.attempts().last();
+        if (call.isAbandoned()) {
+            endings.finish(call);
+        } else if (session != null && session.isBound()) {
+            endings.fail(call, session.abort(last));
+        } else if (call.isOnce()) {
+            endings.fail(call, last == null ? Trouble.temporary(call.node() + " cannot be reached") : last);
+        } else {
+            if (session != null) {
+                session.leaveLink();
+                if (!call.isOrdered()) {
+                    order.reenter(call);
+                }
+            }
+            endings.leaveLink(call);
+            if (call.traits().blockedUntil() != Timers.NEVER) {
+                calls.replace(
+                        call,
+                        parser.withTime(
+                                call.command(), Math.max(1, call.traits().blockedUntil() - timers.now())));
+            }
+            call.askAt(asked);
+            delay(call, at);
+        }
+    }
+
+    private void delay(Call call, long at) {
+        if (call.isOrdered()) {
+            order.refuse(call, at);
+        } else if (at == Timers.NEVER) {
+            call.moveTo(CallState.HOMELESS);
+        } else if (at <= timers.now()) {
+            send(call);
+        } else {
+            call.moveTo(CallState.DELAYED);
+            timers.schedule(call, Math.min(at, call.deadline()));
+        }
+    }
+
+    /** Sends the calls again that wait for a node: slots may have new owners. */
+    public void retryWaiting() {
+        for (Call call : calls.select(one -> one.state() == CallState.HOMELESS)) {
+            if (call.state() == CallState.HOMELESS) {
+                call.moveTo(CallState.LOOSE);
+                send(call);
+            }
+        }
+        order.wakeAll();
+    }
+
+    @Override
+    public void overtaken(Call call) {
+        endings.fail(call, Trouble.OVERTAKEN.after(call.attempts().last()));
+    }
+
+    /** {@return the node that a call waits for; null if there is none} */
+    public @Nullable Node nodeOf(Call call) {
+        Link link = call.link();
+        return link != null ? link.node() : choice.choose(call);
+    }
+
+    /** {@return the last thing that went wrong for a call} */
+    public @Nullable Trouble troubleOf(Call call) {
+        Node node = nodeOf(call);
+        if (node == null) {
+            return Trouble.temporary("no owner of slot " + call.slot() + " is known")
+                    .after(cluster.trouble());
+        }
+        Trouble last = call.attempts().last();
+        if (last == null || (call.state() == CallState.FENCING && node.health().trouble() != null)) {
+            last = node.health().trouble();
+        }
+        Link link = call.link();
+        if (link != null && !link.isClosed()) {
+            return link.silence(timers.now()).after(last);
+        }
+        return last != null ? last : Trouble.temporary("an earlier command for its slot is unanswered at " + node);
+    }
+
+    /** The deadline of a call has come, or the end of a delay. */
+    public void due(Call call) {
+        if (timers.now() >= call.deadline()) {
+            endings.abort(call, Trouble.TIMEOUT.after(troubleOf(call)));
+            return;
+        }
+        timers.schedule(call, call.deadline());
+        if (call.state() == CallState.DELAYED) {
+            call.moveTo(CallState.LOOSE);
+            send(call);
+        }
+    }
+}

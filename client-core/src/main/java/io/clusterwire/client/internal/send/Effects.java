@@ -1,0 +1,51 @@
+package io.clusterwire.client.internal.send;
+
+import io.clusterwire.client.internal.command.Footprint;
+import io.clusterwire.client.internal.state.Call;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The commands of a held slot that were executed, or may have been. Earlier ones that conflict are overtaken. */
+final class Effects {
+    /** The sequence numbers of the latest commands that used some data. */
+    private static final class Latest {
+        long write;
+        long any;
+
+        void add(Call call) {
+            any = Math.max(any, call.sequence());
+            write = call.traits().isRead() ? write : Math.max(write, call.sequence());
+        }
+
+        boolean overtakes(Call call) {
+            return (call.traits().isRead() ? write : any) > call.sequence();
+        }
+    }
+
+    private final Map<String, Latest> byKey = new HashMap<>();
+    private final Latest all = new Latest();
+    private final Latest open = new Latest();
+
+    void add(Call call, Footprint footprint) {
+        all.add(call);
+        if (footprint.isOpen()) {
+            open.add(call);
+        }
+        footprint
+                .keys()
+                .forEach(key -> byKey.computeIfAbsent(key, name -> new Latest()).add(call));
+    }
+
+    boolean hasLaterThan(Call call) {
+        return all.any > call.sequence();
+    }
+
+    boolean overtakes(Call call, Footprint footprint) {
+        // While a slot is on two nodes, a script can rely only on the keys that it names.
+        boolean namedOnly = call.asked() != null && !footprint.keys().isEmpty();
+        if (!namedOnly && (footprint.isOpen() ? all : open).overtakes(call)) {
+            return true;
+        }
+        return footprint.keys().stream().map(byKey::get).anyMatch(latest -> latest != null && latest.overtakes(call));
+    }
+}

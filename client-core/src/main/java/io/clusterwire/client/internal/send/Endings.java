@@ -1,0 +1,116 @@
+package io.clusterwire.client.internal.send;
+
+import io.clusterwire.client.internal.link.Connections;
+import io.clusterwire.client.internal.state.Call;
+import io.clusterwire.client.internal.state.CallState;
+import io.clusterwire.client.internal.state.Calls;
+import io.clusterwire.client.internal.state.Link;
+import io.clusterwire.client.internal.state.Pending;
+import io.clusterwire.client.internal.state.Session;
+import io.clusterwire.client.internal.state.Trouble;
+import java.util.Objects;
+
+/** Ends calls, and takes them out of every place where they are known. */
+public final class Endings {
+    /** A command that is not one call. */
+    interface Abortable {
+        void abort(Trouble trouble);
+    }
+
+    private final Calls calls;
+    private final Connections connections;
+    private final SlotOrder order;
+    private final Consumers consumers;
+
+    public Endings(Calls calls, Connections connections, SlotOrder order, Consumers consumers) {
+        this.calls = calls;
+        this.connections = connections;
+        this.order = order;
+        this.consumers = consumers;
+    }
+
+    public void leaveLink(Call call) {
+        Link link = call.leaveLink();
+        if (link != null && link.use() == Link.Use.EXCLUSIVE) {
+            connections.release(link);
+        }
+    }
+
+    /** Later commands need not wait for this one any more. */
+    public void leaveOrder(Call call) {
+        if (call.traits().isBlocking()) {
+            consumers.blocked(call);
+        }
+        if (call.isOrdered()) {
+            order.leave(call);
+        }
+        calls.leaveScope(call);
+    }
+
+    /** Takes back a call that has its reply, or was given up, and is in no queue of a connection. */
+    public void finish(Call call) {
+        if (call.traits().isBlocking()) {
+            consumers.unblocked(call, calls.lastSequence());
+        }
+        if (call.isOrdered()) {
+            order.leave(call);
+        }
+        Session session = call.session();
+        if (session != null) {
+            session.bind();
+            session.commandEnded();
+            connections.releaseIfOver(session);
+        }
+        leaveLink(call);
+        calls.release(call);
+    }
+
+    /** Gives the caller a failure. The call stays where it is. */
+    public void giveUp(Call call, Trouble trouble) {
+        Session session = call.session();
+        if (session != null) {
+            session.abort(trouble);
+        }
+        calls.fail(call, trouble);
+    }
+
+    /** Ends a call that is in no queue of a connection without a reply. */
+    public void fail(Call call, Trouble trouble) {
+        giveUp(call, trouble);
+        finish(call);
+    }
+
+    /** Ends a command without a reply, wherever it is. What has not been written never will be. */
+    public void abort(Pending pending, Trouble trouble) {
+        if (!(pending instanceof Call call)) {
+            ((Abortable) pending).abort(trouble);
+            return;
+        }
+        giveUp(call, trouble);
+        switch (call.state()) {
+            case LOOSE, QUEUED -> finish(call);
+            case DELAYED, HOMELESS -> {
+                call.moveTo(CallState.LOOSE);
+                finish(call);
+            }
+            case UNWRITTEN -> {
+                Link link = Objects.requireNonNull(call.link());
+                link.withdraw(call);
+                finish(call);
+                connections.closeIfDrained(link);
+            }
+            case WRITTEN -> {
+                // On a shared connection the reply may still come, and the call keeps its place to take it.
+                if (call.traits().use() == Link.Use.EXCLUSIVE) {
+                    connections.close(
+                            Objects.requireNonNull(call.link()),
+                            Link.End.ABANDONED,
+                            Trouble.temporary("another command on the connection was given up"));
+                } else if (call.traits().isRead() && call.traits().use() == Link.Use.ORDINARY) {
+                    leaveOrder(call);
+                }
+            }
+            case FENCING, FREE -> {}
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.clusterwire.client.internal.send;
+
+import io.clusterwire.client.internal.state.Call;
+import io.clusterwire.client.internal.state.Calls;
+import io.clusterwire.client.internal.state.Pending;
+import io.clusterwire.client.internal.state.ReplyHandler;
+import io.clusterwire.client.internal.state.Trouble;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A command of the host that is not one call: it has several, or none yet. */
+public abstract class Job extends Pending implements ReplyHandler, Endings.Abortable {
+    protected final Calls calls;
+    private final Endings endings;
+    /** Calls are reused: only those that still have this handler are unfinished parts. */
+    private final List<Call> parts = new ArrayList<>();
+
+    protected Job(Calls calls, Endings endings) {
+        this.calls = calls;
+        this.endings = endings;
+    }
+
+    protected final void adopt(Call part, int number) {
+        part.handleWith(this, number);
+        parts.add(part);
+    }
+
+    /** {@return whether a server may have executed a part} */
+    @Override
+    public boolean mayBeExecuted() {
+        return parts.stream().anyMatch(part -> part.handler() == this && part.mayBeExecuted());
+    }
+
+    /** Ends the command without a reply, and gives up its calls. */
+    @Override
+    public void abort(Trouble trouble) {
+        calls.fail(this, trouble);
+        for (Call part : parts) {
+            if (part.handler() == this) {
+                part.takeHandler();
+                endings.abort(part, trouble);
+            }
+        }
+    }
+
+    @Override
+    protected void due() {
+        abort(Trouble.TIMEOUT);
+    }
+}

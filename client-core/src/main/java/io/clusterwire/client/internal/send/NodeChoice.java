@@ -1,0 +1,109 @@
+package io.clusterwire.client.internal.send;
+
+import io.clusterwire.client.ClientOptions;
+import io.clusterwire.client.ReadRule;
+import io.clusterwire.client.internal.state.Call;
+import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.Link;
+import io.clusterwire.client.internal.state.Node;
+import io.clusterwire.client.internal.state.Shard;
+import io.clusterwire.client.internal.state.Timers;
+import java.util.List;
+import java.util.Objects;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses the node that a call is sent to. */
+public final class NodeChoice {
+    // Ranks of the nodes of a shard for a read. The lowest one is chosen.
+    private static final int NEAR_REPLICA = 0;
+    private static final int NEAR_PRIMARY = 1;
+    private static final int REPLICA = 2;
+    private static final int PRIMARY = 3;
+    /** Added for a node that serves no reads at present. */
+    private static final int UNUSABLE = 4;
+
+    private final ClientOptions options;
+    private final Timers timers;
+    private final RandomGenerator random;
+    private final Cluster cluster;
+    /** The node for plain subscriptions, which every node accepts. */
+    private @Nullable Node subscriptions;
+
+    public NodeChoice(ClientOptions options, Timers timers, RandomGenerator random, Cluster cluster) {
+        this.options = options;
+        this.timers = timers;
+        this.random = random;
+        this.cluster = cluster;
+    }
+
+    /** {@return the node for a call; null if none is known} */
+    @Nullable
+    Node choose(Call call) {
+        Node named = call.asked() != null ? call.asked() : call.node();
+        if (named != null) {
+            return named;
+        }
+        if (call.slot() == Call.NO_SLOT) {
+            return call.traits().use() == Link.Use.SUBSCRIPTIONS ? forSubscriptions() : any(call.mayUseReplica());
+        }
+        Shard owner = cluster.owner(call.slot());
+        if (owner == null) {
+            return null;
+        }
+        return call.mayUseReplica() ? forRead(owner, call.slot()) : owner.primary();
+    }
+
+    private Node forSubscriptions() {
+        Node node = subscriptions;
+        boolean isConnected = node != null && node.subscriptions() != null;
+        if (node == null
+                || !cluster.members().contains(node)
+                || !(isConnected || node.health().isUsable(timers.now()))) {
+            node = any(true);
+            subscriptions = node;
+        }
+        return node;
+    }
+
+    /** A random node that can be connected to; if there is none, any. */
+    private Node any(boolean read) {
+        List<Node> nodes = read ? cluster.members() : cluster.primaries();
+        int first = random.nextInt(nodes.size());
+        for (int i = 0; i < nodes.size(); i++) {
+            Node node = nodes.get((first + i) % nodes.size());
+            if (node.health().isUsable(timers.now())) {
+                return node;
+            }
+        }
+        return nodes.get(first);
+    }
+
+    /** The same node each time for a slot, as long as it works, so that later reads do not return older values. */
+    private Node forRead(Shard shard, int slot) {
+        Node best = shard.primary();
+        int rank = options.readRule() == ReadRule.REPLICA_ONLY ? Integer.MAX_VALUE : rank(best, true);
+        List<Node> replicas = shard.replicas();
+        for (int i = 0; i < replicas.size(); i++) {
+            Node replica = replicas.get((slot + i) % replicas.size());
+            int other = rank(replica, false);
+            if (other < rank) {
+                best = replica;
+                rank = other;
+            }
+        }
+        return best;
+    }
+
+    private int rank(Node node, boolean primary) {
+        ReadRule rule = options.readRule();
+        // A node whose zone is not known yet may be near: it reports its zone when it is connected.
+        boolean near = node.zone() == null
+                || Objects.equals(node.zone(), options.zone())
+                || rule == ReadRule.REPLICA_PREFERRED;
+        int rank = primary
+                ? (near && rule == ReadRule.NEAR_NODE ? NEAR_PRIMARY : PRIMARY)
+                : (near ? NEAR_REPLICA : REPLICA);
+        return node.health().isUsable(timers.now()) ? rank : rank + UNUSABLE;
+    }
+}

@@ -1,0 +1,225 @@
+package io.clusterwire.client.internal.send;
+
+import io.clusterwire.client.internal.command.CommandParser;
+import io.clusterwire.client.internal.state.Call;
+import io.clusterwire.client.internal.state.CallState;
+import io.clusterwire.client.internal.state.Timers;
+import io.clusterwire.slot.SlotHash;
+import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the commands of each slot in the order in which they were submitted, whatever servers refuse or redirect.
+ *
+ * <ul>
+ *   <li>The commands of a slot that are on their way use one connection. One that needs another connection waits.
+ *   <li>After a refused command, a lost connection or a change of the owner, the slot is held: nothing is sent until
+ *       all commands on their way have been answered. Then the refused ones are sent in their original order.
+ *   <li>A refused command fails if a later one that conflicts with it was executed meanwhile, or may have been.
+ *   <li>To make that rare, nothing is sent after an unanswered {@linkplain Call#isBarrier barrier}. Reads do not wait for reads.
+ * </ul>
+ *
+ * <p>A command <em>enters</em> before it is sent and <em>leaves</em> when it has been answered, or is <em>refused</em>
+ * and waits again. Waiting commands move only in {@link #run}. Commands without a slot have one more queue.
+ */
+public final class SlotOrder {
+    private final Timers timers;
+    private final CommandParser parser;
+
+    // By slot + 1.
+    private final int[] unanswered = new int[SlotHash.SLOT_COUNT + 1];
+    private final @Nullable SlotQueue[] queues = new SlotQueue[SlotHash.SLOT_COUNT + 1];
+
+    private final ArrayDeque<SlotQueue> awake = new ArrayDeque<>();
+    /** Queues that no slot needs at present. */
+    private final ArrayDeque<SlotQueue> spare = new ArrayDeque<>();
+
+    /** Takes the commands that stop waiting. */
+    public interface Outlet {
+        /** The command has entered now. */
+        void send(Call call);
+
+        /** The command has been removed, because it must not be sent again. */
+        void overtaken(Call call);
+    }
+
+    public SlotOrder(Timers timers, CommandParser parser) {
+        this.timers = timers;
+        this.parser = parser;
+    }
+
+    /** {@return whether the command may be sent now; if not, it waits} */
+    public boolean enter(Call call) {
+        if (queues[call.slot() + 1] == null && !call.isBarrier() && call.lane() == null) {
+            unanswered[call.slot() + 1]++;
+            return true;
+        }
+        SlotQueue queue = queue(call.slot());
+        if (queue.waiting.first() != null || isBlocked(queue, call)) {
+            queue.waiting.insert(call);
+            return false;
+        }
+        admit(queue, call);
+        return true;
+    }
+
+    private boolean isBlocked(SlotQueue queue, Call call) {
+        return queue.isBlocked(call) || (unanswered[call.slot() + 1] > 0 && queue.lane != call.lane());
+    }
+
+    private void admit(SlotQueue queue, Call call) {
+        queue.lane = call.lane();
+        queue.countBarrier(call, 1);
+        unanswered[call.slot() + 1]++;
+    }
+
+    /** A command that had left holds its slot until it leaves again. */
+    public void reenter(Call call) {
+        call.keepOrder(true);
+        admit(hold(call.slot(), timers.now()), call);
+    }
+
+    /** A command on its way was executed, or may have been. */
+    public void executed(Call call) {
+        SlotQueue queue = queues[call.slot() + 1];
+        if (queue != null && queue.held) {
+            if (queue.effects == null) {
+                queue.effects = new Effects();
+            }
+            queue.effects.add(call, parser.footprint(call.command()));
+        }
+    }
+
+    /** The command has no place in the order any more: it has been answered, will never be, or blocks. */
+    public void leave(Call call) {
+        call.keepOrder(false);
+        SlotQueue queue = queues[call.slot() + 1];
+        if (queue == null) {
+            unanswered[call.slot() + 1]--;
+            return;
+        }
+        if (call.state() == CallState.QUEUED) {
+            queue.waiting.remove(call);
+        } else {
+            unanswered[call.slot() + 1]--;
+            queue.countBarrier(call, -1);
+        }
+        wake(queue);
+    }
+
+    /**
+     * The command waits to be sent again.
+     *
+     * @param retryAt the earliest time; {@link Timers#NEVER} to wait for {@link #wakeAll}
+     */
+    public void refuse(Call call, long retryAt) {
+        SlotQueue queue = hold(call.slot(), retryAt);
+        unanswered[call.slot() + 1]--;
+        queue.countBarrier(call, -1);
+        queue.waiting.insert(call);
+        wake(queue);
+    }
+
+    /** Lets new commands of a slot wait until all commands on their way have been answered. */
+    public void hold(int slot) {
+        if (unanswered[slot + 1] > 0) {
+            hold(slot, timers.now());
+        }
+    }
+
+    private SlotQueue hold(int slot, long retryAt) {
+        SlotQueue queue = queue(slot);
+        queue.retryAt = queue.held ? Math.max(queue.retryAt, retryAt) : retryAt;
+        queue.held = true;
+        return queue;
+    }
+
+    /** Lets the commands of held slots go as soon as those on their way have been answered, without further delay. */
+    void wakeAll() {
+        for (SlotQueue queue : queues) {
+            if (queue != null && queue.held) {
+                queue.retryAt = timers.now();
+                wake(queue);
+            }
+        }
+    }
+
+    private void wake(SlotQueue queue) {
+        if (!queue.awake) {
+            queue.awake = true;
+            awake.add(queue);
+        }
+    }
+
+    /** Sends the waiting commands whose turn has come. Returns whether any queue had changed. */
+    public boolean run(Outlet outlet) {
+        if (awake.isEmpty()) {
+            return false;
+        }
+        for (SlotQueue queue = awake.poll(); queue != null; queue = awake.poll()) {
+            queue.awake = false;
+            if (!queue.held || release(queue, outlet)) {
+                sendNext(queue, outlet);
+            }
+        }
+        return true;
+    }
+
+    private boolean release(SlotQueue queue, Outlet outlet) {
+        if (unanswered[queue.slot + 1] > 0) {
+            return false;
+        }
+        failOvertaken(queue, outlet);
+        Call first = queue.waiting.first();
+        if (first != null && queue.retryAt > timers.now()) {
+            timers.schedule(queue, queue.retryAt);
+            return false;
+        }
+        if (first != null) {
+            // A refusal may end between two commands, so the first one goes alone.
+            first.makeBarrier(first.isBarrier() || first.isDoubtful());
+        }
+        queue.held = false;
+        return true;
+    }
+
+    private void failOvertaken(SlotQueue queue, Outlet outlet) {
+        Effects effects = queue.effects;
+        queue.effects = null;
+        Call call = queue.waiting.first();
+        while (effects != null && call != null && effects.hasLaterThan(call)) {
+            Call next = queue.waiting.after(call);
+            if (effects.overtakes(call, parser.footprint(call.command()))) {
+                leave(call);
+                outlet.overtaken(call);
+            }
+            call = next;
+        }
+    }
+
+    private void sendNext(SlotQueue queue, Outlet outlet) {
+        for (Call call = queue.waiting.first(); call != null && !isBlocked(queue, call); call = queue.waiting.first()) {
+            queue.waiting.remove(call);
+            admit(queue, call);
+            outlet.send(call);
+        }
+        if (unanswered[queue.slot + 1] == 0) {
+            queue.lane = null;
+        }
+        if (queue.isUnused() && !queue.awake) {
+            timers.cancel(queue);
+            queues[queue.slot + 1] = null;
+            spare.push(queue);
+        }
+    }
+
+    private SlotQueue queue(int slot) {
+        SlotQueue queue = queues[slot + 1];
+        if (queue == null) {
+            queue = spare.isEmpty() ? new SlotQueue(this::wake) : spare.pop();
+            queue.slot = slot;
+            queues[slot + 1] = queue;
+        }
+        return queue;
+    }
+}

@@ -1,0 +1,67 @@
+package io.clusterwire.client.internal.send;
+
+import io.clusterwire.client.internal.state.Call;
+import io.clusterwire.client.internal.state.CallList;
+import io.clusterwire.client.internal.state.Timer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Commands of one slot that wait for others of the same slot, in the order in which they were submitted. Part of {@link SlotOrder}. */
+final class SlotQueue extends Timer {
+    private final Consumer<SlotQueue> wake;
+    int slot;
+
+    /** Unanswered writes that are a {@linkplain Call#isBarrier barrier}. */
+    private int writeBarriers;
+
+    /** The same for reads. They stop only writes. */
+    private int readBarriers;
+
+    /** A command was refused, or the slot changed its owner: nothing is sent before all commands on their way have been answered. */
+    boolean held;
+
+    /** When {@link #held}, the earliest time to send again. */
+    long retryAt;
+
+    /** When {@link #held}, what has been executed since; null for nothing. */
+    @Nullable
+    Effects effects;
+
+    /** The {@link Call#lane} of the commands on their way. */
+    @Nullable
+    Object lane;
+
+    /** The queue waits for {@link SlotOrder#run}. */
+    boolean awake;
+
+    final CallList waiting = new CallList();
+
+    SlotQueue(Consumer<SlotQueue> wake) {
+        this.wake = wake;
+    }
+
+    /** Whether a command has to wait until another one has been answered. */
+    boolean isBlocked(Call call) {
+        return held || writeBarriers > 0 || (readBarriers > 0 && !call.traits().isRead());
+    }
+
+    boolean isUnused() {
+        return !held && waiting.first() == null && lane == null && writeBarriers + readBarriers == 0;
+    }
+
+    /** A command is on its way, or not any more. */
+    void countBarrier(Call call, int change) {
+        if (call.isBarrier()) {
+            if (call.traits().isRead()) {
+                readBarriers += change;
+            } else {
+                writeBarriers += change;
+            }
+        }
+    }
+
+    @Override
+    protected void due() {
+        wake.accept(this);
+    }
+}

@@ -1,0 +1,54 @@
+package io.clusterwire.client.internal.state;
+
+import org.jspecify.annotations.Nullable;
+
+/** What has gone wrong with a call. Most calls have no such object. */
+public final class Attempts {
+    private int redirections;
+    private int refusals;
+    private boolean lost;
+    private boolean awaitsResend;
+    private @Nullable Trouble last;
+
+    /** {@return the last thing that went wrong} */
+    public @Nullable Trouble last() {
+        return last;
+    }
+
+    public void note(Trouble trouble) {
+        last = trouble;
+    }
+
+    /** Counts a redirection, and returns how many there were in a row. */
+    public int redirected() {
+        return ++redirections;
+    }
+
+    /** Counts another temporary error, and returns how many there were. */
+    public int refused() {
+        redirections = 0;
+        return ++refusals;
+    }
+
+    /** A reply was lost. The command may have been executed, whatever happens to the next attempt. */
+    void lost(Trouble trouble, boolean isCounted) {
+        lost = true;
+        awaitsResend = isCounted;
+        last = trouble;
+    }
+
+    boolean wasLost() {
+        return lost;
+    }
+
+    /** Returns true once for each lost reply. */
+    boolean takeResend() {
+        boolean awaited = awaitsResend;
+        awaitsResend = false;
+        return awaited;
+    }
+
+    boolean isDoubtful() {
+        return refusals > 0 || redirections > 1;
+    }
+}

@@ -1,0 +1,298 @@
+package io.clusterwire.client.internal.state;
+
+import io.clusterwire.client.ReadRule;
+import io.clusterwire.client.internal.command.Scope;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** One command on its way: its bytes, where it belongs, who gets the reply, and what has happened so far. Reused for later commands. */
+public final class Call extends Pending {
+    /** The slot of a command without keys. */
+    public static final int NO_SLOT = -1;
+
+    private static final int FIRST_LENGTH = 64;
+    /** Longer arrays are not kept for the next command. */
+    private static final int KEPT_LENGTH = 4096;
+
+    private final Consumer<Call> due;
+    private final Traits traits = new Traits();
+
+    private CallState state = CallState.FREE;
+    private byte[] bytes = new byte[FIRST_LENGTH];
+    private int length;
+    private long sequence;
+    private long deadline;
+    private @Nullable ReplyHandler handler;
+    private int part;
+    private @Nullable Attempts attempts;
+
+    private int slot;
+    private @Nullable Node node;
+    private @Nullable Node asked;
+    private @Nullable Session session;
+    private @Nullable Link link;
+    private boolean once;
+    private boolean mayUseReplica;
+    private boolean ordered;
+    private boolean barrier;
+
+    /** Belongs to {@link Calls}, which counts the calls of each scope. */
+    Scope scope = Scope.NONE;
+    /** Belongs to {@link Calls}: the node whose limit includes this call. */
+    @Nullable
+    Node countedAt;
+    /** Belongs to {@link Link}: replies that it still owes before the final one. */
+    int skip;
+    /** Belongs to {@link CallList}. */
+    @Nullable
+    Call previous;
+    /** Belongs to {@link CallList}. */
+    @Nullable
+    Call next;
+
+    Call(Consumer<Call> due) {
+        this.due = due;
+    }
+
+    /**
+     * The only way to change the state.
+     *
+     * @throws IllegalStateException if the call would be in two places, or is used after its end
+     */
+    public void moveTo(CallState target) {
+        if (!state.mayBecome(target)) {
+            throw new IllegalStateException("a call cannot go from " + state + " to " + target);
+        }
+        state = target;
+    }
+
+    public void start(long number, long failsAt) {
+        moveTo(CallState.LOOSE);
+        sequence = number;
+        deadline = failsAt;
+        slot = NO_SLOT;
+    }
+
+    /** Copies a command of the given length from an index. */
+    void copy(ByteBuf command, int index, int newLength) {
+        if (bytes.length < newLength) {
+            bytes = new byte[Math.max(newLength, 2 * bytes.length)];
+        }
+        command.getBytes(index, bytes, 0, newLength);
+        length = newLength;
+    }
+
+    /** Forgets all but the array. */
+    public void clear() {
+        moveTo(CallState.FREE);
+        if (bytes.length > KEPT_LENGTH) {
+            bytes = new byte[FIRST_LENGTH];
+        }
+        traits.clear();
+        deadline = Timers.NEVER;
+        handler = null;
+        attempts = null;
+        node = null;
+        asked = null;
+        session = null;
+        link = null;
+        once = false;
+        mayUseReplica = false;
+        ordered = false;
+        barrier = false;
+        countedAt = null;
+    }
+
+    /** Sets the slot, and the only node that the command is for: null for any that serves the slot. */
+    public void address(int newSlot, @Nullable Node named) {
+        slot = newSlot;
+        node = named;
+    }
+
+    /** The call fails unless its first attempt is answered. */
+    public void tryOnce() {
+        once = true;
+    }
+
+    /** Sets the node that an ASK reply named, for the next attempt only. */
+    public void askAt(@Nullable Node importer) {
+        asked = importer;
+    }
+
+    public void allowReplica(boolean isAllowed) {
+        mayUseReplica = isAllowed;
+    }
+
+    /** Says whether the command has a place in the order of its slot. */
+    public void keepOrder(boolean keeps) {
+        ordered = keeps;
+    }
+
+    public void makeBarrier(boolean isBarrier) {
+        barrier = isBarrier;
+    }
+
+    public void join(Session joined) {
+        joined.commandAdded();
+        session = joined;
+        traits.require(Link.Use.EXCLUSIVE);
+        ordered = true;
+    }
+
+    /** Gives the reply to a handler instead of the caller, as the part with a number. */
+    public void handleWith(@Nullable ReplyHandler receiver, int number) {
+        handler = receiver;
+        part = number;
+    }
+
+    /** Takes the handler away, and returns it; null if there is none any more. */
+    public @Nullable ReplyHandler takeHandler() {
+        ReplyHandler taken = handler;
+        handler = null;
+        return taken;
+    }
+
+    public void enter(Link connection) {
+        moveTo(CallState.UNWRITTEN);
+        link = connection;
+    }
+
+    /** Forgets the connection of the last attempt, and returns it. */
+    public @Nullable Link leaveLink() {
+        Link left = link;
+        link = null;
+        return left;
+    }
+
+    /** Writes the command, and returns whether it is a retry after a lost reply. */
+    public boolean writeTo(ByteBuf out) {
+        out.writeBytes(bytes, 0, length);
+        moveTo(CallState.WRITTEN);
+        return attempts != null && attempts.takeResend();
+    }
+
+    /** The call was written, and its reply will not be read. */
+    public void loseReply(Trouble trouble) {
+        attempts().lost(trouble, !traits.isInternal());
+    }
+
+    public CallState state() {
+        return state;
+    }
+
+    public Traits traits() {
+        return traits;
+    }
+
+    /** {@return the command, without a copy} */
+    public ByteBuf command() {
+        return Unpooled.wrappedBuffer(bytes, 0, length);
+    }
+
+    public int length() {
+        return length;
+    }
+
+    /** {@return a number that gives the order in which commands were submitted} */
+    public long sequence() {
+        return sequence;
+    }
+
+    /** {@return when the call fails if it is not finished} */
+    public long deadline() {
+        return deadline;
+    }
+
+    public Scope scope() {
+        return scope;
+    }
+
+    /** {@return what gets the reply instead of the caller} */
+    public @Nullable ReplyHandler handler() {
+        return handler;
+    }
+
+    public int part() {
+        return part;
+    }
+
+    public int slot() {
+        return slot;
+    }
+
+    /** {@return the only node that the command is for; null for any that serves it} */
+    public @Nullable Node node() {
+        return node;
+    }
+
+    public @Nullable Node asked() {
+        return asked;
+    }
+
+    public @Nullable Session session() {
+        return session;
+    }
+
+    /** {@return the connection that it is on; null while it waits} */
+    public @Nullable Link link() {
+        return link;
+    }
+
+    public boolean isOnce() {
+        return once;
+    }
+
+    public boolean mayUseReplica() {
+        return mayUseReplica;
+    }
+
+    public boolean isOrdered() {
+        return ordered;
+    }
+
+    /** {@return whether later commands of the slot wait for its reply} A node may refuse it and execute them: it has several keys, or was refused before. */
+    public boolean isBarrier() {
+        return barrier;
+    }
+
+    /** {@return whether nobody waits for the reply} */
+    public boolean isAbandoned() {
+        return owner() == null && handler == null;
+    }
+
+    public Attempts attempts() {
+        if (attempts == null) {
+            attempts = new Attempts();
+        }
+        return attempts;
+    }
+
+    public boolean wasLost() {
+        return attempts != null && attempts.wasLost();
+    }
+
+    /** {@return whether a node is likely to refuse the command again} */
+    public boolean isDoubtful() {
+        return attempts != null && attempts.isDoubtful();
+    }
+
+    @Override
+    public boolean mayBeExecuted() {
+        return state == CallState.WRITTEN || wasLost();
+    }
+
+    /** {@return what stands for the connection of the next attempt; null for the ordinary one to the primary} */
+    public @Nullable Object lane() {
+        if (traits.use() != Link.Use.ORDINARY) {
+            return traits.isBlocking() ? this : session != null ? session : traits.use();
+        }
+        return asked != null ? asked : node != null ? node : mayUseReplica ? ReadRule.REPLICA_PREFERRED : null;
+    }
+
+    @Override
+    protected void due() {
+        due.accept(this);
+    }
+}

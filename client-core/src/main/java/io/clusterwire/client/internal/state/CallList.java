@@ -1,0 +1,76 @@
+package io.clusterwire.client.internal.state;
+
+import org.jspecify.annotations.Nullable;
+
+/** Queued calls in the order in which they were submitted. The calls themselves are linked, so the list allocates nothing. */
+public final class CallList {
+    private @Nullable Call first;
+    private @Nullable Call last;
+    /** The last refused command that came back into the list. The next one belongs near it. */
+    private @Nullable Call returned;
+
+    public @Nullable Call first() {
+        return first;
+    }
+
+    public @Nullable Call after(Call call) {
+        return call.next;
+    }
+
+    /** Inserts a command by its sequence number. New commands have the highest one, refused ones come back in nearly the old order. */
+    public void insert(Call call) {
+        Call before = last;
+        if (before != null && before.sequence() > call.sequence()) {
+            before = predecessor(call);
+            returned = call;
+        }
+        Call after = before == null ? first : before.next;
+        call.previous = before;
+        call.next = after;
+        if (before == null) {
+            first = call;
+        } else {
+            before.next = call;
+        }
+        if (after == null) {
+            last = call;
+        } else {
+            after.previous = call;
+        }
+        call.moveTo(CallState.QUEUED);
+    }
+
+    private @Nullable Call predecessor(Call call) {
+        Call before = returned;
+        while (before != null && before.sequence() > call.sequence()) {
+            before = before.previous;
+        }
+        Call after = before == null ? first : before.next;
+        while (after != null && after.sequence() < call.sequence()) {
+            before = after;
+            after = after.next;
+        }
+        return before;
+    }
+
+    public void remove(Call call) {
+        if (returned == call) {
+            returned = call.previous;
+        }
+        Call before = call.previous;
+        Call after = call.next;
+        if (before == null) {
+            first = after;
+        } else {
+            before.next = after;
+        }
+        if (after == null) {
+            last = before;
+        } else {
+            after.previous = before;
+        }
+        call.previous = null;
+        call.next = null;
+        call.moveTo(CallState.LOOSE);
+    }
+}

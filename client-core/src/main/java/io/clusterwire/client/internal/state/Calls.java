@@ -1,0 +1,280 @@
+package io.clusterwire.client.internal.state;
+
+import io.clusterwire.client.ClientException;
+import io.clusterwire.client.ClientException.Reason;
+import io.clusterwire.client.ClientOptions;
+import io.clusterwire.client.internal.command.Scope;
+import io.clusterwire.resp.RespValue;
+import io.netty.buffer.ByteBuf;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The unfinished commands: how many there may be, who waits for them, and how they end without a node's reply. */
+public final class Calls {
+    /**
+     * The end of a command that the host does not know yet: either a reply or a failure. Without an owner, a push.
+     *
+     * @param length about how many bytes the reply has
+     */
+    public record End(
+            @Nullable Object owner,
+            @Nullable RespValue reply,
+            int length,
+            @Nullable ClientException failure) {}
+
+    private static final Scope[] SCOPES = Scope.values();
+
+    private final ClientOptions options;
+    private final Timers timers;
+    private final Consumer<Call> due;
+    private final List<Call> all = new ArrayList<>();
+    private final ArrayDeque<Call> spare = new ArrayDeque<>();
+    private final Set<Pending> jobs = new LinkedHashSet<>();
+    private final ArrayDeque<End> ends = new ArrayDeque<>();
+    private final int[] inScope = new int[SCOPES.length];
+    /** Exists from a cancellation until nothing is unfinished, so that other hosts do not pay for it. */
+    private @Nullable IdentityHashMap<Object, Set<Pending>> byOwner;
+
+    private int wide;
+    private long sequence;
+    private int count;
+    private long bytes;
+
+    /** @param due takes a call whose timer is due */
+    public Calls(ClientOptions options, Timers timers, Consumer<Call> due) {
+        this.options = options;
+        this.timers = timers;
+        this.due = due;
+    }
+
+    /** {@return why there is no room for more calls and bytes, and for one more command at a node; null if there is} */
+    public @Nullable Trouble overload(int moreCalls, long moreBytes, @Nullable Node node) {
+        if (moreCalls > options.calls() - count) {
+            return new Trouble(Reason.OVERLOAD, "more than " + options.calls() + " unfinished commands");
+        }
+        if (moreBytes > options.bytes() - bytes) {
+            return new Trouble(Reason.OVERLOAD, "unfinished commands have more than " + options.bytes() + " bytes");
+        }
+        return node != null && node.calls() >= options.callsPerNode()
+                ? new Trouble(
+                                Reason.OVERLOAD,
+                                "more than " + options.callsPerNode() + " unfinished commands for " + node)
+                        .after(node.health().trouble())
+                : null;
+    }
+
+    /** Counts commands and bytes toward the limits; negative numbers give them back. */
+    public void reserve(int moreCalls, long moreBytes) {
+        count += moreCalls;
+        bytes += moreBytes;
+    }
+
+    /** {@return a call for the host, which counts toward the limits, and toward that of a node if one is given} */
+    public Call create(ByteBuf command, int index, int length, @Nullable Node countedAt, long deadline) {
+        Call call = take(command, index, length, deadline);
+        reserve(1, length);
+        if (countedAt != null) {
+            countedAt.countCalls(1);
+            call.countedAt = countedAt;
+        }
+        return call;
+    }
+
+    /** {@return a call of the core itself, which no limit stops} It has no keys and changes no data. */
+    public Call internal(ByteBuf command, @Nullable ReplyHandler handler, long deadline) {
+        Call call = take(command, command.readerIndex(), command.readableBytes(), deadline);
+        call.traits().asInternal();
+        call.handleWith(handler, 0);
+        return call;
+    }
+
+    private Call take(ByteBuf command, int index, int length, long deadline) {
+        Call call = spare.poll();
+        if (call == null) {
+            call = new Call(due);
+            all.add(call);
+        }
+        call.start(++sequence, deadline);
+        call.copy(command, index, length);
+
+        // The timer of an earlier command may still run. When it is due, it is set to the deadline: most commands need
+        // no timer of their own.
+        if (call.dueAt() > deadline) {
+            timers.schedule(call, deadline);
+        }
+        return call;
+    }
+
+    /** Gives a call of the host another command. */
+    public void replace(Call call, ByteBuf command) {
+        bytes += command.readableBytes() - call.length();
+        call.copy(command, 0, command.readableBytes());
+    }
+
+    public long lastSequence() {
+        return sequence;
+    }
+
+    public void enterScope(Call call, Scope scope) {
+        call.scope = scope;
+        count(scope, 1);
+    }
+
+    public void leaveScope(Call call) {
+        count(call.scope, -1);
+        call.scope = Scope.NONE;
+    }
+
+    @SuppressWarnings("EnumOrdinal") // A map would box the counts.
+    private int count(Scope scope, int change) {
+        wide += scope.isWide() ? change : 0;
+        inScope[scope.ordinal()] += change;
+        return inScope[scope.ordinal()];
+    }
+
+    /** {@return whether a command has to wait for calls that are unfinished} */
+    public boolean excludes(Scope scope) {
+        if (wide > 0 || scope.isWide()) {
+            for (Scope other : SCOPES) {
+                if (scope.excludes(other) && count(other, 0) > 0) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** {@return the calls with a property, oldest first} Unused ones have no owner, no handler and no scope. */
+    public List<Call> select(Predicate<Call> property) {
+        return all.stream()
+                .filter(property)
+                .sorted(Comparator.comparingLong(call -> call.sequence()))
+                .toList();
+    }
+
+    /** {@return all that the host waits for} */
+    public List<Pending> pending() {
+        List<Pending> pending = new ArrayList<>(select(call -> call.owner() != null));
+        pending.addAll(jobs);
+        return pending;
+    }
+
+    /** {@return what an object of the host waits for} */
+    public List<Pending> pending(Object owner) {
+        IdentityHashMap<Object, Set<Pending>> index = byOwner;
+        if (index == null) {
+            index = new IdentityHashMap<>();
+            byOwner = index;
+            pending().forEach(this::index);
+        }
+        return List.copyOf(index.getOrDefault(owner, Set.of()));
+    }
+
+    private void index(Pending pending) {
+        if (byOwner != null) {
+            byOwner.computeIfAbsent(pending.owner(), key -> new LinkedHashSet<>())
+                    .add(pending);
+        }
+    }
+
+    public void own(Pending pending, Object owner) {
+        pending.setOwner(owner);
+        index(pending);
+        if (!(pending instanceof Call)) {
+            jobs.add(pending);
+        }
+    }
+
+    /** Takes the owner away, and returns it; null if there is none any more. */
+    public @Nullable Object disown(Pending pending) {
+        Object owner = pending.owner();
+        pending.setOwner(null);
+        IdentityHashMap<Object, Set<Pending>> index = byOwner;
+        if (index != null && owner != null) {
+            index.computeIfPresent(owner, (key, rest) -> rest.remove(pending) && rest.isEmpty() ? null : rest);
+            byOwner = index.isEmpty() ? null : index;
+        }
+        if (!(pending instanceof Call)) {
+            jobs.remove(pending);
+            timers.cancel(pending);
+        }
+        return owner;
+    }
+
+    /** Ends a call or a job without a reply, unless it has ended. A call stays in its queue, if it is in one. */
+    public void fail(Pending pending, Trouble trouble) {
+        Object owner = disown(pending);
+        timers.cancel(pending);
+        if (pending instanceof Call call && call.handler() != null) {
+            Objects.requireNonNull(call.takeHandler()).failed(call, trouble);
+        } else if (owner != null) {
+            end(owner, trouble.toFailure(pending.mayBeExecuted()));
+        }
+    }
+
+    /** Ends a job with a reply of about a length in bytes, unless it has ended. */
+    public void answer(Pending job, RespValue reply, int length) {
+        Object owner = disown(job);
+        if (owner != null) {
+            ends.add(new End(owner, reply, length, null));
+        }
+    }
+
+    /** Ends a command that has not become a call, and its session. */
+    public void refuse(Object owner, Trouble trouble, @Nullable Session session) {
+        if (session != null) {
+            session.abort(trouble);
+        }
+        end(owner, trouble.toFailure(false));
+    }
+
+    /** Ends a command of the host without a reply. */
+    public void end(Object owner, ClientException failure) {
+        ends.add(new End(owner, null, 0, failure));
+    }
+
+    /** Ends a command of the host with a short reply that no node has sent. */
+    public void end(Object owner, RespValue reply) {
+        ends.add(new End(owner, reply, 0, null));
+    }
+
+    /** Gives the host a push that no node has sent, once if it is the same as the last one. */
+    public void push(RespValue push) {
+        End last = ends.peekLast();
+        if (last == null || last.reply != push) {
+            ends.add(new End(null, push, 0, null));
+        }
+    }
+
+    /** Takes back a call that is in no queue any more. */
+    public void release(Call call) {
+        if (!call.traits().isInternal()) {
+            reserve(-1, -call.length());
+        }
+        leaveScope(call);
+        Node node = call.countedAt;
+        if (node != null) {
+            node.countCalls(-1);
+        }
+        call.clear();
+        spare.push(call);
+    }
+
+    /** {@return the next end that the host does not know; null if there is none} */
+    public @Nullable End nextEnd() {
+        return ends.poll();
+    }
+
+    public boolean hasEnd() {
+        return !ends.isEmpty();
+    }
+}

@@ -1,0 +1,311 @@
+package io.clusterwire.client.internal.state;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.clusterwire.client.internal.wire.Confirmations;
+import io.clusterwire.client.internal.wire.Greeting;
+import io.clusterwire.client.internal.wire.ReplyStream;
+import io.clusterwire.resp.RespLimits;
+import io.netty.buffer.ByteBuf;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** One connection to a node, with the calls that wait for their replies and those that are still to be written. */
+public final class Link extends Timer {
+    /** What a connection is for. */
+    public enum Use {
+        /** Commands of any caller, one behind the other. */
+        ORDINARY,
+        /** One command that may block, or the commands of one session. */
+        EXCLUSIVE,
+        /** Subscriptions and their messages. */
+        SUBSCRIPTIONS
+    }
+
+    /** Why a connection has ended, as {@link io.clusterwire.client.ClientCounters#closedLinks} reports it. */
+    public enum End {
+        LOST,
+        UNREACHABLE,
+        REFUSED,
+        SILENT,
+        REPLACED,
+        UNREADABLE,
+        ABANDONED,
+        UNUSED,
+        SHUTDOWN
+    }
+
+    /** How far the setup has come. It stays as it is when the connection ends. */
+    public enum Stage {
+        CONNECTING,
+        GREETING,
+        READY
+    }
+
+    /** Whether the connection takes calls. */
+    public enum State {
+        IN_USE,
+        /** An exclusive connection that its node keeps for the next call. */
+        SPARE,
+        /** It takes no more calls, and is closed when it is idle. */
+        DRAINING,
+        CLOSED
+    }
+
+    private static final byte[] PING = "*1\r\n$4\r\nPING\r\n".getBytes(US_ASCII);
+    private static final byte[] ASKING = "*1\r\n$6\r\nASKING\r\n".getBytes(US_ASCII);
+
+    private final int id;
+    private final Node node;
+    private final Use use;
+    private final int place;
+    private final Greeting greeting = new Greeting();
+    private final ReplyStream replies;
+    private final Queue<Call> unanswered = new ArrayDeque<>();
+    private final Queue<Call> unwritten = new ArrayDeque<>();
+    private final Consumer<Link> check;
+
+    private Stage stage = Stage.CONNECTING;
+    private State state = State.IN_USE;
+    private @Nullable Session session;
+    private long givenUpAt = Long.MIN_VALUE;
+    private long silentSince;
+    private boolean offered;
+
+    /**
+     * @param place which of the ordinary connections of the node it is
+     * @param check is called when the timer of the link is due
+     */
+    public Link(int id, Node node, Use use, int place, RespLimits limits, Consumer<Link> check) {
+        this.id = id;
+        this.node = node;
+        this.use = use;
+        this.place = place;
+        this.check = check;
+        replies = new ReplyStream(limits);
+    }
+
+    /**
+     * The only way to change the state.
+     *
+     * @throws IllegalStateException if a connection would be used again that drains or is closed
+     */
+    public void moveTo(State target) {
+        if (state == State.CLOSED || (state == State.DRAINING && target != State.CLOSED) || target == state) {
+            throw new IllegalStateException("a connection cannot go from " + state + " to " + target);
+        }
+        if (state == State.SPARE) {
+            node.removeSpare(this);
+        } else if (target == State.SPARE) {
+            node.addSpare(this);
+        }
+        state = target;
+    }
+
+    /** Goes on to the next stage of the setup. */
+    public void advance() {
+        stage = switch (stage) {
+            case CONNECTING -> Stage.GREETING;
+            case GREETING -> Stage.READY;
+            case READY -> throw new IllegalStateException("the setup of the connection is over");
+        };
+    }
+
+    public int id() {
+        return id;
+    }
+
+    public Node node() {
+        return node;
+    }
+
+    public Use use() {
+        return use;
+    }
+
+    int place() {
+        return place;
+    }
+
+    public Stage stage() {
+        return stage;
+    }
+
+    public State state() {
+        return state;
+    }
+
+    /** {@return whether the greeting is over} */
+    public boolean isReady() {
+        return stage == Stage.READY;
+    }
+
+    public boolean isClosed() {
+        return state == State.CLOSED;
+    }
+
+    public Greeting greeting() {
+        return greeting;
+    }
+
+    public ReplyStream replies() {
+        return replies;
+    }
+
+    /** {@return the session that the connection belongs to; null for none} */
+    public @Nullable Session session() {
+        return session;
+    }
+
+    void lendTo(@Nullable Session borrower) {
+        session = borrower;
+    }
+
+    /** The connection has made progress. */
+    public void heard(long now) {
+        silentSince = now;
+        givenUpAt = Long.MIN_VALUE;
+    }
+
+    /** {@return when the last bytes arrived, or the oldest unanswered call was written if that was later} */
+    public long silentSince() {
+        return silentSince;
+    }
+
+    /** {@return when the connection is closed if its long silence lasts; {@link Long#MIN_VALUE} without such a silence} */
+    public long givenUpAt() {
+        return givenUpAt;
+    }
+
+    public void giveUpAt(long time) {
+        givenUpAt = time;
+    }
+
+    /** {@return the description of a connection that owes something} */
+    public Trouble silence(long now) {
+        String what = switch (stage) {
+            case CONNECTING -> " has not accepted the connection for ";
+            case GREETING -> " has not answered the setup of the connection for ";
+            case READY -> " has sent nothing for ";
+        };
+        return Trouble.temporary(node + what + (now - silentSince) + " ms");
+    }
+
+    public void add(Call call) {
+        call.enter(this);
+        unwritten.add(call);
+    }
+
+    /** Takes back a call that has not been written. */
+    public void withdraw(Call call) {
+        unwritten.remove(call);
+        call.moveTo(CallState.LOOSE);
+    }
+
+    /** {@return the call that is answered next; null if no reply is owed} */
+    public @Nullable Call first() {
+        return unanswered.peek();
+    }
+
+    /** Removes and returns {@link #first}. */
+    public Call takeFirst() {
+        Call call = unanswered.remove();
+        call.moveTo(CallState.LOOSE);
+        return call;
+    }
+
+    public @Nullable Call firstUnwritten() {
+        return unwritten.peek();
+    }
+
+    /** {@return the calls that were written, oldest first} */
+    public List<Call> unanswered() {
+        return List.copyOf(unanswered);
+    }
+
+    /** {@return all calls, oldest first} */
+    public Stream<Call> calls() {
+        return Stream.concat(unanswered.stream(), unwritten.stream());
+    }
+
+    public boolean isIdle() {
+        return unanswered.isEmpty() && unwritten.isEmpty();
+    }
+
+    public boolean hasOutput() {
+        return isReady() ? !unwritten.isEmpty() : greeting.hasOutput();
+    }
+
+    /** Returns whether the driver has to be asked to write. After true, it returns false until {@link #takeOffer}. */
+    public boolean offer() {
+        boolean isNew = !offered && !isClosed() && hasOutput();
+        offered |= isNew;
+        return isNew;
+    }
+
+    public void takeOffer() {
+        offered = false;
+    }
+
+    /** Writes the next part of the greeting, or all calls that wait. */
+    public void writeTo(ByteBuf out, long now, Counters counters) {
+        if (!isReady()) {
+            greeting.writeTo(out);
+            return;
+        }
+        if (unanswered.isEmpty()) {
+            silentSince = now;
+        }
+        for (Call call = unwritten.poll(); call != null; call = unwritten.poll()) {
+            Traits traits = call.traits();
+            call.skip = traits.earlierReplies();
+            Confirmations confirmations = traits.confirmations();
+            if (confirmations != null) {
+                confirmations.expectAll();
+            }
+            if (traits.isBlocking() && call.isOrdered()) {
+                // A server works through what it has read before it replies: PONG alone means that the command blocks.
+                out.writeBytes(PING);
+                call.skip++;
+            }
+            if (call.asked() != null) {
+                out.writeBytes(ASKING);
+                call.skip++;
+            }
+            if (out.writableBytes() < call.length()) {
+                reserve(out, call.length());
+            }
+            if (call.writeTo(out)) {
+                counters.resent();
+            }
+            unanswered.add(call);
+        }
+    }
+
+    /** {@return how many replies come before the final one of {@link #first}} */
+    public int repliesToSkip() {
+        return unanswered.element().skip;
+    }
+
+    public void skipReply() {
+        unanswered.element().skip--;
+    }
+
+    /** Makes room for all that waits. By itself a large buffer grows in fixed steps, and copies everything at each. */
+    private void reserve(ByteBuf out, int first) {
+        long length = first;
+        for (Call call : unwritten) {
+            length += call.length() + (call.asked() == null ? 0 : ASKING.length);
+        }
+        out.ensureWritable((int) Math.min(length, out.maxWritableBytes()));
+    }
+
+    @Override
+    protected void due() {
+        check.accept(this);
+    }
+}

@@ -1,0 +1,154 @@
+package io.clusterwire.client.internal.state;
+
+import io.clusterwire.slot.SlotHash;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A server of the cluster, known by its address, with the connections to it. */
+public final class Node {
+    /** What the last topology, or a redirection since, says of a node. */
+    enum Role {
+        /** It owns no slots, and is not known to have lost any. */
+        OTHER,
+        PRIMARY,
+        /** It owned slots, and does not any more. */
+        REPLACED
+    }
+
+    private final InetSocketAddress address;
+    /** The host as it was given or reported. That of the address changes if somebody looks up its name. */
+    private final String host;
+
+    private final NodeHealth health = new NodeHealth();
+    /** The ordinary connections. Each slot always uses the same one. */
+    private final @Nullable Link[] ordinary;
+    /** Connections for one command at a time that no one uses at present. */
+    private final Deque<Link> spare = new ArrayDeque<>(0);
+
+    private @Nullable Link subscriptions;
+    private Role role = Role.OTHER;
+    private int openLinks;
+    private int losses;
+    private int calls;
+    private @Nullable String zone;
+
+    public Node(InetSocketAddress address, int connections) {
+        this.address = address;
+        host = address.getHostString();
+        ordinary = new Link[Math.min(connections, SlotHash.SLOT_COUNT)];
+    }
+
+    public InetSocketAddress address() {
+        return address;
+    }
+
+    String host() {
+        return host;
+    }
+
+    public NodeHealth health() {
+        return health;
+    }
+
+    void assume(Role newRole) {
+        role = newRole;
+    }
+
+    /** An ASK reply has named the node, so it accepts writes. */
+    public void imports() {
+        role = role == Role.REPLACED ? Role.OTHER : role;
+    }
+
+    public boolean isPrimary() {
+        return role == Role.PRIMARY;
+    }
+
+    public boolean isReplaced() {
+        return role == Role.REPLACED;
+    }
+
+    /** {@return the availability zone that the node reports; null if it is unknown} */
+    public @Nullable String zone() {
+        return zone;
+    }
+
+    public void reportZone(@Nullable String reported) {
+        zone = reported;
+    }
+
+    /** {@return the unfinished calls that count for this node} */
+    public int calls() {
+        return calls;
+    }
+
+    void countCalls(int change) {
+        calls += change;
+    }
+
+    /** {@return which of the ordinary connections a slot uses} */
+    public int placeOf(int slot) {
+        return ordinary.length == 1 ? 0 : Math.floorMod(slot, ordinary.length);
+    }
+
+    public @Nullable Link ordinary(int place) {
+        return ordinary[place];
+    }
+
+    public List<Link> ordinary() {
+        return Arrays.stream(ordinary).filter(Objects::nonNull).toList();
+    }
+
+    public @Nullable Link subscriptions() {
+        return subscriptions;
+    }
+
+    public @Nullable Link spare() {
+        return spare.peek();
+    }
+
+    void addSpare(Link link) {
+        spare.push(link);
+    }
+
+    void removeSpare(Link link) {
+        spare.remove(link);
+    }
+
+    public void attach(Link link) {
+        openLinks++;
+        if (link.use() == Link.Use.ORDINARY) {
+            ordinary[link.place()] = link;
+        } else if (link.use() == Link.Use.SUBSCRIPTIONS) {
+            subscriptions = link;
+        }
+    }
+
+    public void detach(Link link) {
+        openLinks--;
+        if (link.use() == Link.Use.ORDINARY) {
+            ordinary[link.place()] = null;
+            losses += link.isReady() ? 1 : 0;
+        } else if (link == subscriptions) {
+            subscriptions = null;
+        }
+    }
+
+    boolean hasLinks() {
+        return openLinks > 0;
+    }
+
+    /** {@return how many ordinary connections ended after their greeting} The node may have restarted each time. */
+    public int losses() {
+        return losses;
+    }
+
+    @Override
+    public String toString() {
+        return host + ':' + address.getPort();
+    }
+}

@@ -1,0 +1,22 @@
+package io.clusterwire.client.internal.state;
+
+/** Something that is due at a time, once. Scheduled in {@link Timers}. */
+public abstract class Timer {
+    /** Milliseconds on the clock of the host. */
+    long dueAt;
+
+    /** Index in the heap of {@link Timers}; negative if not scheduled. */
+    int position = -1;
+
+    /** The time has come. The timer is no longer scheduled. */
+    protected abstract void due();
+
+    /** {@return when the timer is due; {@link Timers#NEVER} if it is not scheduled} */
+    public final long dueAt() {
+        return isScheduled() ? dueAt : Timers.NEVER;
+    }
+
+    public final boolean isScheduled() {
+        return position >= 0;
+    }
+}

@@ -1,0 +1,112 @@
+package io.clusterwire.client.internal.state;
+
+import io.clusterwire.client.ResendRule;
+import io.clusterwire.client.internal.wire.Confirmations;
+import org.jspecify.annotations.Nullable;
+
+/** What kind of command a {@link Call} has. Set when the call is created, and then only read. */
+public final class Traits {
+    private boolean read;
+    private boolean script;
+    private boolean blocking;
+    private boolean internal;
+    private Link.Use use = Link.Use.ORDINARY;
+    private int earlierReplies;
+    private long blockedUntil = Timers.NEVER;
+    private ResendRule resendRule = ResendRule.NEVER;
+    private @Nullable Confirmations confirmations;
+
+    void clear() {
+        read = false;
+        script = false;
+        blocking = false;
+        internal = false;
+        use = Link.Use.ORDINARY;
+        earlierReplies = 0;
+        blockedUntil = Timers.NEVER;
+        confirmations = null;
+    }
+
+    public void describe(boolean isRead, boolean isScript, ResendRule rule) {
+        read = isRead;
+        script = isScript;
+        resendRule = rule;
+    }
+
+    void asInternal() {
+        describe(true, false, ResendRule.ALWAYS);
+        internal = true;
+    }
+
+    /** The call has this many commands between MULTI and EXEC. */
+    public void asTransaction(int commands) {
+        read = false;
+        earlierReplies = commands + 1;
+    }
+
+    public void asWatch() {
+        read = true;
+    }
+
+    public void asBlocking(long until) {
+        blockedUntil = until;
+        blocking = true;
+        use = Link.Use.EXCLUSIVE;
+    }
+
+    public void asSubscription(Confirmations expected) {
+        confirmations = expected;
+        use = Link.Use.SUBSCRIPTIONS;
+        // Subscriptions may overtake each other, but not their ends.
+        read = internal || expected.subscribes();
+    }
+
+    public void require(Link.Use connection) {
+        use = connection;
+    }
+
+    /** {@return whether the command changes nothing} */
+    public boolean isRead() {
+        return read;
+    }
+
+    /** {@return whether it is EVAL, FCALL or the like, which choose their error codes themselves} */
+    public boolean isScript() {
+        return script;
+    }
+
+    /** {@return whether the command may block its connection} */
+    public boolean isBlocking() {
+        return blocking;
+    }
+
+    /** {@return whether the core sends the command for itself} No limit counts it. */
+    public boolean isInternal() {
+        return internal;
+    }
+
+    /** {@return the kind of connection that the command needs} */
+    public Link.Use use() {
+        return use;
+    }
+
+    /** {@return how many replies come before the final one: to the commands from MULTI to the one before EXEC} */
+    public int earlierReplies() {
+        return earlierReplies;
+    }
+
+    /** {@return when a blocking command gives up; {@link Timers#NEVER} for other commands, and for those that block for ever} */
+    public long blockedUntil() {
+        return blockedUntil;
+    }
+
+    /** {@return what may be sent again after a lost connection} */
+    public ResendRule resendRule() {
+        return resendRule;
+    }
+
+    /** {@return the pushes that stand for the reply; null unless the command starts or ends subscriptions} */
+    public @Nullable Confirmations confirmations() {
+        return confirmations;
+    }
+}

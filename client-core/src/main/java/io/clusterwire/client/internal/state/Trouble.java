@@ -1,0 +1,46 @@
+package io.clusterwire.client.internal.state;
+
+import io.clusterwire.client.ClientException;
+import io.clusterwire.client.ClientException.Reason;
+import org.jspecify.annotations.Nullable;
+
+/** Something that went wrong. It becomes the failure of a call, or a part of its message. */
+public record Trouble(Reason reason, String text, @Nullable Throwable cause, boolean isOvertaken) {
+    public static final Trouble CANCELLED = new Trouble(Reason.CLOSED, "cancelled");
+    public static final Trouble CLOSED = new Trouble(Reason.CLOSED, "the client was closed");
+    public static final Trouble TIMEOUT = new Trouble(Reason.TIMEOUT, "no reply before the deadline");
+    public static final Trouble OVERTAKEN =
+            new Trouble(Reason.CONNECTION_LOST, "overtaken by a later command for the same data", null, true);
+
+    public Trouble(Reason reason, String text) {
+        this(reason, text, null, false);
+    }
+
+    /** {@return a trouble that another attempt may not have} */
+    public static Trouble temporary(String text) {
+        return new Trouble(Reason.CONNECTION_LOST, text);
+    }
+
+    /** {@return this trouble with the exception that caused it} */
+    public Trouble because(@Nullable Throwable thrown) {
+        return thrown == null ? this : new Trouble(reason, text + ": " + thrown, thrown, isOvertaken);
+    }
+
+    /** {@return this trouble with the one that led to it} */
+    public Trouble after(@Nullable Trouble earlier) {
+        return earlier == null ? this : new Trouble(reason, text + "; " + earlier.text, earlier.cause, isOvertaken);
+    }
+
+    public boolean isRefusal() {
+        return reason == Reason.REFUSED_CONNECTION;
+    }
+
+    public ClientException toFailure(boolean mayBeExecuted) {
+        if (equals(CANCELLED)) {
+            return ClientException.cancelled(mayBeExecuted);
+        }
+        return isOvertaken
+                ? ClientException.overtaken(mayBeExecuted, text, cause)
+                : new ClientException(reason, mayBeExecuted, text, cause);
+    }
+}

@@ -1,0 +1,227 @@
+package io.clusterwire.client.internal.wire;
+
+import io.clusterwire.client.ClientOptions;
+import io.clusterwire.client.ErrorDecision;
+import io.clusterwire.client.ReadRule;
+import io.clusterwire.resp.ErrorReply;
+import io.clusterwire.resp.HelloReply;
+import io.clusterwire.resp.HelloRequest;
+import io.clusterwire.resp.RespText;
+import io.clusterwire.resp.RespType;
+import io.clusterwire.resp.RespValue;
+import io.clusterwire.resp.RespWriter;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The commands at the start of a connection: HELLO with credentials and name, or AUTH, CLIENT SETNAME and CLIENT ID where the server does not know
+ * HELLO; then the database, READONLY, the commands of the host, and CLIENT INFO for the address that CLIENT KILL needs.
+ */
+public final class Greeting {
+    public enum Result {
+        UNFINISHED,
+        READY,
+        /** The server has no room. Connect again later. */
+        BUSY,
+        /** The server does not accept the options; {@link #refusal()} is its error. */
+        REFUSED
+    }
+
+    /** What happens with the reply to a command. */
+    private enum Purpose {
+        HELLO,
+        CONNECTION_ID,
+        ADDRESS,
+        NAME,
+        /** An error ends the connection. */
+        NECESSARY,
+        IGNORED
+    }
+
+    private static final Pattern ADDRESS = Pattern.compile("(?:^| )addr=(\\S+)");
+
+    private ClientOptions options = ClientOptions.DEFAULT;
+    private final ByteBuf output = Unpooled.buffer();
+    private final RespWriter writer = new RespWriter().wrap(output);
+    private final Queue<Purpose> unanswered = new ArrayDeque<>();
+    private boolean setUp;
+    private boolean resp3;
+    /** The peer describes its connections as servers do. */
+    private boolean describes;
+
+    private @Nullable String address;
+    private long connectionId = -1;
+    private @Nullable String zone;
+    private @Nullable String refusal;
+
+    /** Starts with the credentials that are current when the connection is open. */
+    public void start(ClientOptions current) {
+        options = current;
+        if (options.protocol() == 3) {
+            hello();
+        } else {
+            login();
+        }
+    }
+
+    /** {@return the number that the server gave the connection; -1 if it is unknown} */
+    public long connectionId() {
+        return connectionId;
+    }
+
+    /** {@return the address of the client as the server sees it; null if it is unknown} */
+    public @Nullable String address() {
+        return address;
+    }
+
+    public boolean isResp3() {
+        return resp3;
+    }
+
+    public boolean uses(ClientOptions current) {
+        return options == current;
+    }
+
+    /** {@return the AUTH command} Servers before 6.0 take no user. */
+    public static String[] auth(String user, String password) {
+        return user.equals("default") ? new String[] {"AUTH", password} : new String[] {"AUTH", user, password};
+    }
+
+    /** {@return the availability zone that the server reports; null if none} */
+    public @Nullable String zone() {
+        return zone;
+    }
+
+    /** {@return the error of a server that refused the options; null before} */
+    public @Nullable String refusal() {
+        return refusal;
+    }
+
+    public boolean hasOutput() {
+        return output.isReadable();
+    }
+
+    public void writeTo(ByteBuf out) {
+        out.writeBytes(output);
+        output.clear();
+    }
+
+    /** Takes a reply and returns how the connection stands. */
+    public Result reply(RespValue reply) {
+        Purpose purpose = unanswered.remove();
+        ErrorReply error = ErrorReply.of(reply);
+        if (error == null) {
+            if (!read(reply, purpose)) {
+                refusal = "unexpected reply " + reply;
+                return Result.REFUSED;
+            }
+        } else if (isTemporary(error) && purpose != Purpose.ADDRESS) {
+            refusal = error.toString();
+            return Result.BUSY;
+        } else if (purpose == Purpose.HELLO && !isRefused(error)) {
+            // Unknown command, unknown protocol, or no permission for HELLO.
+            login();
+        } else if (purpose == Purpose.HELLO
+                || purpose == Purpose.NECESSARY
+                || isRefused(error)
+                || (purpose == Purpose.NAME && error.message().startsWith("Client names"))) {
+            // The error for an unknown command repeats its arguments, which may be a password.
+            refusal = error.toString().split(", with args", 2)[0];
+            return Result.REFUSED;
+        }
+        if (unanswered.isEmpty() && !setUp) {
+            if (!resp3 && Tracking.needsPushes(options)) {
+                refusal = "CLIENT TRACKING needs RESP3: a connection in RESP2 gets no invalidations";
+                return Result.REFUSED;
+            }
+            setUp = true;
+            setUp();
+        }
+        return unanswered.isEmpty() ? Result.READY : Result.UNFINISHED;
+    }
+
+    /** Whether the server may accept the same greeting later: it has no room, loads its data, or runs a script. */
+    private static boolean isTemporary(ErrorReply error) {
+        return switch (ErrorDecision.of(error.toString(), false)) {
+            case RECONNECT, RETRY, RETRY_ELSEWHERE, REROUTE -> true;
+            default -> false;
+        };
+    }
+
+    private static boolean isRefused(ErrorReply error) {
+        return error.is(ErrorReply.WRONGPASS) || error.is(ErrorReply.NOAUTH) || error.is(ErrorReply.DENIED);
+    }
+
+    /** Returns whether the reply has the type that it must have. */
+    private boolean read(RespValue reply, Purpose purpose) {
+        if (purpose == Purpose.CONNECTION_ID) {
+            connectionId = reply.type() == RespType.INTEGER ? reply.longValue() : -1;
+            describes = connectionId >= 0;
+        } else if (purpose == Purpose.ADDRESS) {
+            Matcher found = ADDRESS.matcher(reply.bare() instanceof RespText text ? text.text() : "");
+            address = found.find() ? found.group(1) : null;
+        } else if (purpose == Purpose.HELLO) {
+            try {
+                HelloReply facts = HelloReply.of(reply);
+                connectionId = facts.number("id");
+                resp3 = true;
+                describes = connectionId >= 0 && facts.find("proto") != null;
+                zone = facts.text("availability_zone");
+            } catch (IllegalArgumentException e) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void hello() {
+        HelloRequest request = HelloRequest.of(3);
+        String password = options.password();
+        if (password != null) {
+            request = request.withAuth(options.user(), password);
+        }
+        String name = options.name();
+        (name == null ? request : request.withName(name)).writeTo(writer);
+        unanswered.add(Purpose.HELLO);
+    }
+
+    private void login() {
+        String password = options.password();
+        if (password != null) {
+            command(Purpose.NECESSARY, auth(options.user(), password));
+        }
+        String name = options.name();
+        if (name != null) {
+            command(Purpose.NAME, "CLIENT", "SETNAME", name);
+        }
+        command(Purpose.CONNECTION_ID, "CLIENT", "ID");
+    }
+
+    private void setUp() {
+        if (options.database() != 0) {
+            command(Purpose.NECESSARY, "SELECT", String.valueOf(options.database()));
+        }
+        if (options.readRule() != ReadRule.PRIMARY) {
+            command(Purpose.NECESSARY, "READONLY");
+        }
+        for (List<String> command : options.setup()) {
+            // These only describe the client, and older servers do not know them.
+            boolean isOptional = String.join(" ", command).matches("(?is)client (setinfo|capa) .*");
+            command(isOptional ? Purpose.IGNORED : Purpose.NECESSARY, command.toArray(new String[0]));
+        }
+        if (describes) {
+            command(Purpose.ADDRESS, "CLIENT", "INFO");
+        }
+    }
+
+    private void command(Purpose purpose, String... words) {
+        writer.command(words);
+        unanswered.add(purpose);
+    }
+}

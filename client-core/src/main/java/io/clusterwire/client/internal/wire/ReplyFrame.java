@@ -1,0 +1,151 @@
+package io.clusterwire.client.internal.wire;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.clusterwire.resp.ErrorReply;
+import io.clusterwire.resp.Push;
+import io.clusterwire.resp.RespLimits;
+import io.clusterwire.resp.RespType;
+import io.clusterwire.resp.RespValue;
+import io.clusterwire.resp.RespValueReader;
+import io.clusterwire.resp.RespWriter;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A whole reply or push where it is in the buffer of the host. Valid until the buffer changes. */
+public final class ReplyFrame {
+    private static final String PONG = "pong";
+
+    private final RespValueReader values;
+    private final List<RespValue> pushes = new ArrayList<>();
+    /** The value of a frame that no node has sent. */
+    private @Nullable RespValue made;
+
+    private ByteBuf buffer = Unpooled.EMPTY_BUFFER;
+    private int index;
+    private int length;
+
+    public ReplyFrame(RespLimits limits) {
+        values = new RespValueReader(limits, pushes::add);
+    }
+
+    public ReplyFrame set(ByteBuf newBuffer, int newIndex, int newLength) {
+        buffer = newBuffer;
+        index = newIndex;
+        length = newLength;
+        return this;
+    }
+
+    /** Makes a frame of a value that no node has sent. */
+    public void set(RespValue value, int expectedLength, int protocol) {
+        ByteBuf bytes = Unpooled.buffer(expectedLength);
+        new RespWriter().wrap(bytes).protocol(protocol).value(value);
+        made = value;
+        set(bytes, 0, bytes.readableBytes());
+    }
+
+    public void clear() {
+        if (length == 0) {
+            return;
+        }
+        buffer = Unpooled.EMPTY_BUFFER;
+        index = 0;
+        length = 0;
+        made = null;
+    }
+
+    public ByteBuf buffer() {
+        return buffer;
+    }
+
+    public int length() {
+        return length;
+    }
+
+    /** {@return the reply or push, without a copy} */
+    public ByteBuf bytes() {
+        return buffer.slice(index, length);
+    }
+
+    private byte type() {
+        return buffer.getByte(index);
+    }
+
+    /** {@return whether the reply is an error: {@code -text CR LF}} No server sends bulk errors. */
+    public boolean isError() {
+        return type() == '-';
+    }
+
+    public boolean hasCode(String code) {
+        return isError() && ErrorReply.hasCode(buffer, textIndex(), textLength(), code);
+    }
+
+    public String errorText() {
+        return buffer.toString(textIndex(), textLength(), UTF_8);
+    }
+
+    /** {@return a copy of the text of an error} */
+    public ByteBuf text() {
+        return Unpooled.copiedBuffer(buffer.slice(textIndex(), textLength()));
+    }
+
+    /** {@return whether the reply is null: {@code _}, {@code $-1} or {@code *-1}} */
+    public boolean isNull() {
+        return type() == '_' || (buffer.getByte(index + 1) == '-' && (type() == '*' || type() == '$'));
+    }
+
+    /** {@return whether it is a push} RESP2 sends arrays to subscribers, also in reply to PING. */
+    public boolean isPush(boolean toSubscriber) {
+        byte type = type();
+        return type == '>'
+                || (toSubscriber && type == '*' && !endsKind(PONG))
+                || (type == '|' && value().type() == RespType.PUSH);
+    }
+
+    /** {@return whether a push may start or end a subscription: its kind ends in subscribe, or follows an attribute} */
+    public boolean changesSubscription() {
+        return type() == '|' || endsKind(Push.SUBSCRIBE);
+    }
+
+    /** Whether the first element, the kind of a push, ends with a word. */
+    private boolean endsKind(String word) {
+        // >3 CR LF $9 CR LF subscribe CR LF
+        int end = index + length;
+        int kind = buffer.indexOf(index, end, (byte) '\n') + 1;
+        if (kind < end && buffer.getByte(kind) == '$') {
+            kind = buffer.indexOf(kind, end, (byte) '\n') + 1;
+        }
+        int kindEnd = buffer.indexOf(kind, end, (byte) '\r');
+        return kindEnd - kind >= word.length() && Push.isKind(buffer, kindEnd - word.length(), word.length(), word);
+    }
+
+    /** {@return index of the text of an error} */
+    public int textIndex() {
+        return index + 1;
+    }
+
+    /** {@return length of the text of an error, without CR LF} */
+    public int textLength() {
+        return length - 3;
+    }
+
+    /** {@return a copy of the reply or push} */
+    public RespValue value() {
+        if (made != null) {
+            return made;
+        }
+        pushes.clear();
+        values.reset();
+        RespValue reply = values.next(bytes());
+        return reply == null ? pushes.remove(pushes.size() - 1) : reply;
+    }
+
+    /** {@return the pushes inside a reply} */
+    public List<RespValue> innerPushes() {
+        value();
+        return List.copyOf(pushes);
+    }
+}

@@ -1,0 +1,106 @@
+package io.clusterwire.client.internal.wire;
+
+import io.clusterwire.resp.RespException;
+import io.clusterwire.resp.RespLimits;
+import io.clusterwire.resp.RespReader;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the replies in the bytes of one connection, and keeps what belongs to an incomplete one. */
+public final class ReplyStream {
+    /** A reply has to fit into an array, with the bytes that arrive together with its end. */
+    public static final int LONGEST_REPLY = 2_000_000_000;
+
+    /** A larger buffer is not kept for the next reply. */
+    private static final int KEPT_LENGTH = 1 << 20;
+
+    private final RespReader frames;
+    private final long longestReply;
+    /** The start of an incomplete reply. */
+    private ByteBuf rest = Unpooled.EMPTY_BUFFER;
+    /** Discards the rest of a reply that exceeds a limit; null at other times. */
+    private @Nullable RespReader discarding;
+
+    private @Nullable ByteBuf earlierError;
+    private boolean multiRefused;
+
+    public ReplyStream(RespLimits limits) {
+        frames = new RespReader(limits);
+        longestReply = limits.reply();
+    }
+
+    /** {@return the buffer to read: the received bytes, after the start of an incomplete reply if there is one} */
+    public ByteBuf open(ByteBuf bytes) {
+        if (!rest.isReadable()) {
+            return bytes;
+        }
+        // Doubles the capacity. By itself a large buffer grows in fixed steps, and copies everything at each.
+        if (rest.writableBytes() < bytes.readableBytes() && rest.capacity() < LONGEST_REPLY) {
+            rest.capacity((int) Math.min(LONGEST_REPLY, 2L * rest.writerIndex() + bytes.readableBytes()));
+        }
+        return rest.writeBytes(bytes);
+    }
+
+    /** Returns the length of the next reply or push, or -1. The reader checks all limits but that of the whole. */
+    public int measure(ByteBuf in) {
+        int length = frames.itemLength(in);
+        int known = length < 0 ? in.readableBytes() : length;
+        if (known > longestReply) {
+            throw new RespException(
+                    RespException.Kind.LIMIT_REPLY,
+                    0,
+                    "reply exceeds limit reply (expected: at most " + longestReply + " bytes)");
+        }
+        return length;
+    }
+
+    /** Keeps the start of an incomplete reply: the driver may use its buffer for other bytes now. */
+    public void keepRest(ByteBuf in) {
+        if (!in.isReadable()) {
+            rest = Unpooled.EMPTY_BUFFER;
+        } else if (rest.isReadable() && (in.readerIndex() == 0 || in.capacity() <= KEPT_LENGTH)) {
+            in.discardReadBytes();
+        } else {
+            rest = Unpooled.buffer().writeBytes(in);
+        }
+    }
+
+    public void startDiscarding() {
+        frames.reset();
+        discarding = new RespReader();
+    }
+
+    public boolean isDiscarding() {
+        return discarding != null;
+    }
+
+    /** Skips bytes of the reply that is discarded, and returns whether it has ended. */
+    public boolean discard(ByteBuf in) {
+        if (discarding != null && discarding.skip(in)) {
+            discarding = null;
+        }
+        return discarding == null;
+    }
+
+    /** Notes an error among the replies that precede the final one of a call. */
+    public void noteEarlierError(ReplyFrame error, boolean ofMulti) {
+        multiRefused |= ofMulti;
+        earlierError = earlierError == null ? error.text() : earlierError;
+    }
+
+    /** {@return the first such error; null for none} */
+    public @Nullable ByteBuf earlierError() {
+        return earlierError;
+    }
+
+    /** {@return whether MULTI was refused, so that the commands after it are not queued} */
+    public boolean isMultiRefused() {
+        return multiRefused;
+    }
+
+    public void forgetEarlierReplies() {
+        earlierError = null;
+        multiRefused = false;
+    }
+}
