@@ -22,7 +22,26 @@ import org.jspecify.annotations.Nullable;
  * <p>Bytes are consumed token by token; what has been read of an unfinished reply is kept here. Memory grows with the bytes received, never with
  * what a header announces. Failed after a {@link RespException}, until {@link #reset()}. Not thread-safe.
  *
- * <p>{@link ReplyStream} reads values from a blocking socket. The module {@code clusterwire-netty-resp} has a decoder for Netty.
+ * <p>As a decoder of Netty:
+ *
+ * <pre>{@code
+ * final class RespDecoder extends ByteToMessageDecoder {
+ *     private final List<RespValue> pushes = new ArrayList<>();
+ *     private final RespValueReader reader = new RespValueReader(pushes::add);
+ *
+ *     @Override
+ *     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+ *         RespValue reply = reader.next(in);
+ *         out.addAll(pushes);
+ *         pushes.clear();
+ *         if (reply != null) {
+ *             out.add(reply);
+ *         }
+ *     }
+ * }
+ * }</pre>
+ *
+ * <p>{@link ReplyStream} reads values from a blocking socket.
  */
 public final class RespValueReader extends TokenReader {
     /** Children that every open aggregate has memory for, however few bytes have arrived. */

@@ -11,7 +11,6 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.DecoderException;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -44,20 +43,6 @@ class ReadingExamplesTest {
     }
     // end decoder
 
-    // begin blocking
-    static RespValue reply(InputStream socket, ByteBuf in, RespValueReader reader) throws IOException {
-        for (RespValue reply = reader.next(in); ; reply = reader.next(in)) {
-            if (reply != null) {
-                return reply;
-            }
-            in.discardReadBytes();
-            if (in.writeBytes(socket, 16384) < 0) {
-                throw new EOFException("closed within a reply, or before it");
-            }
-        }
-    }
-    // end blocking
-
     @Test
     void shouldDecodeInPipeline() {
         EmbeddedChannel channel = new EmbeddedChannel(new RespDecoder());
@@ -82,12 +67,11 @@ class ReadingExamplesTest {
             accepted.getOutputStream().write(STREAM);
             accepted.shutdownOutput();
             List<RespValue> pushes = new ArrayList<>();
-            RespValueReader reader = new RespValueReader(pushes::add);
-            ByteBuf in = Unpooled.buffer();
-            assertThat(reply(client.getInputStream(), in, reader)).hasToString("*[:1, $\"abc\"]");
-            assertThat(reply(client.getInputStream(), in, reader)).hasToString("+\"OK\"");
+            ReplyStream replies = new ReplyStream(client.getInputStream(), RespLimits.DEFAULT, pushes::add);
+            assertThat(replies.read()).hasToString("*[:1, $\"abc\"]");
+            assertThat(replies.read()).hasToString("+\"OK\"");
             assertThat(pushes).singleElement().hasToString(">[$\"message\", $\"m\"]");
-            assertThatThrownBy(() -> reply(client.getInputStream(), in, reader)).isInstanceOf(EOFException.class);
+            assertThatThrownBy(replies::read).isInstanceOf(EOFException.class);
         }
     }
 
@@ -97,7 +81,7 @@ class ReadingExamplesTest {
                 .replaceAll("(?m)^ \\*", "")
                 .replaceAll("\\s+", " ");
         String own = Files.readString(Path.of("src/test/java/io/clusterwire/resp/ReadingExamplesTest.java"));
-        for (String example : new String[] {"decoder", "blocking"}) {
+        for (String example : new String[] {"decoder"}) {
             String code = own.substring(
                     own.indexOf("// begin " + example) + 9 + example.length(), own.indexOf("// end " + example));
             assertThat(documented).contains(code.trim().replaceAll("\\s+", " ").replaceFirst("^static final", "final"));
