@@ -56,6 +56,11 @@
       <artifactId>clusterwire-testkit</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.clusterwire</groupId>
+      <artifactId>clusterwire-examples</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

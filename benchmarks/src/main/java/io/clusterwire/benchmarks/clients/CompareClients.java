@@ -19,7 +19,7 @@ final class CompareClients {
     private static final String USAGE = """
             Usage: clients.sh [--short] SERVER
             Starts SERVER (the path of valkey-server or redis-server, 7.0 or later) on loopback and compares clients.
-            Takes about four minutes, with --short about one.""";
+            Takes about five minutes, with --short about one.""";
 
     private static final int WARM_UPS = 4;
     private static final int SAMPLES = 5;

@@ -1,11 +1,13 @@
 package io.clusterwire.benchmarks.clients;
 
+import io.clusterwire.examples.client.BlockingClient;
 import io.clusterwire.netty.client.Batch;
 import io.clusterwire.netty.client.ClusterClient;
 import io.clusterwire.resp.RespValue;
 import io.lettuce.core.RedisFuture;
 import io.lettuce.core.api.async.RedisStringAsyncCommands;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -27,6 +29,7 @@ final class Loads implements AutoCloseable {
             .toArray(String[]::new);
 
     private final ClusterClient clusterwire;
+    private final BlockingClient blocking;
     private final RedisClusterClient jedis;
     private final io.lettuce.core.cluster.RedisClusterClient lettuceClient;
     private final StatefulRedisClusterConnection<String, String> lettuceConnection;
@@ -39,6 +42,7 @@ final class Loads implements AutoCloseable {
         for (String key : KEYS) {
             clusterwire.call("SET", key, VALUE).join();
         }
+        blocking = BlockingClient.connect(new InetSocketAddress(HOST, port));
         // With its default of 8 connections, most threads of Jedis would wait for the pool.
         ConnectionPoolConfig pool = new ConnectionPoolConfig();
         pool.setMaxTotal(THREADS);
@@ -56,12 +60,14 @@ final class Loads implements AutoCloseable {
         List<Load> loads = new ArrayList<>();
         for (int depth : new int[] {256, 16}) {
             loads.add(new Load("Clusterwire, batch", 1, depth, () -> batch(depth)));
+            loads.add(new Load("Clusterwire, blocking example", 1, depth, () -> blocking(depth)));
             loads.add(new Load("Jedis, pipeline", 1, depth, () -> jedisPipeline(depth)));
             loads.add(new Load("Clusterwire, futures", 1, depth, () -> futures(depth)));
             loads.add(new Load("Lettuce, futures", 1, depth, () -> lettuceFutures(depth)));
         }
         for (int threads : new int[] {1, THREADS}) {
             loads.add(new Load("Clusterwire, futures", threads, 1, () -> futures(1)));
+            loads.add(new Load("Clusterwire, blocking example", threads, 1, () -> blocking(1)));
             loads.add(new Load("Jedis, pool", threads, 1, () -> check(jedis.get(KEYS[0]))));
             loads.add(new Load("Lettuce, futures", threads, 1, () -> lettuceFutures(1)));
         }
@@ -80,6 +86,14 @@ final class Loads implements AutoCloseable {
         List<CompletableFuture<RespValue>> replies = new ArrayList<>(depth);
         for (int i = 0; i < depth; i++) {
             replies.add(clusterwire.call("GET", KEYS[i]));
+        }
+        replies.forEach(reply -> check(reply.join().text()));
+    }
+
+    private void blocking(int depth) {
+        List<CompletableFuture<RespValue>> replies = new ArrayList<>(depth);
+        for (int i = 0; i < depth; i++) {
+            replies.add(blocking.send("GET", KEYS[i]));
         }
         replies.forEach(reply -> check(reply.join().text()));
     }
@@ -111,6 +125,7 @@ final class Loads implements AutoCloseable {
     @Override
     public void close() {
         clusterwire.close();
+        blocking.close();
         jedis.close();
         lettuceConnection.close();
         lettuceClient.shutdown();

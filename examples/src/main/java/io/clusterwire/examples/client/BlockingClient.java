@@ -7,46 +7,61 @@ import io.clusterwire.client.ClientOptions;
 import io.clusterwire.resp.RespValue;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
+import java.nio.channels.ClosedSelectorException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * A cluster client on blocking sockets, for any number of threads. Each connection has a thread that reads and one that writes, so that a slow node delays
- * nobody else.
+ * A cluster client for any number of platform or virtual threads. A caller that waits for a reply drives the sockets itself, so a round trip wakes no other
+ * thread; {@link Turns} decides which caller does. The sockets never block, so a slow node delays no other node.
+ *
+ * <p>Commands are written when a caller waits, or otherwise within a few milliseconds. Callbacks run on the thread that drives, and must not block.
  */
 public final class BlockingClient implements AutoCloseable {
-    // On Java 21, newVirtualThreadPerTaskExecutor() makes the threads virtual.
-    private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
-    private final Map<Integer, Connection> connections = new HashMap<>();
-    private final ClientCore<CompletableFuture<RespValue>> core;
-    private final Consumer<RespValue> pushes;
-    private boolean isWorking;
+    private static final int PIECE = 64 << 10;
+    private static final int TICK_MILLIS = 10;
 
-    /** @param output what is to be written; an empty buffer is the end */
-    private record Connection(Socket socket, BlockingQueue<ByteBuf> output) {}
+    private record Connection(int link, SocketChannel socket, ByteBuf unsent) {}
+
+    /** Guards the core and the connections. Unlike {@code synchronized}, it does not pin a virtual thread. */
+    private final ReentrantLock lock = new ReentrantLock();
+
+    private final ClientCore<CompletableFuture<RespValue>> core;
+    private final Map<Integer, Connection> connections = new HashMap<>();
+    private final Consumer<RespValue> pushes;
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final Selector selector;
+    private final Turns turns = new Turns(this::advance, this::poll, lock::isHeldByCurrentThread);
+    private final List<SelectionKey> ready = new ArrayList<>();
+    private final ByteBuf in = Unpooled.buffer(PIECE);
 
     /** Connects to the cluster of some seed nodes. Messages of channels go to a callback, which must not block. */
-    @SuppressWarnings("FutureReturnValueIgnored") // The clock runs until the client is closed.
     public BlockingClient(ClientOptions options, List<InetSocketAddress> seeds, Consumer<RespValue> pushes) {
         this.pushes = pushes;
         core = new ClientCore<>(options, seeds, ThreadLocalRandom.current().nextLong(), now());
-        clock.scheduleWithFixedDelay(() -> update(() -> core.advance(now())), 0, 10, TimeUnit.MILLISECONDS);
+        try {
+            selector = Selector.open();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        threads.execute(() -> turns.standIn(selector::isOpen));
     }
 
     /** Connects to the cluster of a node, with the usual options. */
@@ -61,28 +76,28 @@ public final class BlockingClient implements AutoCloseable {
 
     /** Sends a command without waiting. */
     public CompletableFuture<RespValue> send(String... words) {
-        CompletableFuture<RespValue> reply = new CompletableFuture<>();
+        CompletableFuture<RespValue> reply = turns.newFuture();
         update(() -> core.submit(reply, now(), words));
         return reply;
     }
 
     /** Sends a command as bytes without waiting. */
     public CompletableFuture<RespValue> send(CallOptions options, ByteBuf command) {
-        CompletableFuture<RespValue> reply = new CompletableFuture<>();
+        CompletableFuture<RespValue> reply = turns.newFuture();
         update(() -> core.submit(reply, command, options, now()));
         return reply;
     }
 
     /** Reports an input to the core and executes the events. A callback that submits a command leaves its events to the loop that runs already. */
-    private synchronized void update(Runnable input) {
-        input.run();
-        if (!isWorking) {
-            isWorking = true;
-            try {
+    private void update(Runnable input) {
+        lock.lock();
+        try {
+            input.run();
+            if (lock.getHoldCount() == 1) {
                 executeEvents();
-            } finally {
-                isWorking = false;
             }
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -90,68 +105,126 @@ public final class BlockingClient implements AutoCloseable {
         for (Event event = core.next(); event != Event.NONE; event = core.next()) {
             switch (event) {
                 case OPEN -> open(core.link(), core.address());
-                case OUTPUT -> connection(core.link()).output.add(core.writeTo(Unpooled.buffer()));
-                case CLOSE -> close(connection(core.link()).socket);
+                case OUTPUT -> output(Objects.requireNonNull(connections.get(core.link())));
+                case CLOSE -> close(core.link());
                 case REPLY -> core.call().complete(core.replyValue());
                 case FAILURE -> core.call().completeExceptionally(core.failure());
-                default -> pushes.accept(core.replyValue());
+                default -> push(core.replyValue());
             }
         }
     }
 
+    /** Looks the name up and connects on another thread, because both may take long. */
     private void open(int link, InetSocketAddress address) {
-        Connection connection = new Connection(new Socket(), new LinkedBlockingQueue<>());
-        connections.put(link, connection);
-        threads.execute(() -> read(link, address, connection));
-        threads.execute(() -> write(connection));
+        try {
+            Connection connection = new Connection(link, SocketChannel.open(), Unpooled.buffer());
+            connections.put(link, connection);
+            threads.execute(() -> connect(connection, address));
+        } catch (IOException e) {
+            core.closed(link, e, now());
+        }
     }
 
-    /** Connects, and reads until the connection is closed. */
-    private void read(int link, InetSocketAddress address, Connection connection) {
-        try (Socket socket = connection.socket) {
-            socket.connect(new InetSocketAddress(address.getHostString(), address.getPort()));
-            socket.setTcpNoDelay(true);
-            update(() -> core.connected(link, now()));
-            ByteBuf in = Unpooled.buffer();
-            while (in.clear().writeBytes(socket.getInputStream(), 1 << 16) >= 0) {
-                update(() -> core.received(link, in, now()));
+    private void connect(Connection connection, InetSocketAddress address) {
+        try {
+            connection.socket.socket().connect(new InetSocketAddress(address.getHostString(), address.getPort()));
+            connection.socket.socket().setTcpNoDelay(true);
+            connection.socket.configureBlocking(false).register(selector, SelectionKey.OP_READ, connection);
+            update(() -> core.connected(connection.link, now()));
+        } catch (IOException | IllegalStateException e) { // The second: the client has been closed.
+            update(() -> lost(connection, e));
+        }
+    }
+
+    /** Only the thread that drives writes, so that commands which are sent in a row share one write. An event that is skipped comes again. */
+    private void output(Connection connection) {
+        if (turns.isMine() && !connection.unsent.isReadable()) {
+            core.writeTo(connection.unsent);
+            write(connection);
+        } else if (!turns.isMine() && turns.isTaken()) {
+            selector.wakeup();
+        }
+    }
+
+    /** Writes as much as the socket takes, and asks the selector for room if a rest remains. */
+    private void write(Connection connection) {
+        ByteBuf unsent = connection.unsent;
+        try {
+            boolean isFull = false;
+            while (unsent.isReadable() && !isFull) {
+                isFull = unsent.readBytes(connection.socket, Math.min(unsent.readableBytes(), PIECE)) == 0;
+            }
+            connection.socket.keyFor(selector).interestOps(SelectionKey.OP_READ | (isFull ? SelectionKey.OP_WRITE : 0));
+            if (!isFull) {
+                unsent.clear().capacity(Math.min(unsent.capacity(), PIECE));
             }
         } catch (IOException e) {
-            update(() -> core.closed(link, e, now()));
-        } finally {
-            connection.output.add(Unpooled.EMPTY_BUFFER);
-            update(() -> {
-                connections.remove(link);
-                core.closed(link, now());
-            });
+            lost(connection, e);
         }
     }
 
-    /** Writes until the connection is closed. What has come meanwhile is written together. */
-    private static void write(Connection connection) {
-        BlockingQueue<ByteBuf> output = connection.output;
-        try {
-            for (ByteBuf bytes = output.take(); bytes.isReadable(); bytes = output.take()) {
-                for (ByteBuf more = output.poll(); more != null; more = output.poll()) {
-                    bytes.writeBytes(more);
-                }
-                bytes.readBytes(connection.socket.getOutputStream(), bytes.readableBytes());
-            }
-        } catch (IOException | InterruptedException e) {
-            close(connection.socket); // The reading thread notices it.
-        }
+    private void advance() {
+        update(() -> core.advance(now()));
     }
 
-    private static void close(Socket socket) {
+    /** Waits for the sockets for one tick, and serves those that are ready. */
+    private void poll() {
         try {
-            socket.close();
+            ready.clear();
+            selector.select(ready::add, TICK_MILLIS);
+        } catch (ClosedSelectorException e) {
+            return; // All calls have ended.
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        ready.forEach(key -> update(() -> serve(key, (Connection) key.attachment())));
+        advance();
     }
 
-    private Connection connection(int link) {
-        return Objects.requireNonNull(connections.get(link));
+    private void serve(SelectionKey key, Connection connection) {
+        try {
+            if (key.isValid() && key.isWritable()) {
+                core.sent(connection.link, now());
+                write(connection);
+            }
+            if (key.isValid() && key.isReadable()) {
+                if (in.clear().writeBytes(connection.socket, PIECE) < 0) {
+                    throw new IOException("closed by the server");
+                }
+                core.received(connection.link, in, now());
+            }
+        } catch (IOException e) {
+            lost(connection, e);
+        }
+    }
+
+    /** What the callback throws must not reach the caller that happens to drive. */
+    private void push(RespValue push) {
+        try {
+            pushes.accept(push);
+        } catch (RuntimeException | Error e) {
+            System.getLogger(BlockingClient.class.getName()).log(System.Logger.Level.WARNING, "a push was not handled", e);
+        }
+    }
+
+    private void lost(Connection connection, Exception cause) {
+        close(connection.link);
+        core.closed(connection.link, cause, now());
+    }
+
+    private void close(int link) {
+        Connection connection = connections.remove(link);
+        if (connection != null) {
+            close(connection.socket);
+        }
+    }
+
+    private static void close(Closeable resource) {
+        try {
+            resource.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static long now() {
@@ -161,7 +234,7 @@ public final class BlockingClient implements AutoCloseable {
     @Override
     public void close() {
         update(core::close);
-        clock.shutdown();
+        close(selector);
         threads.shutdown();
     }
 }

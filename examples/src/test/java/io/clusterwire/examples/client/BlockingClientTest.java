@@ -1,28 +1,131 @@
 package io.clusterwire.examples.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterwire.client.CallOptions;
+import io.clusterwire.client.ClientException;
 import io.clusterwire.examples.node.LocalCluster;
+import io.clusterwire.resp.RespValue;
+import io.clusterwire.resp.RespWriter;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
+@Timeout(120)
+@SuppressWarnings("FutureReturnValueIgnored") // Later calls show the effect.
 class BlockingClientTest {
     private static final int COMMANDS = 9_000;
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
+    @AutoClose
+    private static LocalCluster cluster;
+
+    @AutoClose
+    private final BlockingClient client = BlockingClient.connect(cluster.addresses().get(0));
+
+    /** Accepts connections and never replies. */
+    @AutoClose
+    private final ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+
+    BlockingClientTest() throws IOException {}
+
+    @BeforeAll
+    static void start() throws IOException {
+        cluster = LocalCluster.start(1, 0);
+    }
+
     @Test
-    void shouldSendCommandsFromCallbacks() throws IOException {
-        try (LocalCluster cluster = LocalCluster.start(1, 0);
-                BlockingClient client =
-                        BlockingClient.connect(cluster.addresses().get(0))) {
-            client.call("SET", "key", "value");
-            CompletableFuture<?>[] replies = IntStream.range(0, COMMANDS)
-                    .mapToObj(i -> client.send("GET", "key").thenCompose(first -> client.send("GET", "key")))
-                    .toArray(CompletableFuture[]::new);
-            assertThat(CompletableFuture.allOf(replies)).succeedsWithin(LIMIT);
+    void shouldSendCommandsFromCallbacks() {
+        client.call("SET", "key", "value");
+        CompletableFuture<?>[] replies = IntStream.range(0, COMMANDS)
+                .mapToObj(i -> client.send("GET", "key").thenCompose(first -> client.send("GET", "key")))
+                .toArray(CompletableFuture[]::new);
+        assertThat(CompletableFuture.allOf(replies)).succeedsWithin(LIMIT);
+    }
+
+    @Test
+    void shouldLetASingleCallerReadItsOwnReplies() throws Exception {
+        // The stand-in takes over whenever this thread is slow, so it may read some of them.
+        for (int inARow = 0; inARow < 10; ) {
+            CompletableFuture<RespValue> reply = client.send("PING");
+            CompletableFuture<Thread> reader = reply.thenApply(any -> Thread.currentThread());
+            boolean isPending = !reader.isDone();
+            reply.get();
+            inARow = isPending && reader.get().equals(Thread.currentThread()) ? inARow + 1 : 0;
         }
+    }
+
+    @Test
+    void shouldServeManyCallersWhileTheOneThatDrivesGetsNoReply() throws Exception {
+        String factory = Runtime.version().feature() >= 21 ? "newVirtualThreadPerTaskExecutor" : "newCachedThreadPool";
+        ExecutorService threads = (ExecutorService) Executors.class.getMethod(factory).invoke(null);
+        client.call("PING");
+        Future<RespValue> stuck = threads.submit(() -> unanswered().join());
+        List<Callable<Void>> callers = IntStream.range(0, 32)
+                .<Callable<Void>>mapToObj(caller -> () -> {
+                    for (int i = 1; i <= 100; i++) {
+                        assertThat(client.call("INCR", factory + caller).longValue()).isEqualTo(i);
+                    }
+                    return null;
+                })
+                .toList();
+        for (Future<Void> end : threads.invokeAll(callers)) {
+            end.get();
+        }
+        threads.shutdown();
+        client.close();
+        assertThatThrownBy(stuck::get).hasRootCauseInstanceOf(ClientException.class);
+        assertThat(client.send("PING")).isCompletedExceptionally();
+    }
+
+    @Test
+    void shouldWriteMoreThanASocketTakes() {
+        String value = "0123456789".repeat(2_000_000);
+        client.send("SET", "large", value);
+        assertThat(client.call("GET", "large").text().equals(value)).isTrue();
+    }
+
+    @Test
+    void shouldKeepItsConnectionsWhenACallerTimesOutOrIsInterrupted() {
+        CompletableFuture<RespValue> reply = unanswered();
+        assertThatThrownBy(() -> reply.get(20, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
+        Thread.currentThread().interrupt();
+        assertThatThrownBy(reply::get).isInstanceOf(InterruptedException.class);
+        Thread.currentThread().interrupt();
+        assertThat(client.call("INCR", "interrupted").longValue()).isEqualTo(1);
+        assertThat(Thread.interrupted()).isTrue();
+    }
+
+    @Test
+    void shouldRefuseToWaitInACallback() {
+        CompletableFuture<RespValue> reply = unanswered();
+        CompletableFuture<RespValue> nested = reply.exceptionally(closed -> client.call("PING"));
+        client.close();
+        assertThatThrownBy(nested::join).hasRootCauseInstanceOf(IllegalStateException.class);
+    }
+
+    private CompletableFuture<RespValue> unanswered() {
+        ByteBuf ping = Unpooled.buffer();
+        new RespWriter().wrap(ping).command("PING");
+        InetSocketAddress node = (InetSocketAddress) silent.getLocalSocketAddress();
+        return client.send(CallOptions.DEFAULT.withNode(node).withTimeout(Duration.ofDays(1)), ping);
     }
 }

@@ -2,6 +2,7 @@ package io.clusterwire.it.client;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.clusterwire.examples.client.BlockingClient;
 import io.clusterwire.it.support.Live;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.netty.client.ClusterClient;
@@ -48,6 +49,20 @@ class ClientLawsIT {
         }
         Laws.run(cluster, disturbance, "limited", ClientLawsIT::connectLimited, Integer.getInteger("live.seconds", 1))
                 .assertSafe(disturbance);
+    }
+
+    /** The core makes the decisions. The example has only to report lost connections and to open new ones. */
+    @ParameterizedTest
+    @EnumSource(names = {"CLIENT_KILL", "FAILOVER"})
+    void shouldDoSoInTheBlockingExample(Disturbance disturbance) throws Exception {
+        assumeTrue(disturbance.isPossible(cluster), "a release that can do " + disturbance);
+        Laws.run(cluster, disturbance, "blocking", ClientLawsIT::connectBlocking, Integer.getInteger("live.seconds", 1))
+                .assertLawful(disturbance);
+    }
+
+    private static Laws.Client connectBlocking(InetSocketAddress seed) {
+        BlockingClient client = BlockingClient.connect(seed);
+        return Clients.of(client::send, client::close);
     }
 
     private static boolean addUser(TestNode node) {
