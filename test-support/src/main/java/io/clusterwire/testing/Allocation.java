@@ -43,5 +43,10 @@ public final class Allocation {
         return THREADS.getCurrentThreadAllocatedBytes() - before;
     }
 
+    /** Returns the bytes that the current thread has allocated since it started, for work that is spread over the tasks of an event loop. */
+    public static long soFar() {
+        return THREADS.getCurrentThreadAllocatedBytes();
+    }
+
     private static volatile byte[] escape = {};
 }

@@ -42,7 +42,7 @@ final class Loads implements AutoCloseable {
         for (String key : KEYS) {
             clusterwire.call("SET", key, VALUE).join();
         }
-        blocking = BlockingClient.connect(new InetSocketAddress(HOST, port));
+        blocking = BlockingClient.connect(InetSocketAddress.createUnresolved(HOST, port));
         // With its default of 8 connections, most threads of Jedis would wait for the pool.
         ConnectionPoolConfig pool = new ConnectionPoolConfig();
         pool.setMaxTotal(THREADS);

@@ -203,7 +203,8 @@ public final class BlockingClient implements AutoCloseable {
         try {
             pushes.accept(push);
         } catch (RuntimeException | Error e) {
-            System.getLogger(BlockingClient.class.getName()).log(System.Logger.Level.WARNING, "a push was not handled", e);
+            System.getLogger(BlockingClient.class.getName())
+                    .log(System.Logger.Level.WARNING, "a push was not handled", e);
         }
     }
 

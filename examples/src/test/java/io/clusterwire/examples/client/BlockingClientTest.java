@@ -39,7 +39,8 @@ class BlockingClientTest {
     private static LocalCluster cluster;
 
     @AutoClose
-    private final BlockingClient client = BlockingClient.connect(cluster.addresses().get(0));
+    private final BlockingClient client =
+            BlockingClient.connect(cluster.addresses().get(0));
 
     /** Accepts connections and never replies. */
     @AutoClose
@@ -76,13 +77,15 @@ class BlockingClientTest {
     @Test
     void shouldServeManyCallersWhileTheOneThatDrivesGetsNoReply() throws Exception {
         String factory = Runtime.version().feature() >= 21 ? "newVirtualThreadPerTaskExecutor" : "newCachedThreadPool";
-        ExecutorService threads = (ExecutorService) Executors.class.getMethod(factory).invoke(null);
+        ExecutorService threads =
+                (ExecutorService) Executors.class.getMethod(factory).invoke(null);
         client.call("PING");
         Future<RespValue> stuck = threads.submit(() -> unanswered().join());
         List<Callable<Void>> callers = IntStream.range(0, 32)
                 .<Callable<Void>>mapToObj(caller -> () -> {
                     for (int i = 1; i <= 100; i++) {
-                        assertThat(client.call("INCR", factory + caller).longValue()).isEqualTo(i);
+                        assertThat(client.call("INCR", factory + caller).longValue())
+                                .isEqualTo(i);
                     }
                     return null;
                 })

@@ -37,6 +37,23 @@ public final class Batch {
         return this;
     }
 
+    /**
+     * Adds a command with binary or mixed words.
+     *
+     * @param words the name and the arguments, copied. Each is a {@code String}, {@code byte[]}, {@code RespText}, {@code Integer} or {@code Long}
+     * @return this batch
+     * @throws IllegalArgumentException if there is no word, or one is null or has another type
+     */
+    public Batch add(List<?> words) {
+        commands.add(new Command(words.toArray(new Object[0])));
+        return this;
+    }
+
+    /** {@return an unmodifiable copy of the commands, for tests with a fake {@link ClusterCommands}} Each word is a {@code String} or a {@code byte[]}. */
+    public List<List<Object>> commands() {
+        return commands.stream().map(Command::words).toList();
+    }
+
     /** {@return the number of commands} */
     public int size() {
         return commands.size();

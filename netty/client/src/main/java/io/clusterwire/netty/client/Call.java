@@ -4,6 +4,7 @@ import io.clusterwire.client.CallOptions;
 import io.clusterwire.client.ClientCore;
 import io.clusterwire.client.ClientException;
 import io.clusterwire.resp.RespWriter;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -26,7 +27,12 @@ final class Call<T extends @Nullable Object> extends CancellableFuture<T> {
     int index = -1;
 
     private final Host host;
+    private final @Nullable Object firstWord;
     private List<Command> commands;
+    /** Null if there is no listener, the user has not made this call, or its end has been reported. */
+    private @Nullable Observer observer;
+
+    private long startNanos;
 
     Call(
             Host host,
@@ -40,11 +46,43 @@ final class Call<T extends @Nullable Object> extends CancellableFuture<T> {
         this.options = Objects.requireNonNull(options, "options");
         this.commands = commands;
         this.result = result;
+        firstWord = commands.isEmpty() ? null : commands.get(0).firstWord();
         long sum = 0;
         for (int i = 0; i < commands.size(); i++) {
             sum += commands.get(i).length();
         }
         length = sum;
+    }
+
+    /** Lets the listener know the end of this call. */
+    Call<T> observed() {
+        observer = host.observer;
+        if (observer != null) {
+            startNanos = System.nanoTime();
+        }
+        return this;
+    }
+
+    boolean isObserved() {
+        return observer != null;
+    }
+
+    void report(@Nullable InetSocketAddress node, String outcome) {
+        Observer current = observer;
+        observer = null;
+        if (current != null) {
+            current.finished(name(), node, startNanos, outcome);
+        }
+    }
+
+    String name() {
+        return Command.name(firstWord);
+    }
+
+    /** Reports and fails the call. */
+    void end(ClientException failure, @Nullable InetSocketAddress node) {
+        report(node, failure.isCancelled() ? "CANCELLED" : failure.reason().name());
+        fail(failure);
     }
 
     /** Encodes the commands and drops them, since users keep futures. */
@@ -66,7 +104,7 @@ final class Call<T extends @Nullable Object> extends CancellableFuture<T> {
         if (session != null) {
             session.abort(failure);
         }
-        fail(failure);
+        end(failure, null);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.clusterwire.client.ClientCore;
 import io.clusterwire.client.ClientCore.Event;
 import io.clusterwire.client.ClientException;
 import io.clusterwire.client.ClientException.Reason;
+import io.clusterwire.resp.ErrorReplyException;
 import io.clusterwire.resp.RespException;
 import io.clusterwire.resp.RespWriter;
 import io.netty.buffer.ByteBuf;
@@ -56,7 +57,7 @@ final class Calls {
             return out;
         } catch (OutOfMemoryError | ArithmeticException | IndexOutOfBoundsException e) {
             throw new ClientException(
-                    Reason.OVERLOAD, false, "no memory for a command of " + call.length + " bytes", e);
+                    Reason.OVERLOAD, false, call.name() + ": no memory for a command of " + call.length + " bytes", e);
         }
     }
 
@@ -89,22 +90,40 @@ final class Calls {
     }
 
     private <T extends @Nullable Object> void complete(Call<T> call) {
+        T result = null;
+        RuntimeException failure = null;
+        boolean isError = false;
         try {
-            call.succeed(call.result.apply(core));
+            isError = call.isObserved() && Replies.isError(core);
+            result = call.result.apply(core);
+        } catch (ErrorReplyException e) {
+            failure = e;
+        } catch (IllegalStateException e) {
+            failure = new IllegalStateException(call.name() + ": " + e.getMessage(), e);
         } catch (OutOfMemoryError | RespException e) {
-            call.fail(new ClientException(Reason.OVERLOAD, true, "the reply is too large: " + e.getMessage(), e));
+            String message = call.name() + ": the reply is too large: " + e.getMessage();
+            call.end(new ClientException(Reason.OVERLOAD, true, message, e), core.replyNode());
+            return;
+        }
+        if (call.isObserved()) {
+            call.report(core.replyNode(), isError ? "ERROR" : "OK");
+        }
+        if (failure == null) {
+            call.succeed(result);
+        } else {
+            call.fail(failure);
         }
     }
 
     /** Executes {@link Event#FAILURE}. */
     void failed() {
         Call<?> call = core.call();
-        call.fail(core.failure());
+        call.end(core.failure(), null);
         remove(call);
     }
 
     void failAll(ClientException failure) {
-        unfinished.forEach(call -> call.fail(failure));
+        unfinished.forEach(call -> call.end(failure, null));
         unfinished.clear();
     }
 

@@ -36,6 +36,7 @@ public final class ClientBuilder {
     private @Nullable Bootstrap bootstrap;
     private @Nullable Integer keepAliveSeconds;
     private @Nullable Consumer<? super Push> pushes;
+    private @Nullable ClientListener listener;
 
     ClientBuilder(Seeds seeds) {
         this.seeds = seeds;
@@ -171,6 +172,17 @@ public final class ClientBuilder {
     }
 
     /**
+     * Sets the listener for finished commands and changes of the topology. Without one, the client measures nothing.
+     *
+     * @param newListener replaces an earlier one
+     * @return this builder
+     */
+    public ClientBuilder listener(ClientListener newListener) {
+        listener = Objects.requireNonNull(newListener, "newListener");
+        return this;
+    }
+
+    /**
      * {@return a new client} It connects in the background: see {@link ClusterClient#ready()}. The caller closes it.
      *
      * @throws IllegalStateException if a {@link #serverName} is set without TLS
@@ -189,7 +201,8 @@ public final class ClientBuilder {
                     seeds.nodes(),
                     transport,
                     lookups,
-                    pushes == null ? warnOnce() : pushes);
+                    pushes == null ? warnOnce() : pushes,
+                    listener);
         } catch (RuntimeException e) {
             transport.close();
             throw e;

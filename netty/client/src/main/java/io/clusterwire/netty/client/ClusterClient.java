@@ -7,7 +7,6 @@ import io.clusterwire.client.ClientException;
 import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.ClientOptions;
 import io.clusterwire.resp.RespText;
-import io.clusterwire.resp.RespValue;
 import io.clusterwire.slot.SlotHash;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
@@ -26,17 +25,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code
  * try (ClusterClient client = ClusterClient.connect("redis://127.0.0.1:7000")) {
- *     RespValue name = client.call("GET", "user:{42}:name").join();
+ *     String name = client.call(ReplyDecoder.STRING, "GET", "user:{42}:name").join();
  * }
  * }</pre>
  *
- * <p>Routing, order, retries and limits are those of {@link ClientCore}. An error of a server is a reply: see {@link RespValue#isError()}.
+ * <p>Routing, order, retries and limits are those of {@link ClientCore}. {@link ClusterCommands} describes the calls and how they report errors.
  *
  * <p>Futures are completed on the event loop, so their callbacks must not block. There, {@code join} and {@code get} of an incomplete future of this client,
  * or of a stage that one of its instance methods returned, throw {@link IllegalStateException}. Cancelling or completing the future of a call withdraws
  * the call before the callbacks of that future run; a command that was already sent may still be executed.
  */
-public final class ClusterClient extends CommandSender implements AutoCloseable {
+public final class ClusterClient extends CommandSender implements ClusterCommands, AutoCloseable {
     private final List<InetSocketAddress> seeds;
     private final ClientOptions options;
     private final AtomicBoolean hasBeenReady = new AtomicBoolean();

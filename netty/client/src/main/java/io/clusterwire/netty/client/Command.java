@@ -2,12 +2,20 @@ package io.clusterwire.netty.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespWriter;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A copy of the words of a command, made on the thread of the caller and encoded on the event loop. Immutable. */
 final class Command {
     static final Command MULTI = new Command(new String[] {"MULTI"});
     static final Command EXEC = new Command(new String[] {"EXEC"});
+
+    private static final String NO_NAME = "INVALID";
+    private static final int LONGEST_NAME = 64;
 
     /** {@code $n CR LF} and {@code CR LF} */
     private static final int FRAMING = 6;
@@ -17,7 +25,7 @@ final class Command {
 
     private final long length;
 
-    /** @throws IllegalArgumentException if there is no word, or one is null */
+    /** @throws IllegalArgumentException if there is no word, or one is null or of an unknown type */
     Command(Object[] original) {
         if (original.length == 0) {
             throw new IllegalArgumentException("command: no words (expected: at least its name)");
@@ -25,16 +33,56 @@ final class Command {
         words = original.clone();
         long sum = 0;
         for (int i = 0; i < words.length; i++) {
-            if (words[i] instanceof String text) {
-                sum += text.length();
-            } else if (words[i] instanceof byte[] bytes) {
-                words[i] = bytes.clone();
-                sum += bytes.length;
-            } else {
-                throw new IllegalArgumentException("command: word " + i + " is null (expected: text or bytes)");
+            if (!(words[i] instanceof String)) {
+                words[i] = copy(i);
             }
+            sum += words[i] instanceof String text ? text.length() : ((byte[]) words[i]).length;
         }
         length = sum + (long) FRAMING * words.length;
+    }
+
+    private Object copy(int index) {
+        Object word = words[index];
+        if (word instanceof byte[] bytes) {
+            return bytes.clone();
+        }
+        if (word instanceof RespText text) {
+            return text.toByteArray();
+        }
+        if (word instanceof Integer || word instanceof Long) {
+            return word.toString();
+        }
+        throw new IllegalArgumentException(name(words[0]) + ": word " + index + " is "
+                + (word == null ? "null" : "a " + word.getClass().getTypeName())
+                + " (expected: a String, byte[], RespText, Integer or Long)");
+    }
+
+    /** Returns a command that stands for invalid words in the listener. */
+    static Command nameOf(Object[] invalid) {
+        return new Command(new String[] {invalid.length == 0 ? NO_NAME : name(invalid[0])});
+    }
+
+    /** Returns the name in upper case. It ends at a space, so that a whole command in one word does not put its arguments into metrics and logs. */
+    static String name(@Nullable Object firstWord) {
+        String word = firstWord instanceof byte[] bytes
+                ? new String(bytes, 0, Math.min(bytes.length, LONGEST_NAME), UTF_8)
+                : firstWord instanceof String text ? text : "";
+        int end = 0;
+        while (end < Math.min(word.length(), LONGEST_NAME) && word.charAt(end) > ' ') {
+            end++;
+        }
+        return end == 0 ? NO_NAME : word.substring(0, end).toUpperCase(Locale.ROOT);
+    }
+
+    Object firstWord() {
+        return words[0];
+    }
+
+    /** Returns a copy of the words. */
+    List<Object> words() {
+        return Stream.of(words)
+                .map(word -> word instanceof byte[] bytes ? bytes.clone() : word)
+                .toList();
     }
 
     /** Returns a lower bound of the length on the wire, in bytes. */
@@ -44,15 +92,22 @@ final class Command {
 
     /** Returns whether it starts or ends a transaction. */
     boolean delimitsTransaction() {
-        String name = words[0] instanceof byte[] bytes ? new String(bytes, UTF_8) : (String) words[0];
-        return name.equalsIgnoreCase("MULTI") || name.equalsIgnoreCase("EXEC") || name.equalsIgnoreCase("DISCARD");
+        String name = name(words[0]);
+        return name.equals("MULTI") || name.equals("EXEC") || name.equals("DISCARD");
     }
 
     void writeTo(RespWriter writer) {
         if (words instanceof String[] texts) {
             writer.command(texts);
-        } else {
-            writer.command((byte[][]) words);
+            return;
+        }
+        writer.command(words.length);
+        for (Object word : words) {
+            if (word instanceof String text) {
+                writer.argument(text);
+            } else {
+                writer.argument((byte[]) word);
+            }
         }
     }
 }

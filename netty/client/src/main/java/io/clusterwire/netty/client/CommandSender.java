@@ -4,16 +4,20 @@ import io.clusterwire.client.CallOptions;
 import io.clusterwire.client.ClientCore;
 import io.clusterwire.client.ClientException;
 import io.clusterwire.client.ClientException.Reason;
-import io.clusterwire.client.ClientOptions;
+import io.clusterwire.resp.ReplyDecoder;
 import io.clusterwire.resp.RespValue;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The calls that a client and its sessions have in common. */
-abstract class CommandSender {
+/** Makes and submits the calls of a client and of its sessions. */
+abstract class CommandSender implements ClusterCommands {
+    private static final Function<ClientCore<?>, RespValue> VALUE = ClientCore::replyValue;
+
     final Host host;
 
     CommandSender(Host host) {
@@ -23,18 +27,9 @@ abstract class CommandSender {
     /** Returns this object if it is a session. */
     abstract @Nullable Session asSession();
 
-    private Call<RespValue> newCall(CallOptions options, List<Command> commands) {
-        return new Call<>(host, asSession(), options, commands, ClientCore::replyValue);
-    }
-
-    /**
-     * Sends a command of texts.
-     *
-     * @param words the name and the arguments, sent as UTF-8
-     * @return the reply, which may be an error of the server; fails with a {@link ClientException} if there is none, also for an invalid command
-     */
+    @Override
     public CompletableFuture<RespValue> call(String... words) {
-        return send(CallOptions.DEFAULT, words);
+        return send(CallOptions.DEFAULT, words, VALUE);
     }
 
     /**
@@ -44,18 +39,12 @@ abstract class CommandSender {
      * @return as for {@link #call(String...)}
      */
     public CompletableFuture<RespValue> call(byte[]... words) {
-        return send(CallOptions.DEFAULT, words);
+        return send(CallOptions.DEFAULT, words, VALUE);
     }
 
-    /**
-     * Sends a command of texts with its own options.
-     *
-     * @param options what is different for this command
-     * @param words the name and the arguments, sent as UTF-8
-     * @return as for {@link #call(String...)}
-     */
+    @Override
     public CompletableFuture<RespValue> call(CallOptions options, String... words) {
-        return send(options, words);
+        return send(options, words, VALUE);
     }
 
     /**
@@ -66,81 +55,99 @@ abstract class CommandSender {
      * @return as for {@link #call(String...)}
      */
     public CompletableFuture<RespValue> call(CallOptions options, byte[]... words) {
-        return send(options, words);
+        return send(options, words, VALUE);
     }
 
-    /**
-     * Sends commands together. They are not atomic: each is routed, counts against {@link ClientOptions#withLoad}, and succeeds or fails by itself.
-     *
-     * @param batch the commands
-     * @return an unmodifiable list with a future for each command, as for {@link #call(String...)}
-     */
+    @Override
+    public CompletableFuture<RespValue> call(CallOptions options, List<?> words) {
+        return send(options, words.toArray(new Object[0]), VALUE);
+    }
+
+    @Override
+    public <T> CompletableFuture<@Nullable T> call(CallOptions options, ReplyDecoder<T> decoder, String... words) {
+        return send(options, words, decoding(decoder));
+    }
+
+    @Override
+    public <T> CompletableFuture<@Nullable T> call(CallOptions options, ReplyDecoder<T> decoder, List<?> words) {
+        return send(options, words.toArray(new Object[0]), decoding(decoder));
+    }
+
+    @Override
     public List<CompletableFuture<RespValue>> pipeline(Batch batch) {
-        return pipeline(CallOptions.DEFAULT, batch);
+        return sendAll(CallOptions.DEFAULT, batch, VALUE);
     }
 
-    /**
-     * Sends commands together, with their own options.
-     *
-     * @param options what is different for each of these commands
-     * @param batch the commands
-     * @return as for {@link #pipeline(Batch)}
-     */
+    @Override
     public List<CompletableFuture<RespValue>> pipeline(CallOptions options, Batch batch) {
-        List<Call<RespValue>> calls = new ArrayList<>(batch.size());
-        for (Command command : batch.commands) {
-            calls.add(newCall(options, List.of(command)));
-        }
-        host.submit(calls);
-        return Collections.unmodifiableList(calls);
+        return sendAll(options, batch, VALUE);
     }
 
-    /**
-     * Sends commands for one slot between MULTI and EXEC.
-     *
-     * @param batch the commands, without MULTI and EXEC
-     * @return the reply to EXEC, as for {@link #call(String...)}; fails with {@link Reason#TRANSACTION_ABORTED} if a key that the session watches has changed
-     */
+    @Override
+    public <T> List<CompletableFuture<@Nullable T>> pipeline(
+            CallOptions options, ReplyDecoder<T> decoder, Batch batch) {
+        return sendAll(options, batch, decoding(decoder));
+    }
+
+    @Override
     public CompletableFuture<RespValue> transaction(Batch batch) {
         return transaction(CallOptions.DEFAULT, batch);
     }
 
-    /**
-     * Sends commands for one slot between MULTI and EXEC, with their own options.
-     *
-     * @param options what is different for this transaction
-     * @param batch the commands, without MULTI and EXEC
-     * @return as for {@link #transaction(Batch)}
-     */
+    @Override
     public CompletableFuture<RespValue> transaction(CallOptions options, Batch batch) {
         if (batch.commands.stream().anyMatch(Command::delimitsTransaction)) {
             return invalid(
+                    Command.MULTI,
+                    VALUE,
                     "transaction: MULTI, EXEC or DISCARD in the batch (expected: only the commands between them)");
         }
         List<Command> commands = new ArrayList<>(batch.size() + 2);
         commands.add(Command.MULTI);
         commands.addAll(batch.commands);
         commands.add(Command.EXEC);
-        return submit(newCall(options, commands));
+        return submit(newCall(options, commands, VALUE));
     }
 
-    private CompletableFuture<RespValue> send(CallOptions options, Object[] words) {
+    private <T> Function<ClientCore<?>, @Nullable T> decoding(ReplyDecoder<T> decoder) {
+        Objects.requireNonNull(decoder, "decoder");
+        return core -> host.replies.decode(core, decoder);
+    }
+
+    private <T extends @Nullable Object> Call<T> send(
+            CallOptions options, Object[] words, Function<ClientCore<?>, T> result) {
         Command command;
         try {
             command = new Command(words);
         } catch (IllegalArgumentException e) {
-            return invalid(String.valueOf(e.getMessage()));
+            return invalid(Command.nameOf(words), result, String.valueOf(e.getMessage()));
         }
-        return submit(newCall(options, List.of(command)));
+        return submit(newCall(options, List.of(command), result));
     }
 
-    private Call<RespValue> submit(Call<RespValue> call) {
+    private <T extends @Nullable Object> List<CompletableFuture<T>> sendAll(
+            CallOptions options, Batch batch, Function<ClientCore<?>, T> result) {
+        List<Call<T>> calls = new ArrayList<>(batch.size());
+        for (Command command : batch.commands) {
+            calls.add(newCall(options, List.of(command), result));
+        }
+        host.submit(calls);
+        return Collections.unmodifiableList(calls);
+    }
+
+    private <T extends @Nullable Object> Call<T> newCall(
+            CallOptions options, List<Command> commands, Function<ClientCore<?>, T> result) {
+        return new Call<>(host, asSession(), options, commands, result).observed();
+    }
+
+    private <T extends @Nullable Object> Call<T> submit(Call<T> call) {
         host.submit(List.of(call));
         return call;
     }
 
-    private Call<RespValue> invalid(String message) {
-        Call<RespValue> call = newCall(CallOptions.DEFAULT, List.of());
+    private <T extends @Nullable Object> Call<T> invalid(
+            Command name, Function<ClientCore<?>, T> result, String message) {
+        Call<T> call = newCall(CallOptions.DEFAULT, List.of(name), result);
         call.refuse(new ClientException(Reason.UNSUPPORTED, false, message));
         return call;
     }

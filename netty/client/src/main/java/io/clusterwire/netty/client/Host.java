@@ -46,6 +46,8 @@ final class Host {
 
     final EventLoop loop;
     final AddressOrder addressOrder = new AddressOrder();
+    final Replies replies;
+    final @Nullable Observer observer;
 
     private final ClientCore<Call<?>> core;
     private final Transport transport;
@@ -71,7 +73,10 @@ final class Host {
             List<InetSocketAddress> seeds,
             Transport transport,
             Lookups lookups,
-            Consumer<? super Push> pushes) {
+            Consumer<? super Push> pushes,
+            @Nullable ClientListener listener) {
+        observer = listener == null ? null : new Observer(listener);
+        replies = new Replies(options.limits());
         this.transport = transport;
         this.lookups = lookups;
         this.pushes = pushes;

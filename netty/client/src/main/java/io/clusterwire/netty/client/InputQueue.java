@@ -36,7 +36,8 @@ final class InputQueue {
             return new ClientException(
                     Reason.OVERLOAD,
                     false,
-                    (calls + more.size()) + " commands of " + total
+                    (more.size() == 1 ? more.get(0).name() : "pipeline") + ": " + (calls + more.size())
+                            + " commands of " + total
                             + " bytes would wait for the event loop (expected: at most " + maxCalls + " and " + maxBytes
                             + "); wait for replies, or see ClientOptions.withLoad");
         }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Commands of one slot on a connection that no others use: WATCH with the transaction after it, or WAIT with the writes before it. If the connection is lost
  * or the slot moves after the first reply, or if one command is not sent, the other commands fail with {@link Reason#TRANSACTION_ABORTED}: start again in a new session. Thread-safe.
  */
-public final class Session extends CommandSender implements AutoCloseable {
+public final class Session extends CommandSender implements ClusterCommands, AutoCloseable {
     private final int slot;
 
     /** The number in the core, 0 before the first command. Used on the event loop, as is {@link #closed}. */

@@ -1,0 +1,24 @@
+package io.clusterwire.netty.client;
+
+import io.clusterwire.client.ClientException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Observes a {@link ClusterClient}, for metrics and logs; see {@link ClientBuilder#listener}. The methods must not block, and must be thread-safe: they run on
+ * the event loop, except that a call which is refused at once is reported on the thread of its caller. What they throw is logged.
+ */
+@FunctionalInterface
+public interface ClientListener {
+    /**
+     * Called once for each call, for each command of a pipeline and for each transaction. Unless the call is cancelled, its future completes afterwards.
+     * Commands that the client sends for itself are not reported.
+     *
+     * @param name the first word in upper case, such as {@code GET}; {@code MULTI} for a transaction
+     * @param node the node that replied, or that a failed command waited for. Null if there is none, or if the command went to several nodes
+     * @param duration from the call to its end, with all waiting, redirections and retries
+     * @param outcome {@code OK}; {@code ERROR} for an error reply; {@code CANCELLED}; or the name of a {@link ClientException.Reason}. An open set
+     */
+    void commandFinished(String name, @Nullable InetSocketAddress node, Duration duration, String outcome);
+}

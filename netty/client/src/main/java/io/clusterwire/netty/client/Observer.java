@@ -1,0 +1,24 @@
+package io.clusterwire.netty.client;
+
+import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** Calls the user's listener, so that nothing that it throws reaches the client. */
+final class Observer {
+    private final ClientListener listener;
+
+    Observer(ClientListener listener) {
+        this.listener = listener;
+    }
+
+    /** Thread-safe. */
+    void finished(String name, @Nullable InetSocketAddress node, long startNanos, String outcome) {
+        try {
+            listener.commandFinished(name, node, Duration.ofNanos(System.nanoTime() - startNanos), outcome);
+        } catch (Throwable e) {
+            Host.LOG.log(Level.WARNING, "the listener has failed for a command", e);
+        }
+    }
+}

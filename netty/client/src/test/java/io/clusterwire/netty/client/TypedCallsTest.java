@@ -1,0 +1,121 @@
+package io.clusterwire.netty.client;
+
+import static io.clusterwire.netty.client.FakeNode.failure;
+import static io.clusterwire.resp.ReplyDecoder.BYTES;
+import static io.clusterwire.resp.ReplyDecoder.LONG;
+import static io.clusterwire.resp.ReplyDecoder.STRING;
+import static io.clusterwire.resp.ReplyDecoder.listOf;
+import static io.clusterwire.resp.ReplyDecoder.mapOf;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.clusterwire.client.CallOptions;
+import io.clusterwire.client.ClientException.Reason;
+import io.clusterwire.resp.ErrorReplyException;
+import io.clusterwire.resp.RespText;
+import io.clusterwire.resp.RespValue;
+import io.netty.channel.Channel;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(120)
+class TypedCallsTest {
+    @AutoClose
+    private final FakeNode node = new FakeNode();
+
+    private final ClusterClient client = node.client().onPush(push -> {}).connect();
+
+    @Test
+    void shouldDecodeValuesAndGiveNullForAMissingOne() throws Exception {
+        node.replies.putAll(
+                Map.of("HGET", "_\r\n", "HGETALL", "%1\r\n+a\r\n$1\r\n1\r\n", "HMGET", "*2\r\n_\r\n+b\r\n"));
+        for (ClusterCommands commands : List.of(client, client.session("7"))) {
+            assertThat(commands.call(STRING, "GET", "7").get()).isEqualTo("7");
+            assertThat(commands.call(LONG, "GET", "7").get()).isEqualTo(7);
+            assertThat(commands.call(BYTES, "GET", "7").get()).containsExactly('7');
+            assertThat(commands.call(LONG, "HGET", "7", "f").get()).isNull();
+            assertThat(commands.call(mapOf(STRING, LONG), "HGETALL", "7").get()).isEqualTo(Map.of("a", 1L));
+            assertThat(commands.call(listOf(STRING), "HMGET", "7", "a", "b").get())
+                    .containsExactly(null, "b");
+        }
+    }
+
+    @Test
+    void shouldFailOnlyTheCallWhoseReplyIsAnErrorOrDoesNotFit() throws Exception {
+        node.replies.put("HGET", "-WRONGTYPE wrong kind of value\r\n");
+        Batch batch = new Batch().add("HGET", "k", "f").add("get", "k").add("GET", "3");
+        List<CompletableFuture<Long>> results = client.pipeline(LONG, batch);
+        assertThatThrownBy(results.get(0)::get)
+                .cause()
+                .isInstanceOfSatisfying(
+                        ErrorReplyException.class, e -> assertThat(e.code()).isEqualTo("WRONGTYPE"));
+        assertThatThrownBy(results.get(1)::get)
+                .cause()
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageStartingWith("GET: ");
+        assertThat(results.get(2).get()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldDecodeThePushThatConfirmsASubscriptionAndNotWhatFollows() throws Exception {
+        node.replies.put("SUBSCRIBE", ">3\r\n+subscribe\r\n+news\r\n:1\r\n>3\r\n+message\r\n+news\r\n+text\r\n");
+        assertThat(client.call(listOf(STRING), "SUBSCRIBE", "news").get()).containsExactly("subscribe", "news", "1");
+    }
+
+    @Test
+    void shouldDecodeAReplyThatTheCoreHasMerged() throws Exception {
+        node.replies.put("DEL", ":1\r\n");
+        assertThat(client.call(LONG, "DEL", "a", "b").get()).isEqualTo(2);
+    }
+
+    @Test
+    @SuppressWarnings("FutureReturnValueIgnored") // The node shows the effect.
+    void shouldWithdrawATypedCall() throws Exception {
+        CompletableFuture<List<String>> pop = client.call(listOf(STRING), "BLPOP", "k", "0");
+        Channel blocked = node.next("BLPOP").channel();
+        pop.cancel(false);
+        assertThat(blocked.closeFuture().sync().isSuccess()).isTrue();
+    }
+
+    @Test
+    void shouldSendMixedWordsAndRefuseOtherTypes() throws Exception {
+        List<?> words = List.of("RPUSH", RespText.bulk("k"), "ü".getBytes(UTF_8), "ü", 1, -2L);
+        assertThat(client.call(STRING, words).get()).isEqualTo("OK");
+        assertThat(node.next("RPUSH").words()).containsExactly("RPUSH", "k", "ü", "ü", "1", "-2");
+
+        assertThat(failure(client.call(List.of("set", "k", new char[0]))))
+                .hasMessageContainingAll("SET: word 2", "char[]");
+        assertThat(failure(client.call(STRING, Arrays.asList(null, "k"))).reason())
+                .isEqualTo(Reason.UNSUPPORTED);
+        assertThatIllegalArgumentException().isThrownBy(() -> new Batch().add(List.of("SET", "k", 1.5)));
+    }
+
+    @Test
+    void shouldBuildAllCallsOfAFakeOnTwoMethods() {
+        ClusterCommands fake = new ClusterCommands() {
+            @Override
+            public CompletableFuture<RespValue> call(CallOptions options, List<?> words) {
+                return completedFuture(
+                        words.equals(List.of("GET", "visits")) ? RespText.bulk("7") : RespText.error("ERR unexpected"));
+            }
+
+            @Override
+            public CompletableFuture<RespValue> transaction(CallOptions options, Batch batch) {
+                throw new UnsupportedOperationException();
+            }
+        };
+        Batch batch = new Batch().add("GET", "visits").add("PING");
+        assertThat(fake.call(LONG, "GET", "visits")).isCompletedWithValue(7L);
+        assertThat(fake.pipeline(LONG, batch).get(0)).isCompletedWithValue(7L);
+        assertThatThrownBy(fake.pipeline(LONG, batch).get(1)::join).hasCauseInstanceOf(ErrorReplyException.class);
+        assertThat(fake.pipeline(batch).get(1).join().isError()).isTrue();
+    }
+}
