@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
@@ -14,16 +18,28 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 
 /** The released commands, options, exit statuses and JSON members. More may be added; none may go. */
 class ReleasedInterfaceTest {
-    private static CliRun run(String arguments) {
-        return CliRun.of(Stream.of(arguments.split(" ", -1))
+    private static final String VECTORS = "../nodes-parser/src/test/resources/io/clusterwire/nodes/vectors/";
+    private static final Path CAPTURES = Path.of("src/test/resources/io/clusterwire/cli/capture/captures.zip");
+
+    private static CliRun run(String line) throws IOException {
+        String[] parts = line.split(" <", 2);
+        String[] arguments = Stream.of(parts[0].split(" ", -1))
                 .filter(word -> !word.equals("."))
-                .map(word -> word.replace("@", "src/test/resources/released/").replace('~', ' '))
-                .toArray(String[]::new));
+                .map(word -> word.replace("@", "src/test/resources/released/")
+                        .replace("^", VECTORS)
+                        .replace('~', ' '))
+                .toArray(String[]::new);
+        if (parts.length == 1) {
+            return CliRun.of(arguments);
+        }
+        try (FileSystem captures = FileSystems.newFileSystem(CAPTURES)) {
+            return CliRun.with(Files.readAllBytes(captures.getPath(parts[1])), arguments);
+        }
     }
 
     @ParameterizedTest(name = "{0}")
     @CsvFileSource(resources = "/released/options.txt", delimiter = '|')
-    void keepsOptions(String command, String options) {
+    void keepsOptions(String command, String options) throws IOException {
         CliRun help = run(command + " --help");
         assertThat(help.out()).contains(("Usage: clusterwire " + command).replace(".", ""));
         for (String option : options.split(" ", -1)) {
@@ -33,7 +49,7 @@ class ReleasedInterfaceTest {
     }
 
     @ParameterizedTest(name = "{1}")
-    @CsvFileSource(resources = "/released/runs.txt", delimiter = '|')
+    @CsvFileSource(resources = "/released/runs.txt", delimiter = '|', maxCharsPerColumn = 10_000)
     void keepsExitStatusesAndJsonMembers(int status, String arguments, String members) throws IOException {
         CliRun run = run(arguments);
         assertThat(run.status()).as(run.err()).isEqualTo(status);

@@ -9,6 +9,8 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -91,7 +93,8 @@ final class BusVectors {
     }
 
     private static List<Row> load() {
-        try (InputStream in = BusVectors.class.getResourceAsStream("bus-frames.tsv")) {
+        try (InputStream in = Files.newInputStream(
+                Path.of("../cluster-bus-codec/src/test/resources/io/clusterwire/bus/bus-frames.tsv"))) {
             return new String(in.readAllBytes(), StandardCharsets.US_ASCII)
                     .lines()
                     .skip(1)

@@ -33,7 +33,8 @@ class RespCommandTest {
     private Path folder;
 
     static Stream<List<String>> vectors() throws IOException {
-        try (InputStream in = RespCommandTest.class.getResourceAsStream("resp.tsv")) {
+        try (InputStream in =
+                Files.newInputStream(Path.of("../resp-codec/src/test/resources/io/clusterwire/resp/resp.tsv"))) {
             List<List<String>> rows = new String(in.readAllBytes(), US_ASCII)
                     .lines()
                     .filter(line -> !line.startsWith("#") && !line.startsWith("id\t"))

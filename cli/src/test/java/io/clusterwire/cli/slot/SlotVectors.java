@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 
 /** Keys whose slots real servers were asked for, in escaped text as {@code clusterwire slot --escaped} takes and prints it. */
@@ -18,7 +20,8 @@ final class SlotVectors {
 
     /** Key, tag, crc16, slot and note of each row. */
     static List<String[]> rows() {
-        try (InputStream in = SlotVectors.class.getResourceAsStream("slots.tsv")) {
+        try (InputStream in =
+                Files.newInputStream(Path.of("../slot-hashing/src/test/resources/io/clusterwire/slot/slots.tsv"))) {
             List<String[]> rows = new String(in.readAllBytes(), US_ASCII)
                     .lines()
                     .filter(line -> !line.startsWith("#"))

@@ -1,0 +1,84 @@
+package io.clusterwire.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The arguments, variables and exit statuses of the scripts that commit 0a671ca prints. More may be added; none may go. */
+@EnabledOnOs({OS.LINUX, OS.MAC})
+class ReleasedScriptsTest {
+    private static final String DUMP = " src/test/resources/released/collected";
+
+    @TempDir
+    private Path folder;
+
+    /** Returns a script whose redis-cli is the file {@code cli}. */
+    private static String script(String name) {
+        String command = switch (name) {
+            case "collect" -> "nodes collect";
+            case "repair" -> "nodes check --repair" + DUMP + "-broken.txt";
+            default -> "nodes plan --format commands --to 127.0.0.1:7101 --slots 2" + DUMP + ".txt";
+        };
+        return CliRun.of(Stream.concat(Stream.of(command.split(" ")), Stream.of("--cli", "sh cli"))
+                        .toArray(String[]::new))
+                .out();
+    }
+
+    /** No node answers, so a script that accepts its arguments calls a node and ends with 1. */
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+        collect | sh script                                 | 64 | usage
+        collect | sh script 10.0.0.1                        | 1  | called -h 10.0.0.1 -p 6379
+        collect | sh script 10.0.0.1:1 [::1]:2              | 1  | called -h ::1 -p 2
+        collect | REDISCLI_AUTH=secret sh script 10.0.0.1   | 1  | password secret
+        repair  | sh script --unknown                       | 64 | usage
+        repair  | sh script --allow everything              | 64 | usage
+        repair  | sh script                                 | 1  | called
+        repair  | sh script --gone                          | 1  | called
+        repair  | sh script --allow outage                  | 1  | called
+        repair  | sh script --allow=outage --gone           | 1  | called
+        repair  | sh script --gone --allow data-loss        | 1  | called
+        repair  | sh script --allow=data-loss               | 1  | called
+        repair  | REDISCLI_AUTH=secret sh script            | 1  | password secret
+        repair  | REPLY_SECONDS=soon sh script              | 1  | is soon
+        repair  | WAIT_SECONDS=soon sh script               | 1  | is soon
+        plan    | sh script                                 | 1  | called
+        plan    | REDISCLI_AUTH=secret sh script            | 1  | password secret
+        plan    | REPLY_SECONDS=soon sh script              | 1  | is soon
+        plan    | WAIT_SECONDS=soon sh script               | 1  | is soon
+        """)
+    void keepsArgumentsAndExitStatuses(String name, String line, int status, String expected) throws Exception {
+        Files.writeString(folder.resolve("script"), script(name));
+        Files.writeString(folder.resolve("cli"), "echo \"called $* password ${REDISCLI_AUTH-}\" >> calls; exit 1");
+        Path calls = Files.createFile(folder.resolve("calls"));
+        Process process = new ProcessBuilder("sh", "-fc", line)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String printed = new String(process.getInputStream().readAllBytes(), UTF_8);
+
+        assertThat(process.waitFor()).as(printed).isEqualTo(status);
+        assertThat(printed + Files.readString(calls)).contains(expected);
+    }
+
+    /** These take effect only while keys move, which the live tests of the scripts cover. */
+    @ParameterizedTest
+    @CsvSource({
+        "plan, KEY_BY_KEY",
+        "plan, MIGRATE_USER",
+        "plan, VALKEYCLI_AUTH",
+        "repair, MIGRATE_USER",
+        "repair, VALKEYCLI_AUTH"
+    })
+    void keepsReadingVariables(String name, String variable) {
+        assertThat(script(name)).containsPattern("(?m)^(?!#).*\\$\\{" + variable + "\\b");
+    }
+}

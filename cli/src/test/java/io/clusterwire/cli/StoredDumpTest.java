@@ -1,0 +1,73 @@
+package io.clusterwire.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Opens dumps in format 1, which the collect script of commit 0a671ca saved of Valkey 9.1. Each {@code .show.jsonl} is what that commit read from its dump. Never write those
+ * files again.
+ */
+class StoredDumpTest {
+    private static final String FOLDER = "src/test/resources/released/";
+
+    @ParameterizedTest
+    @ValueSource(strings = {"collected", "collected-broken"})
+    void readsEveryValueThatTheReleaseRead(String name) throws IOException {
+        CliRun show = CliRun.of("nodes", "show", "--format", "json", FOLDER + name + ".txt");
+
+        assertThat(show.status()).as(show.err()).isZero();
+        assertThat(values(List.of(show.lines())))
+                .containsAllEntriesOf(values(Files.readAllLines(Path.of(FOLDER, name + ".show.jsonl"))));
+    }
+
+    @Test
+    void usesTheZonesAndTheNodesThatDidNotAnswer() throws IOException {
+        assertThat(codes("collected.txt"))
+                .contains("shard-in-one-zone")
+                .doesNotContain("reported-trouble", "failed-member");
+        assertThat(codes("collected-broken.txt"))
+                .contains("failed-member", "open-slot")
+                .doesNotContain("no-myself");
+    }
+
+    private static List<String> codes(String dump) throws IOException {
+        return new ObjectMapper()
+                .readTree(CliRun.of("nodes", "check", "--format", "json", FOLDER + dump)
+                        .out())
+                .findValuesAsText("code");
+    }
+
+    /** Returns each value under its view, its format and its path. */
+    private static Map<String, String> values(List<String> lines) throws IOException {
+        Map<String, String> values = new TreeMap<>();
+        for (String line : lines) {
+            JsonNode text = new ObjectMapper().readTree(line);
+            collect(text, text.get("view").asText() + " " + text.get("format").asText() + " ", values);
+        }
+        return values;
+    }
+
+    private static void collect(JsonNode value, String path, Map<String, String> values) {
+        if (value.isArray()) {
+            values.put(path + ".size", "" + value.size());
+            for (int i = 0; i < value.size(); i++) {
+                collect(value.get(i), path + "[" + i + "]", values);
+            }
+        } else if (value.isObject()) {
+            value.forEachEntry((name, member) -> collect(member, path + "." + name, values));
+        } else {
+            values.put(path, value.toString());
+        }
+    }
+}
