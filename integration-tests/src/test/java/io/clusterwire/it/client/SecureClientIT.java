@@ -48,9 +48,6 @@ class SecureClientIT {
         cluster = LiveServers.mutualTls(LiveServers.builder())
                 .setting("include", "'" + users + "'")
                 .start();
-        assumeTrue(
-                cluster.node(0).version().isAtLeast(7, 2, 0),
-                "release 7.2, which reports the port that suits each client");
         LiveServers.addPlainPorts(cluster);
         accept(GENERATION.get());
     }

@@ -33,6 +33,7 @@ class ClientViewIT {
     @Test
     @Timeout(180)
     void shouldNameTheEndpointsThatAServerNames() throws Exception {
+        String program = Programs.cli().toString();
         try (TestCluster cluster = LiveServers.mutualTls(LiveServers.direct(LiveServers.builder()))
                 .replicas(0)
                 .start()) {
@@ -61,7 +62,7 @@ class ClientViewIT {
                 NodeCore core = NodeCore.restore(options.preferredEndpoint(type), saved, 1, 1000);
                 core.advance(4000);
                 for (boolean tls : new boolean[] {false, true}) {
-                    List<String> cli = new ArrayList<>(List.of(Programs.cli().toString(), "-h", server.host(), "-p"));
+                    List<String> cli = new ArrayList<>(List.of(program, "-h", server.host(), "-p"));
                     cli.add(String.valueOf(tls ? server.port() : plainPort));
                     cli.addAll(tls ? LiveServers.cliOptions(cluster) : List.of());
                     compare(core.state().forClient(tls, false), version, type, cli);

@@ -1,5 +1,7 @@
 package io.clusterwire.it.support;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import io.clusterwire.examples.Address;
 import io.clusterwire.examples.Connection;
 import io.clusterwire.examples.EmbeddedCluster;
@@ -89,8 +91,14 @@ public final class LiveServers {
         return new Certificates(cluster.certificate(), cluster.privateKey()).cliOptions();
     }
 
-    /** Opens a port without TLS at each node, until its next start. Returns the ports when all nodes know them. */
+    /**
+     * Opens a port without TLS at each node, until its next start. Returns the ports when all nodes know them. Skips the test before release 7.2: those servers list themselves
+     * with the TLS port until they restart, and store only one port in nodes.conf.
+     */
     public static List<Integer> addPlainPorts(TestCluster cluster) {
+        assumeTrue(
+                cluster.node(0).version().isAtLeast(7, 2, 0),
+                "release 7.2, which reports the port that suits each client");
         List<Integer> ports = new ArrayList<>();
         for (TestNode node : cluster.nodes()) {
             cluster.await("a free port", () -> {
