@@ -91,8 +91,10 @@
     <!-- The least percentage of killed mutants: see the profile mutation. -->
     <mutation.threshold>90</mutation.threshold>
     <mutation.classes>io.clusterwire.*</mutation.classes>
-    <!-- Live tests with this tag run with -Dlive.excluded=none. -->
+    <!-- Tests with this tag run with -Dlive.excluded=none. -->
     <live.excluded>long</live.excluded>
+    <!-- If set, only the unit tests with this tag run. -->
+    <unit.groups/>
     <leak.detection>paranoid</leak.detection>
     <!-- True only where the dependencies are other people's clients that do not converge (benchmarks). -->
     <convergence.skip>false</convergence.skip>
@@ -318,6 +320,8 @@
               <include>**/*Test.java</include>
               <include>**/*Properties.java</include>
             </includes>
+            <groups>${unit.groups}</groups>
+            <excludedGroups>${live.excluded}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <io.netty.leakDetection.level>${leak.detection}</io.netty.leakDetection.level>
@@ -679,6 +683,7 @@ Import-Package: ${osgi.optional};resolution:=optional, io.netty.*;resolution:=op
               <!-- Long tests, and those that measure. -->
               <excludedGroups>
                 <excludedGroup>slow</excludedGroup>
+                <excludedGroup>long</excludedGroup>
               </excludedGroups>
               <excludedTestClasses>
                 <excludedTestClass>*AllocationTest</excludedTestClass>

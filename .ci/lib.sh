@@ -34,13 +34,31 @@ failed_tests() {
         left-- > 0 { print substr($0, 1, 400) }' {} + | sed -n 1,180p
 }
 
-# The simple names of the integration tests below folder $1 of which at least one test was not skipped.
-executed_classes() {
-    find "$1" -path '*/failsafe-reports*/TEST-*.xml' | while read -r report; do
-        if [ "$(grep -c '<testcase ' "$report")" -gt "$(grep -c '<skipped' "$report")" ]; then
-            basename "$report" .xml | sed 's/.*\.//; s/\$.*//'
-        fi
-    done
+# The tests in the reports below folder $1, one a line: "ran CLASS TEST", or "skipped CLASS TEST" if it lacked a program.
+test_outcomes() {
+    find "$1" -path '*/target/*-reports*/TEST-*.xml' -exec awk '
+        function flush() { if (test != "" && outcome != "") print outcome, test; test = "" }
+        /<testcase / {
+            flush()
+            split($0, quoted, "\"")
+            sub(/[$].*/, "", quoted[4])
+            sub(/[([].*/, "", quoted[2])
+            test = quoted[4] " " quoted[2]
+            outcome = "ran"
+        }
+        /<skipped/ { outcome = /missing program/ ? "skipped" : "" }
+        END { flush() }' {} +
+}
+
+# Fills the folder $1 with links to the programs on the path, except for servers and the other tools that only maintainers have.
+newcomer_path() {
+    local folder
+    mkdir -p "$1"
+    while IFS= read -r -d: folder; do
+        # Like the shell, it takes the first program of each name.
+        [ ! -d "$folder" ] || find "$folder/" -mindepth 1 -maxdepth 1 ! -name 'redis-*' ! -name 'valkey-*' ! -name shellcheck ! -name micromamba \
+            -exec sh -c 'ln -s "$@" "$0" 2> /dev/null || true' "$1" {} +
+    done <<< "$PATH:"
 }
 
 # The folder of a JDK of major version $1, or nothing.

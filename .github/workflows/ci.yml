@@ -6,9 +6,19 @@ on:
 permissions:
   contents: read
 jobs:
-  build:
+  stage:
+    name: ${{ matrix.stage }}, JDK ${{ matrix.jdk }}
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: [readme, valkey, redis]
+        jdk: [17, 25]
+        include:
+          - { stage: api, jdk: 17 }
+          - { stage: release, jdk: 17 }
+          - { stage: gates, jdk: 17 }
     steps:
       - uses: actions/checkout@v4
         with:
@@ -16,9 +26,30 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
+          # The last one is the default. The users of the libraries also run on 25.
           java-version: |
             25
-            17
+            ${{ matrix.jdk }}
           cache: maven
       - uses: mamba-org/setup-micromamba@v2 # .ci/run installs Valkey and Redis with it
-      - run: .ci/run
+      - run: JAVA_HOME_25=$JAVA_HOME_25_X64 JAVA_HOME_17=$JAVA_HOME_17_X64 .ci/run ${{ matrix.stage }}
+        env:
+          CI_JDK: ${{ matrix.jdk }}
+
+  unit:
+    name: unit tests, ${{ matrix.os }}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: mvn -B -T2 clean verify -DskipITs
+        shell: bash

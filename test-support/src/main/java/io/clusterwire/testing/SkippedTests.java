@@ -38,7 +38,7 @@ public final class SkippedTests {
                 (reason, names) -> System.out.println("Skipped in " + String.join(", ", names) + ": " + reason));
         if (arguments[1].equals("long")) {
             System.out.println(
-                    "Left out: the long live tests (repairs, node scenarios). Add -Dlive.excluded=none to run them.");
+                    "Left out: the long tests (repairs, node scenarios, exhaustive inputs). Add -Dlive.excluded=none to run them.");
         }
     }
 

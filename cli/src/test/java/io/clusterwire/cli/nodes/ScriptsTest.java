@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -224,6 +225,7 @@ class ScriptsTest {
     }
 
     @Test
+    @Tag("long") // Runs in the CI stage that has the program.
     void shouldPassShellcheck() throws Exception {
         List<String> command =
                 new ArrayList<>(List.of(Programs.require("shellcheck").toString()));

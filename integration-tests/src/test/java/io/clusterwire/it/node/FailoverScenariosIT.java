@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Scenarios of the servers' own tests with five primaries and five replicas. */
 @Tag("long")
+@Tag("valkey-only")
 class FailoverScenariosIT {
     @AutoClose
     private static TestCluster cluster;

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Scenarios of the servers' own tests in which nodes meet, leave, and are too few for a majority. */
 @Tag("long")
+@Tag("redis-only")
 class FormationScenariosIT {
 
     @Test
