@@ -26,7 +26,10 @@ public final class ClientException extends RuntimeException {
         TOO_MANY_REDIRECTIONS,
         /** The server refused the credentials or another option of the connection. */
         REFUSED_CONNECTION,
-        /** The watched keys changed, or moved to another node: run the transaction again, from WATCH on. */
+        /**
+         * The command has had no effect, because a watched key has changed or its session cannot continue: start again from WATCH in a new session. A write or
+         * transaction whose reply was lost has {@link #CONNECTION_LOST} instead.
+         */
         TRANSACTION_ABORTED,
         /** The client was closed, or the command was {@linkplain ClientException#isCancelled() cancelled}. */
         CLOSED
@@ -77,7 +80,7 @@ public final class ClientException extends RuntimeException {
         return reason;
     }
 
-    /** {@return whether a server may have executed the command, or may still do so; if false, it was not executed and never will be} */
+    /** {@return whether a server may have executed the command, or may still do so; if false, it has had no effect and never will} */
     public boolean mayBeExecuted() {
         return mayBeExecuted;
     }

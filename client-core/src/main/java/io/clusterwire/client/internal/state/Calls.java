@@ -217,8 +217,19 @@ public final class Calls {
         if (pending instanceof Call call && call.handler() != null) {
             Objects.requireNonNull(call.takeHandler()).failed(call, trouble);
         } else if (owner != null) {
-            end(owner, trouble.toFailure(pending.mayBeExecuted()));
+            end(owner, failure(pending, trouble));
         }
+    }
+
+    /** TRANSACTION_ABORTED tells the caller to start again, so it must not be the failure of a write that may have been executed. */
+    private static ClientException failure(Pending pending, Trouble trouble) {
+        boolean mayHaveEffect = pending.mayBeExecuted();
+        Trouble reported = trouble;
+        if (mayHaveEffect && trouble.reason() == Reason.TRANSACTION_ABORTED) {
+            mayHaveEffect = !(pending instanceof Call call && call.traits().isRead());
+            reported = mayHaveEffect ? Trouble.temporary("the reply was lost").after(trouble) : trouble;
+        }
+        return reported.toFailure(mayHaveEffect);
     }
 
     /** Ends a job with a reply of about a length in bytes, unless it has ended. */
