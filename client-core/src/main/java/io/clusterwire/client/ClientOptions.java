@@ -30,6 +30,7 @@ public final class ClientOptions {
     private @Nullable String name;
     private int database;
     private List<List<String>> setup = List.of();
+    private List<List<String>> optionalSetup = List.of();
     private int connections = 1;
     private ReadRule readRule = ReadRule.PRIMARY;
     private @Nullable String zone;
@@ -52,6 +53,7 @@ public final class ClientOptions {
         name = other.name;
         database = other.database;
         setup = other.setup;
+        optionalSetup = other.optionalSetup;
         connections = other.connections;
         readRule = other.readRule;
         zone = other.zone;
@@ -100,6 +102,11 @@ public final class ClientOptions {
     /** {@return commands that are sent at the start of each connection, such as CLIENT TRACKING ON; if a server refuses one, commands fail with its error} */
     public List<List<String>> setup() {
         return setup;
+    }
+
+    /** {@return commands that are sent after those of {@link #setup()}, and whose errors are ignored} */
+    public List<List<String>> optionalSetup() {
+        return optionalSetup;
     }
 
     /** {@return ordinary connections to each node; each slot always uses the same one} */
@@ -207,6 +214,23 @@ public final class ClientOptions {
         List<List<String>> all = new ArrayList<>(setup);
         all.add(List.of(words));
         return with(changed -> changed.setup = List.copyOf(all));
+    }
+
+    /**
+     * {@return these options with one more command for the start of each connection, which a server may refuse} Use it for a command that some versions or
+     * users lack, such as CLIENT NO-TOUCH ON.
+     *
+     * @param words the command and its arguments
+     * @throws IllegalArgumentException if there is no word, or the command is CLIENT TRACKING: a cache would become stale unnoticed
+     */
+    public ClientOptions withOptionalSetup(String... words) {
+        if (words.length == 0 || String.join(" ", words).matches("(?is)client tracking .*")) {
+            throw new IllegalArgumentException("optional setup: "
+                    + (words.length == 0 ? "no words (expected: a command)" : "CLIENT TRACKING must not fail unnoticed; use withSetup"));
+        }
+        List<List<String>> all = new ArrayList<>(optionalSetup);
+        all.add(List.of(words));
+        return with(changed -> changed.optionalSetup = List.copyOf(all));
     }
 
     /**

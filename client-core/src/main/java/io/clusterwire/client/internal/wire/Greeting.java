@@ -215,6 +215,7 @@ public final class Greeting {
             boolean isOptional = String.join(" ", command).matches("(?is)client (setinfo|capa) .*");
             command(isOptional ? Purpose.IGNORED : Purpose.NECESSARY, command.toArray(new String[0]));
         }
+        options.optionalSetup().forEach(command -> command(Purpose.IGNORED, command.toArray(new String[0])));
         if (describes) {
             command(Purpose.ADDRESS, "CLIENT", "INFO");
         }

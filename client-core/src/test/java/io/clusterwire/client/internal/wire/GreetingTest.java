@@ -2,6 +2,7 @@ package io.clusterwire.client.internal.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.clusterwire.client.ClientOptions;
 import io.clusterwire.client.ReadRule;
@@ -67,6 +68,23 @@ class GreetingTest {
         greeting.reply(OK);
         greeting.reply(OK);
         assertEquals(Result.READY, greeting.reply(UNKNOWN));
+    }
+
+    @Test
+    void ignoresTheErrorOfAnOptionalCommandOnly() {
+        ClientOptions options = ClientOptions.DEFAULT.withOptionalSetup("CLIENT", "NO-TOUCH", "ON").withSetup("CLIENT", "NO-EVICT", "ON");
+        Greeting greeting = start(options);
+        written(greeting);
+        greeting.reply(HELLO);
+        assertEquals("CLIENT NO-EVICT ON; CLIENT NO-TOUCH ON", written(greeting));
+        greeting.reply(OK);
+        assertEquals(Result.READY, greeting.reply(RespText.error("NOPERM no permission")));
+
+        greeting = start(options);
+        greeting.reply(HELLO);
+        assertEquals(Result.REFUSED, greeting.reply(UNKNOWN));
+        assertThrows(IllegalArgumentException.class, () -> options.withOptionalSetup("client", "tracking", "on"));
+        assertThrows(IllegalArgumentException.class, options::withOptionalSetup);
     }
 
     @Test
