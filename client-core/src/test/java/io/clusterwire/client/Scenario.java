@@ -1,6 +1,7 @@
 package io.clusterwire.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.clusterwire.client.ClientCore.Event;
 import io.clusterwire.resp.RespAggregate;
@@ -14,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -105,7 +107,7 @@ final class Scenario {
                     }
                 }
                 case REPLY -> decisions.add(core.call() + " = " + text(core.replyValue()));
-                case FAILURE -> decisions.add(core.call() + " failed: " + text(core.failure()));
+                case FAILURE -> decisions.add(core.call() + " failed: " + text(core.call(), core.failure()));
                 case PUSH -> decisions.add("push " + text(core.replyValue()));
                 case NONE -> throw new IllegalStateException();
             }
@@ -113,14 +115,21 @@ final class Scenario {
         return nodes.answer() ? run() : this;
     }
 
-    private String text(ClientException failure) {
+    /** Every message starts with the name of its command, which the scenarios leave out. */
+    private String text(String command, ClientException failure) {
+        String message = failure.getMessage();
+        if (failure.reason() != ClientException.Reason.CLOSED && !command.equals("ready") && !(failure.getCause() instanceof IllegalArgumentException)) {
+            String[] parts = message.split(": ", 2);
+            assertTrue(command.toUpperCase(Locale.ROOT).startsWith(parts[0]), message);
+            message = parts[1];
+        }
         String reason = failure.isOvertaken()
                 ? "overtaken"
                 : failure.isCancelled() ? "cancelled" : failure.reason().name();
         return reason
                 + (failure.mayBeExecuted() ? "?" : "")
                 + (showsMessages
-                        ? " " + failure.getMessage().replace(" (the command may have been executed)", "")
+                        ? " " + message.replace(" (the command may have been executed)", "")
                         : "");
     }
 

@@ -10,6 +10,7 @@ import io.clusterwire.resp.RespException;
 import io.clusterwire.resp.RespRequestReader;
 import io.clusterwire.resp.RespWriter;
 import io.clusterwire.resp.command.CommandCursor;
+import io.clusterwire.resp.command.CommandInfo;
 import io.clusterwire.resp.command.CommandTable;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -22,6 +23,8 @@ import java.util.function.Supplier;
 
 /** Reads commands as the host submits them. It describes the last one, so each user has a parser of its own. */
 public final class CommandParser {
+    private static final int LONGEST_NAME = 64;
+
     private final RespRequestReader reader = new RespRequestReader();
     private final Supplier<CommandTable> known;
     private CommandTable table;
@@ -76,6 +79,17 @@ public final class CommandParser {
     /** {@return an argument, one character for each byte} */
     public static String text(CommandCursor command, int argument) {
         return command.buffer().toString(command.index(argument), command.length(argument), ISO_8859_1);
+    }
+
+    /** {@return the name of the last command, for messages} An unknown name ends at a space: a whole command in one word may contain a secret. */
+    public String name() {
+        CommandCursor command = command();
+        CommandInfo info = command.info();
+        return info != null
+                ? info.name()
+                : command.buffer()
+                        .toString(command.index(0), Math.min(command.length(0), LONGEST_NAME), ISO_8859_1)
+                        .split("[^!-~]", 2)[0];
     }
 
     /** {@return a command of words and of arguments that have one character for each byte} */

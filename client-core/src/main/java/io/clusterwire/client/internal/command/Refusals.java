@@ -4,11 +4,18 @@ import io.clusterwire.client.ClientException;
 import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.CommandRouting;
 import io.clusterwire.client.CommandRouting.Target;
-import io.clusterwire.resp.command.CommandInfo;
+import io.clusterwire.resp.command.CommandCursor;
+import io.clusterwire.slot.ByteBufSlotHash;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Finds commands that must not be sent: servers would refuse them, or replies would no longer match. */
 public final class Refusals {
+    /** A message lists no more slots. */
+    private static final int MOST_SLOTS = 5;
+
     private Refusals() {}
 
     /**
@@ -25,13 +32,11 @@ public final class Refusals {
             advice = adviceOnPlace(target);
         }
         if (advice != null) {
-            CommandInfo info = routing.command().info();
-            String name = info == null ? "unknown command" : info.name();
-            return new ClientException(Reason.UNSUPPORTED, false, name + ": " + advice);
+            return new ClientException(Reason.UNSUPPORTED, false, advice);
         }
         boolean needsSeveral = target == Target.SLOTS && isPlaceGiven;
         boolean isOther = slot != CommandRouting.NO_SLOT && target == Target.SLOT && routing.slot() != slot;
-        return target == Target.CROSS_SLOT || needsSeveral || isOther ? crossSlot() : null;
+        return target == Target.CROSS_SLOT || needsSeveral || isOther ? crossSlot(addSlots(routing.command(), new LinkedHashSet<>()), slot) : null;
     }
 
     /** {@return why a transaction is not sent; null if it may be} */
@@ -40,20 +45,36 @@ public final class Refusals {
             return new ClientException(
                     Reason.UNSUPPORTED,
                     false,
-                    "transaction: a command in it is for all nodes; name one with CallOptions");
+                    "a command in the transaction is for all nodes; name one with CallOptions");
         }
         if (transaction.isUnsupported()) {
             return new ClientException(
-                    Reason.UNSUPPORTED, false, "transaction: a command in it would change how the server replies");
+                    Reason.UNSUPPORTED, false, "a command in the transaction would change how the server replies");
         }
         boolean isOther = slot != CommandRouting.NO_SLOT
                 && transaction.slot() != CommandRouting.NO_SLOT
                 && transaction.slot() != slot;
-        return transaction.isCrossSlot() || isOther ? crossSlot() : null;
+        return transaction.isCrossSlot() || isOther ? crossSlot(transaction.slots(), slot) : null;
     }
 
-    private static ClientException crossSlot() {
-        return new ClientException(Reason.CROSS_SLOT, false, "the keys are in different slots");
+    /** Adds the slots of a command's keys, up to one more than a message lists. */
+    static Set<Integer> addSlots(CommandCursor command, Set<Integer> slots) {
+        for (int key = 0; key < command.keyCount() && slots.size() <= MOST_SLOTS; key++) {
+            int argument = command.keyArgument(key);
+            slots.add(ByteBufSlotHash.slot(command.buffer(), command.index(argument), command.length(argument)));
+        }
+        return slots;
+    }
+
+    private static ClientException crossSlot(Set<Integer> slots, int given) {
+        List<String> names = slots.stream().map(String::valueOf).toList();
+        int last = names.size() - 1;
+        String found = last == 0
+                ? "slot " + names.get(0)
+                : "slots " + String.join(", ", names.subList(0, last)) + " and " + (last < MOST_SLOTS ? names.get(last) : "others");
+        String needed = given == CommandRouting.NO_SLOT ? "one slot" : "slot " + given + ", which its session or its options name";
+        return new ClientException(
+                Reason.CROSS_SLOT, false, "needs keys of " + needed + ", but got " + found + ". Give the keys the same hash tag");
     }
 
     private static @Nullable String adviceOnUse(CommandRouting routing, boolean inSession) {

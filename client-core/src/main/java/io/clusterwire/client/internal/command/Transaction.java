@@ -12,13 +12,12 @@ public final class Transaction {
     private int commands;
     private int keys;
     private int slot = CommandRouting.NO_SLOT;
-    /** The keys are in different slots. */
-    private boolean crossSlot;
     /** It contains a command that cannot be used in a transaction, because it changes how the server replies. */
     private boolean unsupported;
     /** It contains a command for all keys, which one node cannot answer. */
     private boolean needsAllNodes;
 
+    private final Set<Integer> slots = new LinkedHashSet<>();
     private final Set<String> unknown = new LinkedHashSet<>();
 
     /**
@@ -40,9 +39,7 @@ public final class Transaction {
             if (target == Target.SLOT && slot == CommandRouting.NO_SLOT) {
                 slot = routing.slot();
             }
-            crossSlot |= target == Target.SLOTS
-                    || target == Target.CROSS_SLOT
-                    || (target == Target.SLOT && routing.slot() != slot);
+            Refusals.addSlots(routing.command(), slots);
         }
     }
 
@@ -62,7 +59,12 @@ public final class Transaction {
     }
 
     boolean isCrossSlot() {
-        return crossSlot;
+        return slots.size() > 1;
+    }
+
+    /** Returns the first slots of the keys. */
+    Set<Integer> slots() {
+        return slots;
     }
 
     boolean isUnsupported() {

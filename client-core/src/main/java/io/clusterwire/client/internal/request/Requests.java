@@ -71,6 +71,7 @@ public final class Requests {
     }
 
     public void awaitReady(Object owner) {
+        calls.submitting(null);
         Backlog.Entry entry =
                 backlog.new Entry(timers.now(), 0, null, (host, ready) -> calls.end(host, RespText.simple("OK")));
         entry.need = Need.KNOWN;
@@ -86,6 +87,7 @@ public final class Requests {
             Object owner, ByteBuf in, CallOptions own, @Nullable Session session, Backlog.@Nullable Entry waited) {
         int start = in.readerIndex();
         Target target = parser.next(in);
+        calls.submitting(parser.name());
         CommandRouting routing = parser.routing();
         if (target == Target.SLOT
                 && routing.use() == Use.SHARED

@@ -44,6 +44,9 @@ public final class Calls {
     /** Exists from a cancellation until nothing is unfinished, so that other hosts do not pay for it. */
     private @Nullable IdentityHashMap<Object, Set<Pending>> byOwner;
 
+    /** The name of the command that is being submitted. */
+    private @Nullable String submitted;
+
     private int wide;
     private long sequence;
     private int count;
@@ -186,7 +189,13 @@ public final class Calls {
         }
     }
 
+    /** Names the command that {@link #own} or {@link #refuse} gets next; null if it is no command. */
+    public void submitting(@Nullable String name) {
+        submitted = name;
+    }
+
     public void own(Pending pending, Object owner) {
+        pending.name = submitted;
         pending.setOwner(owner);
         index(pending);
         if (!(pending instanceof Call)) {
@@ -229,7 +238,7 @@ public final class Calls {
             mayHaveEffect = !(pending instanceof Call call && call.traits().isRead());
             reported = mayHaveEffect ? Trouble.temporary("the reply was lost").after(trouble) : trouble;
         }
-        return reported.toFailure(mayHaveEffect);
+        return reported.of(pending.name).toFailure(mayHaveEffect);
     }
 
     /** Ends a job with a reply of about a length in bytes, unless it has ended. */
@@ -245,7 +254,7 @@ public final class Calls {
         if (session != null) {
             session.abort(trouble);
         }
-        end(owner, trouble.toFailure(false));
+        end(owner, trouble.of(submitted).toFailure(false));
     }
 
     /** Ends a command of the host without a reply. */

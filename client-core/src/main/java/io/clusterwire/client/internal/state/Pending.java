@@ -6,6 +6,10 @@ import org.jspecify.annotations.Nullable;
 public abstract class Pending extends Timer {
     private @Nullable Object owner;
 
+    /** Belongs to {@link Calls}: the name of the command, for its failure. */
+    @Nullable
+    String name;
+
     /** {@return the object of the caller; null if no caller expects a reply, or none any more} */
     public final @Nullable Object owner() {
         return owner;

@@ -2,6 +2,7 @@ package io.clusterwire.client.internal.state;
 
 import io.clusterwire.client.ClientException;
 import io.clusterwire.client.ClientException.Reason;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Something that went wrong. It becomes the failure of a call, or a part of its message. */
@@ -29,6 +30,13 @@ public record Trouble(Reason reason, String text, @Nullable Throwable cause, boo
     /** {@return this trouble with the one that led to it} */
     public Trouble after(@Nullable Trouble earlier) {
         return earlier == null ? this : new Trouble(reason, text + "; " + earlier.text, earlier.cause, isOvertaken);
+    }
+
+    /** {@return this trouble with the name of its command, which may be one of the command table such as {@code client|list}} */
+    Trouble of(@Nullable String command) {
+        return command == null || reason == Reason.CLOSED
+                ? this
+                : new Trouble(reason, command.toUpperCase(Locale.ROOT).replace('|', ' ') + ": " + text, cause, isOvertaken);
     }
 
     public boolean isRefusal() {
