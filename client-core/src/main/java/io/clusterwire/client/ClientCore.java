@@ -304,6 +304,14 @@ public final class ClientCore<C> {
         return engine.nodes(false);
     }
 
+    /**
+     * {@return the version of the topology; 0 before the first one} It is higher than at the last call if a refresh has since given a slot another primary or
+     * other replicas. It is cheap enough to be read after each event.
+     */
+    public long topologyVersion() {
+        return engine.topologyVersion();
+    }
+
     /** {@return a snapshot of the counters} */
     public ClientCounters counters() {
         return engine.counters();
@@ -373,5 +381,10 @@ public final class ClientCore<C> {
     /** {@return why the command of {@link Event#FAILURE} has no reply} */
     public ClientException failure() {
         return engine.failure();
+    }
+
+    /** {@return the node that the command of {@link Event#FAILURE} was sent to or waited for; null if there is none, or there are several} */
+    public @Nullable InetSocketAddress failureNode() {
+        return engine.failureNode();
     }
 }

@@ -226,7 +226,9 @@ public final class ClientOptions {
     public ClientOptions withOptionalSetup(String... words) {
         if (words.length == 0 || String.join(" ", words).matches("(?is)client tracking .*")) {
             throw new IllegalArgumentException("optional setup: "
-                    + (words.length == 0 ? "no words (expected: a command)" : "CLIENT TRACKING must not fail unnoticed; use withSetup"));
+                    + (words.length == 0
+                            ? "no words (expected: a command)"
+                            : "CLIENT TRACKING must not fail unnoticed; use withSetup"));
         }
         List<List<String>> all = new ArrayList<>(optionalSetup);
         all.add(List.of(words));

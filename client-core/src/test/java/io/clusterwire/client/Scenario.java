@@ -118,7 +118,9 @@ final class Scenario {
     /** Every message starts with the name of its command, which the scenarios leave out. */
     private String text(String command, ClientException failure) {
         String message = failure.getMessage();
-        if (failure.reason() != ClientException.Reason.CLOSED && !command.equals("ready") && !(failure.getCause() instanceof IllegalArgumentException)) {
+        if (failure.reason() != ClientException.Reason.CLOSED
+                && !command.equals("ready")
+                && !(failure.getCause() instanceof IllegalArgumentException)) {
             String[] parts = message.split(": ", 2);
             assertTrue(command.toUpperCase(Locale.ROOT).startsWith(parts[0]), message);
             message = parts[1];
@@ -128,9 +130,7 @@ final class Scenario {
                 : failure.isCancelled() ? "cancelled" : failure.reason().name();
         return reason
                 + (failure.mayBeExecuted() ? "?" : "")
-                + (showsMessages
-                        ? " " + message.replace(" (the command may have been executed)", "")
-                        : "");
+                + (showsMessages ? " " + message.replace(" (the command may have been executed)", "") : "");
     }
 
     private static String text(RespValue value) {

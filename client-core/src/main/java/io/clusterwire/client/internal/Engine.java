@@ -15,6 +15,7 @@ import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.Pending;
 import io.clusterwire.client.internal.state.Session;
 import io.clusterwire.client.internal.state.Timers;
+import io.clusterwire.client.internal.state.TopologyVersion;
 import io.clusterwire.client.internal.state.Trouble;
 import io.clusterwire.resp.RespValue;
 import io.netty.buffer.ByteBuf;
@@ -30,6 +31,7 @@ public final class Engine {
     private final Calls calls;
     private final Inbox inbox;
     private final int protocol;
+    private final TopologyVersion topologyVersion = new TopologyVersion();
 
     private enum State {
         OPEN,
@@ -285,6 +287,15 @@ public final class Engine {
     public @Nullable InetSocketAddress replyNode() {
         Node node = inbox.node();
         return node == null ? null : node.address();
+    }
+
+    public @Nullable InetSocketAddress failureNode() {
+        Node node = end == null ? null : parts.cluster.nodeOf(end.slot(), end.node());
+        return node == null ? null : node.address();
+    }
+
+    public long topologyVersion() {
+        return topologyVersion.get(parts.cluster, parts.counters);
     }
 
     public ClientException failure() {

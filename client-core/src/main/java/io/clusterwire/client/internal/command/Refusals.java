@@ -36,7 +36,9 @@ public final class Refusals {
         }
         boolean needsSeveral = target == Target.SLOTS && isPlaceGiven;
         boolean isOther = slot != CommandRouting.NO_SLOT && target == Target.SLOT && routing.slot() != slot;
-        return target == Target.CROSS_SLOT || needsSeveral || isOther ? crossSlot(addSlots(routing.command(), new LinkedHashSet<>()), slot) : null;
+        return target == Target.CROSS_SLOT || needsSeveral || isOther
+                ? crossSlot(addSlots(routing.command(), new LinkedHashSet<>()), slot)
+                : null;
     }
 
     /** {@return why a transaction is not sent; null if it may be} */
@@ -71,10 +73,15 @@ public final class Refusals {
         int last = names.size() - 1;
         String found = last == 0
                 ? "slot " + names.get(0)
-                : "slots " + String.join(", ", names.subList(0, last)) + " and " + (last < MOST_SLOTS ? names.get(last) : "others");
-        String needed = given == CommandRouting.NO_SLOT ? "one slot" : "slot " + given + ", which its session or its options name";
+                : "slots " + String.join(", ", names.subList(0, last)) + " and "
+                        + (last < MOST_SLOTS ? names.get(last) : "others");
+        String needed = given == CommandRouting.NO_SLOT
+                ? "one slot"
+                : "slot " + given + ", which its session or its options name";
         return new ClientException(
-                Reason.CROSS_SLOT, false, "needs keys of " + needed + ", but got " + found + ". Give the keys the same hash tag");
+                Reason.CROSS_SLOT,
+                false,
+                "needs keys of " + needed + ", but got " + found + ". Give the keys the same hash tag");
     }
 
     private static @Nullable String adviceOnUse(CommandRouting routing, boolean inSession) {

@@ -24,12 +24,19 @@ public final class Calls {
      * The end of a command that the host does not know yet: either a reply or a failure. Without an owner, a push.
      *
      * @param length about how many bytes the reply has
+     * @param node the node that a failed call was at or was addressed to; null for the primary of its slot
      */
     public record End(
             @Nullable Object owner,
             @Nullable RespValue reply,
             int length,
-            @Nullable ClientException failure) {}
+            @Nullable ClientException failure,
+            @Nullable Node node,
+            int slot) {
+        End(@Nullable Object owner, @Nullable RespValue reply, int length, @Nullable ClientException failure) {
+            this(owner, reply, length, failure, null, Call.NO_SLOT);
+        }
+    }
 
     private static final Scope[] SCOPES = Scope.values();
 
@@ -226,7 +233,13 @@ public final class Calls {
         if (pending instanceof Call call && call.handler() != null) {
             Objects.requireNonNull(call.takeHandler()).failed(call, trouble);
         } else if (owner != null) {
-            end(owner, failure(pending, trouble));
+            ClientException failure = failure(pending, trouble);
+            if (pending instanceof Call call) {
+                Link link = call.link();
+                ends.add(new End(owner, null, 0, failure, link == null ? call.node() : link.node(), call.slot()));
+            } else {
+                end(owner, failure);
+            }
         }
     }
 

@@ -46,6 +46,10 @@ public final class Counters {
         refreshes++;
     }
 
+    long refreshes() {
+        return refreshes;
+    }
+
     public void opened() {
         openedLinks++;
     }

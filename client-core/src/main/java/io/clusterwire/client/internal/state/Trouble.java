@@ -36,7 +36,8 @@ public record Trouble(Reason reason, String text, @Nullable Throwable cause, boo
     Trouble of(@Nullable String command) {
         return command == null || reason == Reason.CLOSED
                 ? this
-                : new Trouble(reason, command.toUpperCase(Locale.ROOT).replace('|', ' ') + ": " + text, cause, isOvertaken);
+                : new Trouble(
+                        reason, command.toUpperCase(Locale.ROOT).replace('|', ' ') + ": " + text, cause, isOvertaken);
     }
 
     public boolean isRefusal() {

@@ -72,7 +72,9 @@ class GreetingTest {
 
     @Test
     void ignoresTheErrorOfAnOptionalCommandOnly() {
-        ClientOptions options = ClientOptions.DEFAULT.withOptionalSetup("CLIENT", "NO-TOUCH", "ON").withSetup("CLIENT", "NO-EVICT", "ON");
+        ClientOptions options = ClientOptions.DEFAULT
+                .withOptionalSetup("CLIENT", "NO-TOUCH", "ON")
+                .withSetup("CLIENT", "NO-EVICT", "ON");
         Greeting greeting = start(options);
         written(greeting);
         greeting.reply(HELLO);

@@ -118,7 +118,7 @@ final class Calls {
     /** Executes {@link Event#FAILURE}. */
     void failed() {
         Call<?> call = core.call();
-        call.end(core.failure(), null);
+        call.end(core.failure(), call.isObserved() ? core.failureNode() : null);
         remove(call);
     }
 

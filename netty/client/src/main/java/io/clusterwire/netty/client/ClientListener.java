@@ -3,6 +3,7 @@ package io.clusterwire.netty.client;
 import io.clusterwire.client.ClientException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,4 +22,12 @@ public interface ClientListener {
      * @param outcome {@code OK}; {@code ERROR} for an error reply; {@code CANCELLED}; or the name of a {@link ClientException.Reason}. An open set
      */
     void commandFinished(String name, @Nullable InetSocketAddress node, Duration duration, String outcome);
+
+    /**
+     * Called for the first topology, and for each later one in which a slot has another primary or other replicas. Does nothing by default.
+     *
+     * @param primaries the nodes that own slots; unmodifiable
+     * @param replicas their replicas; unmodifiable
+     */
+    default void topologyChanged(List<InetSocketAddress> primaries, List<InetSocketAddress> replicas) {}
 }

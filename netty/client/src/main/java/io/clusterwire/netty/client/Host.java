@@ -234,7 +234,11 @@ final class Host {
 
     private Event next() {
         calls.cancelWithdrawn();
-        return core.next();
+        Event event = core.next();
+        if (observer != null) {
+            observer.checkTopology(core);
+        }
+        return event;
     }
 
     private void execute(Event event) {

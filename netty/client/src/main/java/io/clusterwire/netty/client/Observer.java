@@ -1,5 +1,6 @@
 package io.clusterwire.netty.client;
 
+import io.clusterwire.client.ClientCore;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Calls the user's listener, so that nothing that it throws reaches the client. */
 final class Observer {
     private final ClientListener listener;
+    private long topologyVersion;
 
     Observer(ClientListener listener) {
         this.listener = listener;
@@ -19,6 +21,18 @@ final class Observer {
             listener.commandFinished(name, node, Duration.ofNanos(System.nanoTime() - startNanos), outcome);
         } catch (Throwable e) {
             Host.LOG.log(Level.WARNING, "the listener has failed for a command", e);
+        }
+    }
+
+    /** Reports the topology if it has changed, on the event loop. */
+    void checkTopology(ClientCore<?> core) {
+        if (topologyVersion != core.topologyVersion()) {
+            topologyVersion = core.topologyVersion();
+            try {
+                listener.topologyChanged(core.primaries(), core.replicas());
+            } catch (Throwable e) {
+                Host.LOG.log(Level.WARNING, "the listener has failed for a topology", e);
+            }
         }
     }
 }

@@ -24,7 +24,13 @@ class ListenerTest implements ClientListener {
     private final FakeNode node = new FakeNode();
 
     private final BlockingQueue<String> commands = new LinkedBlockingQueue<>();
+    private final BlockingQueue<List<InetSocketAddress>> topologies = new LinkedBlockingQueue<>();
     private volatile Duration lastDuration;
+
+    @Override
+    public void topologyChanged(List<InetSocketAddress> primaries, List<InetSocketAddress> replicas) {
+        topologies.add(primaries);
+    }
 
     @Override
     public void commandFinished(String name, InetSocketAddress at, Duration duration, String outcome) {
@@ -76,10 +82,34 @@ class ListenerTest implements ClientListener {
         CompletableFuture<RespValue> pop = client.call("BLPOP", "other", "0");
         node.next("BLPOP");
         pop.cancel(false);
-        assertThat(commands.take()).startsWith("BLPOP CANCELLED");
+        assertThat(commands.take()).isEqualTo("BLPOP CANCELLED at the node");
         failure(client.call(CallOptions.DEFAULT.withTimeout(Duration.ofMillis(50)), "GET", "k"));
-        assertThat(commands.take()).startsWith("GET TIMEOUT");
+        assertThat(commands.take()).isEqualTo("GET TIMEOUT at the node");
         assertThat(lastDuration).isGreaterThan(Duration.ofMillis(48));
+    }
+
+    @Test
+    void shouldReportATopologyOnlyIfItDiffers() throws Exception {
+        try (FakeNode other = new FakeNode()) {
+            List.of(node, other).forEach(each -> each.report(node.address.getPort(), other.address.getPort()));
+            ClusterClient client = node.client().listener(this).connect();
+            refreshTwice(client);
+            assertThat(topologies).containsExactly(List.of(node.address, other.address));
+
+            // The same nodes, with each other's slots.
+            List.of(node, other).forEach(each -> each.report(other.address.getPort(), node.address.getPort()));
+            refreshTwice(client);
+            assertThat(topologies).hasSize(2);
+        }
+    }
+
+    /** A command for all data asks for the topology if that is older than a second. */
+    private static void refreshTwice(ClusterClient client) throws Exception {
+        long wanted = client.counters().get().refreshes() + 2;
+        while (client.counters().get().refreshes() < wanted) {
+            client.call("FLUSHALL").get();
+            Thread.sleep(50);
+        }
     }
 
     @Test
