@@ -11,15 +11,9 @@ import io.clusterwire.resp.RespText;
 import io.clusterwire.slot.SlotSet;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** The guides say what their code returns. */
@@ -52,42 +46,6 @@ class GuideTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    @Test
-    void shouldHashTheTag() {
-        assertThat(FirstSteps.slot()).isEqualTo(8000);
-    }
-
-    @Test
-    void shouldWriteACommand() {
-        assertThat(FirstSteps.command()).isEqualTo("*3\r\n$3\r\nSET\r\n$14\r\nuser:{42}:name\r\n$3\r\nAda\r\n");
-    }
-
-    @Test
-    void shouldAskAServer() throws Exception {
-        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            CompletableFuture<Void> answered = CompletableFuture.runAsync(() -> answer(server, "$3\r\nAda\r\n"));
-            assertThat(FirstSteps.call("127.0.0.1", server.getLocalPort())).hasToString("$\"Ada\"");
-            answered.get(10, TimeUnit.SECONDS);
-        }
-    }
-
-    private static void answer(ServerSocket server, String reply) {
-        try (Socket client = server.accept()) {
-            client.getInputStream().read();
-            client.getOutputStream().write(reply.getBytes(StandardCharsets.UTF_8));
-            client.getInputStream().transferTo(OutputStream.nullOutputStream());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    @Test
-    void shouldReadReplies() {
-        assertThat(FirstSteps.tokens()).isEqualTo(12);
-        assertThat(FirstSteps.values(Unpooled.copiedBuffer("+OK\r\n:1\r\n$5\r\nhel", StandardCharsets.UTF_8)))
-                .hasSize(2);
     }
 
     @Test

@@ -1,0 +1,27 @@
+package io.clusterwire.examples.guide;
+
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.check.CheckReport;
+import io.clusterwire.nodes.check.ClusterCheck;
+import io.clusterwire.nodes.text.NodesTextReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Lists the primaries in a saved reply to CLUSTER NODES, and checks the cluster. */
+final class ReadDump {
+    private ReadDump() {}
+
+    public static void main(String[] arguments) throws IOException {
+        ClusterView view = NodesTextReader.NODES.parse(Files.readString(Path.of(arguments[0])));
+        for (ClusterNode node : view.nodes()) {
+            if (node.slotCount() > 0) {
+                int replicas = view.replicasOf(node.id()).size();
+                System.out.println(node.host() + " owns " + node.slots() + ", replicas: " + replicas);
+            }
+        }
+        CheckReport report = ClusterCheck.standard().check(view);
+        report.findings().forEach(finding -> System.out.println(finding.severity() + " " + finding.code()));
+    }
+}
