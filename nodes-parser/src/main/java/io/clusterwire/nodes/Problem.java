@@ -55,6 +55,8 @@ public record Problem(String code, int line, String place, String detail, String
     public static final String IGNORED_TEXT = "ignored-text";
     /** The command whose output follows passes it through {@code grep} or a similar filter, so that lines can be missing. */
     public static final String FILTERED_OUTPUT = "filtered-output";
+    /** A person left out lines or slots of a listing, as an ellipsis, a remark or a total shows. */
+    public static final String SHORTENED = "shortened";
     /** A part of a reply that has another type or shape than the command's replies have. That part is not used. */
     public static final String BAD_REPLY = "bad-reply";
     /** An input that is empty or contains only blanks. */

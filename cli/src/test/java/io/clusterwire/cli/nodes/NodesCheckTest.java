@@ -278,8 +278,8 @@ class NodesCheckTest {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < 1000; i++) {
             text.append(String.format(
-                    "%040x 10.0.%d.%d:7000@17000 master - 0 0 %d connected %d-%d\n",
-                    i, i / 250, i % 250, i + 1, i * 16, i == 999 ? 16383 : i * 16 + 15));
+                    "%040x 10.0.%d.%d:7000@17000 %smaster - 0 0 %d connected %d-%d\n",
+                    i, i / 250, i % 250, i == 0 ? "myself," : "", i + 1, i * 16, i == 999 ? 16383 : i * 16 + 15));
         }
         for (int i = 0; i < 100; i++) {
             arguments.add(

@@ -7,6 +7,19 @@ final class Advice {
 
     private Advice() {}
 
+    /** The advice for a finding that has no commands. It must not promise a step of the repair script. */
+    static String withoutRepair(String code) {
+        return switch (code) {
+            case Finding.OPEN_SLOT ->
+                "If no tool is moving slots now, the migration was interrupted. A repair needs the complete CLUSTER NODES of both nodes, and both must be healthy: see clusterwire nodes collect.";
+            case Finding.OPEN_SLOT_SOURCE_ONLY, Finding.OPEN_SLOT_TARGET_ONLY ->
+                "If no tool is moving slots now, the migration was interrupted: see the finding open-slot for these slots.";
+            case Finding.STRAY_NODE ->
+                "Clients that connect to it get errors or old data. This input does not show a safe way to bring it back: collect from its address and from all other nodes (see clusterwire nodes collect). Never give it all slots: that makes a second cluster.";
+            default -> of(code);
+        };
+    }
+
     /** The advice for a code; empty if there is nothing to do, or for an unknown code. */
     static String of(String code) {
         return switch (code) {
@@ -43,7 +56,7 @@ final class Advice {
             case Finding.NO_REPLICA ->
                 "If such a primary fails, its slots are not served until it is started again. Add a replica.";
             case Finding.EMPTY_PRIMARY ->
-                "Such a primary serves no keys and has no vote. Move slots to it, or make it a replica.";
+                "Such a primary serves no keys and has no vote. On Redis, CLUSTER FAILOVER at its replica replies OK and has no effect. Move slots to it, or make it a replica.";
             case Finding.UNKNOWN_PRIMARY ->
                 "Find the primary first. Do not give the replica another one: it may hold the last copy of the keys,"
                         + " and would delete them.";
@@ -54,7 +67,7 @@ final class Advice {
             case Finding.SLOTS_ON_REPLICA -> "Only primaries own slots: compare with the view of its primary.";
             case Finding.SLOT_CLAIMED_TWICE ->
                 "A server prints one owner for a slot, so the text is damaged or contains several views.";
-            case Finding.OPEN_SLOT, Finding.OPEN_SLOT_SOURCE_ONLY, Finding.OPEN_SLOT_TARGET_ONLY ->
+            case Finding.OPEN_SLOT ->
                 "If no tool is moving slots now, finish the move: the script of --repair does, wherever the keys are.";
             case Finding.EPOCH_COLLISION ->
                 "Nodes that can communicate correct this within seconds. If it remains, check the links between them.";

@@ -89,7 +89,8 @@ public final class ClusterCheck {
      */
     public CheckReport check(Map<String, ClusterView> views) {
         Map<String, Dump> dumps = new LinkedHashMap<>();
-        views.forEach((name, view) -> dumps.put(name, new Dump(new Dump.Nodes(view), "text", List.of())));
+        views.forEach(
+                (name, view) -> dumps.put(name, new Dump(new Dump.Nodes(view), ViewFacts.WITHOUT_TEXT, List.of())));
         return checkDumps(dumps);
     }
 

@@ -194,7 +194,9 @@ public record Finding(
 
     /** {@return what to do about findings of this code, in one or a few sentences; empty for nothing} */
     public String advice() {
-        return details.containsKey(SlotCheck.AT_REPLICA) ? Advice.MARK_AT_REPLICA : Advice.of(code);
+        return details.containsKey(SlotCheck.AT_REPLICA)
+                ? Advice.MARK_AT_REPLICA
+                : repair.isEmpty() ? Advice.withoutRepair(code) : Advice.of(code);
     }
 
     /** {@return the finding as one line, such as {@code error uncovered-slots: Slots 5461-10922 (5462) have no owner.}} */

@@ -17,6 +17,7 @@ import java.util.Set;
 final class GroupCheck {
     private final ViewGroup group;
     private final boolean epochsMatter;
+    private final boolean showsReplicas;
     private final Map<NodeId, ClusterNode> ownLines = new HashMap<>();
     private final Map<ViewFacts, Findings> found = new LinkedHashMap<>();
     /** The members of all views; empty unless a text is damaged. */
@@ -31,6 +32,8 @@ final class GroupCheck {
 
     GroupCheck(ViewGroup group, boolean epochsMatter, Map<String, String> zones) {
         this.group = group;
+        showsReplicas =
+                group.current.stream().anyMatch(facts -> ViewFacts.showsReplicas(facts.format()) && !facts.isExtract());
         this.epochsMatter = epochsMatter && group.current.stream().noneMatch(UniquenessCheck::hasVersionsForEpochs);
         group.current.forEach(facts -> facts.view.myself().ifPresent(node -> ownLines.put(node.id(), node)));
         if (group.views.stream().anyMatch(facts -> facts.dump.hasUnreadText())) {
@@ -52,7 +55,11 @@ final class GroupCheck {
         TroubleCheck troubles = new TroubleCheck(all(group.views), group.views);
         found.forEach((facts, findings) -> troubles.addUnexplained(facts, detached.contains(facts), findings));
         repairs = new Repairs(
-                group, replication, placement == null ? List.of() : PlacementRepair.of(placement, all(group.current)));
+                group,
+                replication,
+                placement == null || !ViewFacts.showsReplicas(placement.facts.format())
+                        ? List.of()
+                        : PlacementRepair.of(placement, all(group.current)));
     }
 
     private Findings findings(ViewFacts facts) {
@@ -95,7 +102,7 @@ final class GroupCheck {
             return findings; // Nothing in it exists yet.
         }
         new MemberCheck(facts, listed, findings).run();
-        new HealthCheck(facts, findings).run();
+        new HealthCheck(facts, showsReplicas, findings).run();
         new SlotCheck(facts, ownLines, findings).run();
         if (epochsMatter) {
             new UniquenessCheck(facts, findings).checkEpochs();

@@ -12,6 +12,8 @@ import io.clusterwire.nodes.check.Finding.Severity;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,14 +28,22 @@ final class HealthCheck {
     private final ViewFacts facts;
     private final Findings findings;
     private final boolean showsAllReplicas;
+    private final boolean showsEmptyPrimaries;
     /** The nodes that have a replica without the flags {@code fail} and {@code noaddr}. */
     private final Set<NodeId> replicated;
 
-    HealthCheck(ViewFacts facts, Findings findings) {
+    /** The node whose finding says that all unreachable nodes share a host; null if they do not. */
+    private final @Nullable ClusterNode ofLostHost;
+
+    /** Checks one view; if {@code replicasElsewhere}, another view lists all replicas. */
+    HealthCheck(ViewFacts facts, boolean replicasElsewhere, Findings findings) {
         this.facts = facts;
         this.findings = findings;
-        showsAllReplicas =
-                ViewFacts.showsReplicas(facts.format()) && !facts.dump.lacksLines() && !facts.dump.lacksParts();
+        ofLostHost = ofLostHost(facts);
+        boolean hidesSlots = (facts.isExcerpt() || facts.dump.lacksParts())
+                && !facts.missingSlots().isEmpty();
+        showsEmptyPrimaries = facts.uncountedSlots() == 0
+                || (ViewFacts.showsVoters(facts.format()) && facts.hasOwners() && !hidesSlots);
         replicated = new HashSet<>(facts.view.nodes().size());
         for (ClusterNode node : facts.view.nodes()) {
             NodeId primary = ViewFacts.primaryId(node);
@@ -41,6 +51,42 @@ final class HealthCheck {
                 replicated.add(primary);
             }
         }
+        // Without all slots, or without any replica, a listing that lacks lines is a selection.
+        boolean selection = facts.lacksLines
+                && (!facts.missingSlots().isEmpty()
+                        || facts.view.nodes().stream().noneMatch(node -> node.role() == NodeRole.REPLICA));
+        showsAllReplicas = (ViewFacts.showsReplicas(facts.format())
+                        || (facts.format() == TopologyFormat.SLOTS && !replicasElsewhere))
+                && !selection
+                && !facts.dump.lacksLines()
+                && !facts.dump.lacksParts();
+    }
+
+    private static @Nullable ClusterNode ofLostHost(ViewFacts facts) {
+        List<ClusterNode> down =
+                facts.impaired.stream().filter(HealthCheck::isDown).toList();
+        String host = down.size() < 2 ? null : down.get(0).host();
+        boolean all = host != null
+                && facts.view.nodes().stream()
+                        .allMatch(node -> node.isMyself() || isDown(node) == host.equals(node.host()));
+        return all
+                ? Collections.min(
+                        down,
+                        Comparator.comparing((ClusterNode node) -> node.slots().nextSet(0))
+                                .thenComparing(ClusterNode::id))
+                : null;
+    }
+
+    private static boolean isDown(ClusterNode node) {
+        return node.hasFlag(ClusterNode.FAIL) || node.hasFlag(ClusterNode.SUSPECTED);
+    }
+
+    private String hostRemark(ClusterNode node) {
+        return ofLostHost == null || !node.id().equals(ofLostHost.id())
+                ? ""
+                : " All " + facts.impaired.stream().filter(HealthCheck::isDown).count()
+                        + " unreachable nodes are on host " + node.host()
+                        + ": check whether that host is down, overloaded or cut off.";
     }
 
     void run() {
@@ -82,15 +128,16 @@ final class HealthCheck {
     private void checkFlags(ClusterNode node) {
         boolean owner = node.slotRangeCount() > 0;
         if (node.hasFlag(ClusterNode.FAIL) && owner && node.role() != NodeRole.REPLICA) {
-            Supplier<String> message = () ->
-                    subject(node) + " has failed and owns " + Findings.slots(node.slots()) + ", which are not served.";
+            Supplier<String> message = () -> subject(node) + " has failed and owns " + Findings.slots(node.slots())
+                    + ", which are not served." + hostRemark(node);
             findings.add(ERROR, Finding.FAILED_PRIMARY, node, true, message);
         } else if (node.hasFlag(ClusterNode.FAIL) && !owner && !node.hasFlag(ClusterNode.NOADDR)) {
-            Supplier<String> message = () -> subject(node) + " has failed. It owns no slots.";
+            Supplier<String> message = () -> subject(node) + " has failed. It owns no slots." + hostRemark(node);
             findings.add(WARNING, Finding.FAILED_MEMBER, node, false, message);
         }
         if (node.hasFlag(ClusterNode.SUSPECTED)) {
-            Supplier<String> message = () -> subject(node) + " does not reply (fail?)" + ownSlots(node) + ".";
+            Supplier<String> message =
+                    () -> subject(node) + " does not reply (fail?)" + ownSlots(node) + "." + hostRemark(node);
             findings.add(owner ? ERROR : WARNING, Finding.SUSPECTED, node, true, message);
         }
     }
@@ -100,13 +147,26 @@ final class HealthCheck {
             Supplier<String> message = () -> subject(node) + " is joining the cluster and has a temporary id.";
             findings.add(INFO, Finding.HANDSHAKE, node, false, message);
         } else if (facts.isWithoutAddress(node)) {
-            Supplier<String> message = () -> subject(node) + " has no known address" + ownSlots(node) + ".";
+            Supplier<String> message =
+                    () -> subject(node) + " has no known address" + ownSlots(node) + "." + followers(node);
             findings.add(node.slotRangeCount() > 0 ? ERROR : WARNING, Finding.NO_ADDRESS, node, true, message);
         } else if (node.linkState().equals(ClusterNode.DISCONNECTED) && !node.isMyself()) {
             Supplier<String> message = () -> "The node that printed this view has no link to " + name(node)
                     + (node.busPort() > 0 ? ", bus port " + node.busPort() : "") + ".";
             findings.add(WARNING, Finding.LINK_DOWN, node, false, message);
         }
+    }
+
+    private String followers(ClusterNode node) {
+        List<NodeId> replicas = facts.replicasOf(node.id()).stream()
+                .filter(ViewFacts::isHealthy)
+                .map(ClusterNode::id)
+                .sorted()
+                .toList();
+        return replicas.isEmpty() || node.slotRangeCount() > 0
+                ? ""
+                : " This id is still the primary of " + Findings.names(facts, replicas)
+                        + ". A replica refuses to forget its own primary, so it needs another one first (CLUSTER REPLICATE, which deletes its keys).";
     }
 
     private static String ownSlots(ClusterNode node) {
@@ -116,13 +176,18 @@ final class HealthCheck {
     private void checkReplicas(ClusterNode node) {
         int slots = slotCount(node);
         boolean owner = slots > 0;
-        if (owner && showsAllReplicas && !replicated.contains(node.id()) && replicasCountedByTool(node) < 1) {
+        boolean ofSlots = facts.format() == TopologyFormat.SLOTS;
+        int counted = replicasCountedByTool(node);
+        if (owner && (counted < 0 ? showsAllReplicas : counted == 0) && !replicated.contains(node.id())) {
             Supplier<String> message = () -> subject(node) + " owns " + slots + (slots == 1 ? " slot" : " slots")
-                    + " and has no healthy replica.";
-            findings.add(WARNING, Finding.NO_REPLICA, node, false, message);
+                    + (ofSlots
+                            ? " and has no replica in CLUSTER SLOTS, which omits replicas that have failed or have not synchronised."
+                            : " and has no healthy replica"
+                                    + (facts.lacksLines && counted < 0 ? " in this text." : "."));
+            // Proxies and new clusters list no replicas at all.
+            findings.add(ofSlots && replicated.isEmpty() ? INFO : WARNING, Finding.NO_REPLICA, node, false, message);
         }
-        boolean listed = facts.format() != TopologyFormat.SHARDS && ViewFacts.showsVoters(facts.format());
-        if (!owner && listed && facts.hasOwners() && ViewFacts.isHealthy(node)) {
+        if (!owner && showsEmptyPrimaries && ViewFacts.isHealthy(node)) {
             if (findings.isFull(Finding.EMPTY_PRIMARY)) {
                 findings.add(INFO, Finding.EMPTY_PRIMARY, node, false, () -> "");
                 return;
@@ -146,7 +211,11 @@ final class HealthCheck {
 
     private int replicasCountedByTool(ClusterNode node) {
         var counts = facts.dump.context().counts().get(node.id());
-        return counts == null ? 0 : counts.replicas();
+        return counts == null
+                        || facts.format() == TopologyFormat.CLIENT
+                        || facts.format() == TopologyFormat.CLUSTER_PLAN
+                ? -1
+                : counts.replicas();
     }
 
     static String subject(ClusterNode node) {

@@ -8,6 +8,7 @@ import static io.clusterwire.nodes.check.HealthCheck.subject;
 
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.NodeRole;
+import io.clusterwire.nodes.TopologyFormat;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import java.util.List;
@@ -54,7 +55,7 @@ final class MemberCheck {
     }
 
     private void reportExtract() {
-        SlotSet missing = facts.missingSlots();
+        SlotSet missing = facts.format() == TopologyFormat.CLUSTER_SUMMARY ? SlotSet.EMPTY : facts.missingSlots();
         StringBuilder message = new StringBuilder("The text is incomplete");
         if (!facts.unlisted.isEmpty()) {
             message.append(": it mentions ")
@@ -79,8 +80,8 @@ final class MemberCheck {
         }
         ClusterNode primary = facts.view.node(primaryId).orElse(null);
         if (primary == null) {
-            if (facts.dump.hasUnreadText() && listed.contains(primaryId)) {
-                return; // Its line is in the damaged part.
+            if (facts.isExcerpt() || (facts.dump.hasUnreadText() && listed.contains(primaryId))) {
+                return; // Its line is in the missing or damaged part.
             }
             String predicate = " replicates " + Findings.shortId(primaryId) + ", which is not listed.";
             add(Finding.UNKNOWN_PRIMARY, node, primaryId, predicate);

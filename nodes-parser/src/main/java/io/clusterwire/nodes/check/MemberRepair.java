@@ -114,7 +114,8 @@ final class MemberRepair {
                                 .node(primaryId)
                                 .filter(ViewFacts::isHealthy)
                                 .isPresent());
-        if (!spareable || healthy.isEmpty()) {
+        // A replica refuses to forget its own primary, and would tell the others about it again.
+        if (!spareable || healthy.isEmpty() || facts.replicasOf(id).stream().anyMatch(ViewFacts::isHealthy)) {
             return List.of();
         }
         return List.of(remove(id, "Only if the node is gone permanently.").onlyIfGone(true));

@@ -1,6 +1,7 @@
 package io.clusterwire.nodes.check;
 
 import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.TopologyFormat;
 import io.clusterwire.nodes.check.Finding.Severity;
 import io.clusterwire.nodes.internal.AuxFields;
 import io.clusterwire.slot.NodeId;
@@ -76,8 +77,9 @@ final class PlacementCheck {
                 .filter(facts -> facts.hasOwners()
                         && !facts.lacksLines
                         && !facts.dump.lacksParts()
-                        && ViewFacts.showsReplicas(facts.format()))
+                        && (ViewFacts.showsReplicas(facts.format()) || facts.format() == TopologyFormat.SLOTS))
                 .sorted(Comparator.comparing((ViewFacts facts) -> !ViewFacts.hasLines(facts.format()))
+                        .thenComparing(facts -> facts.format() == TopologyFormat.SLOTS)
                         .thenComparing(facts -> -facts.quorum.reachable.size()))
                 .filter(facts ->
                         facts.view.nodes().stream().map(ClusterNode::id).allMatch(new HashSet<>()::add))

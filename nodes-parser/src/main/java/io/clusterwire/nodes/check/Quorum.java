@@ -20,6 +20,9 @@ final class Quorum {
     final SlotSet slots;
 
     private final boolean known;
+    /** Whether the voters are known, although not which of them are suspected. */
+    private final boolean counted;
+
     private final boolean alone;
 
     Quorum(ViewFacts facts) {
@@ -27,6 +30,8 @@ final class Quorum {
                 && facts.unlisted.isEmpty()
                 && !facts.missingSlots().isEmpty();
         known = ViewFacts.showsVoters(facts.format()) && !facts.lacksLines && !hidden;
+        boolean reply = facts.format() == TopologyFormat.SLOTS || facts.format() == TopologyFormat.SHARDS;
+        counted = reply && !facts.isExtract();
         alone = facts.view.nodes().size() < 2;
         reachable = new HashSet<>(facts.view.nodes().size());
         SlotSet.Builder lost = SlotSet.builder();
@@ -66,6 +71,6 @@ final class Quorum {
 
     /** Whether the loss of one more voter stops elections and writes. */
     boolean isAtRisk() {
-        return known && !alone && reachable.size() == needed();
+        return (known || (counted && unreachable.isEmpty())) && !alone && reachable.size() == needed();
     }
 }

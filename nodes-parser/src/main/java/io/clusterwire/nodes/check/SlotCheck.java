@@ -74,6 +74,10 @@ final class SlotCheck {
         if (!unowned.isEmpty()) {
             String message = sentence(unowned, "has", "have") + "no owner." + (facts.isAlone() ? ALONE : "");
             findings.add(ERROR, Finding.UNCOVERED_SLOTS, List.of(), unowned, message);
+        } else if (facts.uncountedSlots() > 0) {
+            String message = "The primaries that replied lack " + facts.uncountedSlots()
+                    + " of the 16384 slots; CLUSTER NODES shows which.";
+            findings.add(ERROR, Finding.UNCOVERED_SLOTS, List.of(), SlotSet.EMPTY, message);
         }
     }
 

@@ -61,12 +61,12 @@ final class SlotRepair {
 
     /** Finishes or cancels the move of an open slot. */
     List<Repair> ofOpen(Finding finding) {
-        ClusterNode queried = facts.view.myself().orElse(null);
-        if (finding.nodes().size() < 2
-                || queried == null
-                || (queried.role() == NodeRole.REPLICA
-                        && queried.id().equals(finding.nodes().get(0)))) {
-            return List.of(); // The peer is unknown, or only a replica shows the mark.
+        if (finding.details().containsKey(SlotCheck.AT_REPLICA)
+                || facts.view
+                        .node(finding.nodes().get(0))
+                        .filter(node -> node.role() == NodeRole.REPLICA)
+                        .isPresent()) {
+            return List.of(); // Only a replica shows the mark.
         }
         boolean leaving = SlotCheck.MIGRATING.equals(finding.details().get(Finding.DETAIL_DIRECTION));
         NodeCli marked = NodeCli.of(facts, finding.nodes().get(0));
@@ -81,6 +81,9 @@ final class SlotRepair {
                     summary,
                     List.of(marked, slots),
                     List.of(step(marked, slots, Risk.NONE, note, "STABLE"))));
+        }
+        if (finding.nodes().size() < 2) {
+            return List.of(); // The other end of the move is unknown.
         }
         // After a failover the mark still names the former primary.
         NodeId named = finding.nodes().get(1);

@@ -4,7 +4,6 @@ import io.clusterwire.nodes.ClusterInfo;
 import io.clusterwire.nodes.TopologyFormat;
 import io.clusterwire.nodes.check.CheckReport.State;
 import io.clusterwire.nodes.check.Finding.Severity;
-import io.clusterwire.nodes.dump.Dump;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
 import java.util.List;
@@ -53,14 +52,7 @@ final class StateSummary {
 
     /** The summary of {@code --cluster info} has numbers of slots, and only nodes that replied. */
     private static OptionalInt countedSlots(ViewFacts facts) {
-        long served = 0;
-        for (Dump.Counts counts : facts.dump.context().counts().values()) {
-            if (counts.slots() < 0) {
-                return OptionalInt.empty();
-            }
-            served += counts.slots();
-        }
-        return OptionalInt.of((int) Math.max(0, SlotHash.SLOT_COUNT - served));
+        return facts.uncountedSlots() < 0 ? OptionalInt.empty() : OptionalInt.of(facts.uncountedSlots());
     }
 
     private static State stateOf(ViewFacts facts, int notServed, List<Finding> findings) {

@@ -1,17 +1,18 @@
 package io.clusterwire.nodes.check;
 
 import io.clusterwire.nodes.ClusterInfo;
-import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.Endpoint;
 import io.clusterwire.nodes.check.Finding.Severity;
 import io.clusterwire.nodes.dump.Trouble;
 import io.clusterwire.slot.NodeId;
+import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -52,49 +53,34 @@ final class TroubleCheck {
 
     /** Adds what lines of a tool report about open slots and about a truncated file. */
     static void addReported(ViewFacts facts, Findings findings) {
-        Map<String, NodeId> nodes = null;
         for (Trouble trouble : facts.dump.context().troubles()) {
-            boolean migrating = trouble.kind() == Trouble.Kind.MIGRATING_SLOTS;
             if (trouble.kind() == Trouble.Kind.TRUNCATED) {
                 String message = "The last line of this nodes.conf is incomplete.";
                 findings.add(Severity.ERROR, Finding.TRUNCATED, List.of(), SlotSet.EMPTY, message, line(trouble));
-            } else if ((migrating || trouble.kind() == Trouble.Kind.IMPORTING_SLOTS)
-                    && !trouble.slots().isEmpty()) {
-                nodes = nodes == null ? byAddress(facts) : nodes;
-                NodeId id = nodes.get(String.valueOf(trouble.node()));
-                String direction = migrating ? SlotCheck.MIGRATING : SlotCheck.IMPORTING;
-                findings.add(
-                        Severity.WARNING,
-                        Finding.OPEN_SLOT,
-                        id == null ? List.of() : List.of(id),
-                        trouble.slots(),
-                        Findings.sentence(trouble.slots(), "is", "are") + "marked as " + direction + " at "
-                                + trouble.node() + "; CLUSTER NODES of that node shows the other node.",
-                        Map.of(Finding.DETAIL_DIRECTION, direction));
             }
         }
-    }
-
-    private static Map<String, NodeId> byAddress(ViewFacts facts) {
-        Map<String, NodeId> nodes = new HashMap<>();
-        for (ClusterNode node : facts.view.nodes()) {
-            nodes.putIfAbsent(Endpoint.of(node.host(), node.portOrTlsPort()).toString(), node.id());
-        }
-        return nodes;
+        ReportedMoves.add(facts, findings);
     }
 
     /** Adds the lines of one view that nothing explains; equal lines once. */
     void addUnexplained(ViewFacts facts, boolean stray, Findings findings) {
         Set<String> texts = new HashSet<>();
-        for (Trouble trouble : troubles(facts)) {
+        Set<String> explanations = new HashSet<>();
+        List<Trouble> troubles = troubles(facts);
+        for (Trouble trouble : troubles) {
+            if (troubles.size() > 1 && KnownErrors.isConsequence(trouble.text())) {
+                continue; // The other lines say why.
+            }
             boolean down = trouble.kind() == Trouble.Kind.CLUSTER_DOWN;
             if (texts.add(trouble.text()) && !isExplained(trouble) && !(stray && down)) {
                 ClusterInfo info = facts.info();
                 boolean alone = down
                         && info != null
                         && info.number("cluster_known_nodes").orElse(0) == 1;
-                String message = "The input reports: \"" + trouble.text() + "\"."
-                        + (alone ? SlotCheck.ALONE : advice(trouble.kind()));
+                String known = down ? "" : KnownErrors.explain(trouble.text());
+                String advice = known.isEmpty() ? advice(trouble.kind()) : explanations.add(known) ? " " + known : "";
+                String message = "The input reports: \"" + KnownErrors.quoted(trouble.text()) + "\"."
+                        + (alone ? SlotCheck.ALONE : (down ? counts(info) : "") + advice);
                 Severity severity = severity(trouble.kind());
                 findings.add(severity, Finding.REPORTED_TROUBLE, List.of(), SlotSet.EMPTY, message, line(trouble));
             }
@@ -105,12 +91,38 @@ final class TroubleCheck {
     private static List<Trouble> troubles(ViewFacts facts) {
         List<Trouble> troubles = facts.dump.context().troubles();
         boolean hasLine = troubles.stream().anyMatch(trouble -> trouble.kind() == Trouble.Kind.CLUSTER_DOWN);
+        if (facts.view.nodes().isEmpty()
+                && !facts.isReportedDown()
+                && !counts(facts.info()).isEmpty()) {
+            List<Trouble> more = new ArrayList<>(troubles);
+            String served =
+                    "cluster_slots_ok:" + Objects.requireNonNull(facts.info()).get("cluster_slots_ok");
+            more.add(new Trouble(Trouble.Kind.CLUSTER_DOWN, 0, served, null, SlotSet.EMPTY, null));
+            return more;
+        }
         if (hasLine || !facts.isReportedDown()) {
             return troubles;
         }
         List<Trouble> more = new ArrayList<>(troubles);
         more.add(new Trouble(Trouble.Kind.CLUSTER_DOWN, 0, "cluster_state:fail", null, SlotSet.EMPTY, null));
         return more;
+    }
+
+    /** Why slots are not served, as far as CLUSTER INFO shows it; empty if all are. */
+    private static String counts(@Nullable ClusterInfo info) {
+        if (info == null || info.number("cluster_slots_ok").orElse(SlotHash.SLOT_COUNT) >= SlotHash.SLOT_COUNT) {
+            return "";
+        }
+        return count(
+                        SlotHash.SLOT_COUNT
+                                - info.number("cluster_slots_assigned").orElse(SlotHash.SLOT_COUNT),
+                        "no owner")
+                + count(info.number("cluster_slots_fail").orElse(0), "a failed owner")
+                + count(info.number("cluster_slots_pfail").orElse(0), "an owner that does not reply");
+    }
+
+    private static String count(long slots, String owner) {
+        return slots <= 0 ? "" : " " + slots + (slots == 1 ? " slot has " : " slots have ") + owner + ".";
     }
 
     private static Map<String, @Nullable Object> line(Trouble trouble) {
@@ -149,6 +161,10 @@ final class TroubleCheck {
             case NOT_JOINED ->
                 " The nodes do not reach each other: check that the bus ports (client port + 10000) are open and that"
                         + " the nodes announce addresses that the others can reach.";
+            case OPEN_SLOTS, IMPORTING_SLOTS, MIGRATING_SLOTS ->
+                " A slot migration is running or was interrupted. CLUSTER NODES of all nodes shows its two ends: see clusterwire nodes collect.";
+            case UNKNOWN_PRIMARY ->
+                " The tool could not reach the primary of this replica, or the cluster has forgotten that primary.";
             case UNREACHABLE -> " Check that the node runs and that this machine reaches it.";
             default -> "";
         };

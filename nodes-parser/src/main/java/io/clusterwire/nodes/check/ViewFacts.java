@@ -4,12 +4,14 @@ import io.clusterwire.nodes.ClusterInfo;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.NodeRole;
+import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.Shard;
 import io.clusterwire.nodes.TopologyFormat;
 import io.clusterwire.nodes.dump.Dump;
 import io.clusterwire.nodes.dump.Observation;
 import io.clusterwire.nodes.dump.Trouble;
 import io.clusterwire.slot.NodeId;
+import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Facts about one view that several checks use: replicas of each primary, owners of slots, missing parts of the text. Computed once, in linear time. */
 final class ViewFacts {
+    /** The form of a dump that was made from a view, so that nothing follows from the lack of text around it. */
+    static final String WITHOUT_TEXT = "view";
+
     private static final int ID_LENGTH = 40;
 
     final String name;
@@ -91,9 +96,25 @@ final class ViewFacts {
         covered = owned.build();
         repeatsSlots = claims > covered.size();
         lacksLines = dump.lacksLines()
-                || (hasLines(format()) && (unknownPrimary || view.myself().isEmpty() || isSmallerThanInfoSays()));
+                || (hasLines(format()) && (unknownPrimary || view.myself().isEmpty() || isSmallerThanInfoSays()))
+                || (covered.size() < SlotHash.SLOT_COUNT && (mayHideOwners(dump) || lacksVerdictOfTool()));
         lacksParts = dump.lacksParts() || omitsSlots(dump) || (shortened && hasLines(format()));
         quorum = new Quorum(this);
+    }
+
+    /** A tool always says why its entries lack slots. If the text does not, entries or the end of the output were left out. */
+    private boolean lacksVerdictOfTool() {
+        return format() == TopologyFormat.CLUSTER_CHECK
+                && !dump.form().equals(WITHOUT_TEXT)
+                && dump.context().troubles().stream().noneMatch(trouble -> switch (trouble.kind()) {
+                    case UNCOVERED_SLOTS, UNREACHABLE, UNKNOWN_PRIMARY -> true;
+                    default -> false;
+                });
+    }
+
+    /** Whether the text is known to be a part of the output, and does not only mention a node that it lacks. */
+    boolean isExcerpt() {
+        return dump.lacksLines() || (lacksLines && !hasLines(format()));
     }
 
     /** Returns whether the id is that of a member. */
@@ -112,7 +133,14 @@ final class ViewFacts {
     private boolean isSmallerThanInfoSays() {
         ClusterInfo info = info();
         return info != null
-                && info.number("cluster_known_nodes").orElse(0) > view.nodes().size();
+                && (info.number("cluster_known_nodes").orElse(0) > view.nodes().size()
+                        || info.number("cluster_slots_assigned").orElse(0) > covered.size());
+    }
+
+    /** Whether the missing slots can be in text that could not be read. A slot above 16383 is no copying error: the listing itself is invalid. */
+    private static boolean mayHideOwners(Dump dump) {
+        return dump.hasUnreadText()
+                && dump.problems().stream().noneMatch(problem -> problem.code().equals(Problem.SLOT_OUT_OF_RANGE));
     }
 
     /** After a failover some releases print a shard's primary without its slots. */
@@ -211,7 +239,8 @@ final class ViewFacts {
             case NODES, NODES_CONF -> !lacksLines;
             case SLOTS -> !lacksLines;
             case SHARDS -> !lacksLines && !omitsSlots(dump);
-            case CLUSTER_CHECK -> !covered.isEmpty() || !dump.context().counts().isEmpty();
+            case CLUSTER_CHECK ->
+                !lacksLines && (!covered.isEmpty() || !dump.context().counts().isEmpty());
             case CLUSTER_SUMMARY, CLUSTER_PLAN, CLIENT -> false;
         };
         return shown ? missingSlots() : SlotSet.EMPTY;
@@ -220,6 +249,22 @@ final class ViewFacts {
     /** Returns the slots that no member of the text owns, even if the text does not list all members. */
     SlotSet missingSlots() {
         return covered.complement();
+    }
+
+    /** The number of slots that the primaries of a complete summary lack; -1 for other texts. */
+    int uncountedSlots() {
+        long counted = 0;
+        for (Dump.Counts counts : dump.context().counts().values()) {
+            if (counts.slots() < 0) {
+                return -1;
+            }
+            counted += counts.slots();
+        }
+        return format() != TopologyFormat.CLUSTER_SUMMARY
+                        || lacksLines
+                        || dump.context().counts().isEmpty()
+                ? -1
+                : (int) Math.max(0, SlotHash.SLOT_COUNT - counted);
     }
 
     /** Whether some member owns slots. */

@@ -58,7 +58,7 @@ record CommandLine(
     private static final String COLLECTED = "# clusterwire nodes collect";
     private static final String CALLING = ">>> Calling ";
     private static final int MAX_WORDS = 10_000;
-    private static final Pattern FILTER = Pattern.compile("\\| *+(?:[ef]?grep|head|tail|awk|sed)\\b.*");
+    private static final Pattern FILTER = Pattern.compile("\\| *+(?:[ef]?grep|head|tail|awk|sed|cut)\\b.*");
     private static final Pattern CLIENT_PROMPT =
             Pattern.compile("(\\S{1,255}:[0-9]{1,5})(?:\\[[0-9]++\\])?(?:\\([A-Za-z ]++\\))?>(?: |$)|not connected>");
     private static final Pattern SHELL_PROMPT = Pattern.compile(

@@ -170,9 +170,11 @@ public record Dump(Content content, String form, Context context, List<Problem> 
                 : Optional.empty();
     }
 
-    /** {@return whether nodes can be missing: the output was filtered, or a reply is incomplete} */
+    /** {@return whether nodes can be missing: the output was filtered or shortened, or a reply is incomplete} */
     public boolean lacksLines() {
-        return problems.stream().anyMatch(problem -> problem.code().equals(Problem.FILTERED_OUTPUT))
+        return problems.stream()
+                        .anyMatch(problem -> problem.code().equals(Problem.FILTERED_OUTPUT)
+                                || problem.code().equals(Problem.SHORTENED))
                 || ((content instanceof Slots || content instanceof Shards) && lacksParts());
     }
 

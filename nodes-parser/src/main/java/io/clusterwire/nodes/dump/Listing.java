@@ -89,7 +89,8 @@ final class Listing {
         /** Adds lines that were not read. */
         void ignore(Problem problem) {
             boolean losing = problem.code().equals(Problem.MISSING_FIELDS)
-                    || problem.code().equals(Problem.FILTERED_OUTPUT);
+                    || problem.code().equals(Problem.FILTERED_OUTPUT)
+                    || problem.code().equals(Problem.SHORTENED);
             if (ignored.size() < (losing ? 2 * MAX_NOTES : MAX_NOTES)) {
                 ignored.add(problem);
             }
@@ -117,6 +118,10 @@ final class Listing {
 
     /** Whether it contains nodes with complete ids, not only a summary. */
     boolean hasEntries;
+    /** Whether the tool has found all slots covered. */
+    boolean allCovered;
+    /** The number of primaries that the last line of a summary gives; -1 without that line. */
+    int primaries = -1;
 
     /** The content of a {@link Form#NODE_REPLY}. */
     @Nullable

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.dump.Listing.Form;
 import io.clusterwire.nodes.dump.Listing.Notes;
 import io.clusterwire.nodes.internal.notation.FlatTokens;
@@ -24,6 +25,8 @@ final class ListingSplitter {
     private static final Pattern KEY_OF_INFO = Pattern.compile("[a-z][a-z0-9_()]{2,60}:.*");
     private static final Pattern SLOTS_OF_TOOL = Pattern.compile("[0-9\\[\\],-]*+ ?(?:\\(.*)?|[0-9a-z ]{0,12}\\).*");
     private static final Pattern POD = Pattern.compile("pod/([\\w.-]+)");
+
+    private static final int NEARBY = 4;
 
     private final String name;
     private final List<Line> section;
@@ -93,6 +96,9 @@ final class ListingSplitter {
             open.add(line.with(line.text, LineKind.NODE_REST));
             return index + 1;
         }
+        if (Omissions.isMark(line)) {
+            noteOmission(index);
+        }
         NodeReply reply = NodeReply.at(section, index);
         if (reply != null) {
             start(Form.NODE_REPLY);
@@ -117,6 +123,38 @@ final class ListingSplitter {
             default -> other(line, kind);
         }
         return index + 1;
+    }
+
+    /** A mark concerns the listings before and after it, unless other text is between them. */
+    private void noteOmission(int index) {
+        Line line = section.get(index);
+        Problem mark = Omissions.problem(line.number, line.text);
+        if (open != null
+                && line.kind != LineKind.COMMAND
+                && !commanded
+                && !isText(index, -1)
+                && !line.text.strip().endsWith(":")) {
+            open.notes.ignore(mark);
+        }
+        if (!isText(index, 1)) {
+            pending.ignore(mark);
+        }
+    }
+
+    /** Whether the next line in a direction is other text, or there is none nearby. Empty lines, fences and a command after a line do not count. */
+    private boolean isText(int index, int direction) {
+        for (int i = index + direction; i >= 0 && i < section.size() && Math.abs(i - index) <= NEARBY; i += direction) {
+            Line line = section.get(i);
+            if (line.kind == LineKind.COMMAND && direction > 0) {
+                if (!section.get(index).text.strip().endsWith(":")) {
+                    return true;
+                }
+            } else if (line.kind != LineKind.BLANK && line.kind != LineKind.FENCE) {
+                return line.kind == LineKind.NOISE
+                        || (line.kind == LineKind.TEXT && line.text.strip().contains(" "));
+            }
+        }
+        return true;
     }
 
     private void node(Line line, LineKind kind) {
@@ -260,6 +298,9 @@ final class ListingSplitter {
         } else if (kind == LineKind.NOISE) {
             Matcher pod = POD.matcher(text);
             pending.name = pod.find() ? pod.group(1) : pending.name;
+            if (open != null && open.form == Form.TOOL && !commanded) {
+                ToolListing.noteResult(text, open);
+            }
         }
         broken = true;
     }

@@ -249,7 +249,7 @@ final class NodesListing {
         Problem problem = new Problem(Problem.BAD_SLOT, line.number, "slots", found, "slot or first-last, 0..16383");
         if (start != remark.start() || NodeLine.mayBePart(words.substring(start))) {
             problems.add(problem);
-        } else if (remark.marked()) {
+        } else if (remark.marked() && !Omissions.isInRemark(words.substring(start))) {
             problems.add(asRemark(problem));
         } else {
             doubtful.add(problem);

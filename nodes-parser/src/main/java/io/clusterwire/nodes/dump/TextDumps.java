@@ -40,6 +40,7 @@ final class TextDumps {
         while (!listings.isEmpty()) {
             read(listings.remove());
         }
+        left.ignored().removeIf(Omissions::isOmission);
         boolean noted = observations.addToLast(left);
         List<Observation> all = new ArrayList<>(observations.join());
         all.removeIf(each -> !replies && !each.isListing());
@@ -87,11 +88,13 @@ final class TextDumps {
         Map<NodeId, Dump.Counts> counts = new HashMap<>();
         try {
             Dump dump = content(listing, counts, Problems.collected());
+            left.ignored().removeIf(Omissions::isOmission);
             notes.addAll(left);
             left = new Listing.Notes();
+            Omissions.settle(listing, dump, counts);
             Problems all = Problems.collected();
             dump.problems().forEach(all::add);
-            notes.ignored().forEach(all::add);
+            notes.ignored().stream().distinct().forEach(all::add);
             Dump.Context context = new Dump.Context(name, notes.queried, null, counts, notes.troubles());
             observations.add(new Dump(dump.content(), dump.form(), context, all.toList()), listing);
         } catch (TopologyException e) {

@@ -35,9 +35,10 @@ final class ToolListing {
     private static final Pattern SUMMARY = Pattern.compile(
             "(?<!\\S)(\\S*):([0-9]{1,5}) \\(([0-9a-zA-Z]{1,40})(?:\\.\\.\\.)?\\) -> ([0-9]{1,18}) keys \\| ([0-9]{1,5}) slots \\| ([0-9]{1,5}) .*");
     private static final Pattern MEMBER = Pattern.compile("([MS]): (\\S{1,64}) (\\S*):([0-9]{1,5})\\b");
-    private static final Pattern SLOTS = Pattern.compile("slots: ?+([^\\s(]*+)( ?\\()?");
+    private static final Pattern SLOTS = Pattern.compile("slots: ?+([^\\s(]*+)( ?\\((?:([0-9]{1,5}) slots)?)?");
     private static final Pattern REPLICATES = Pattern.compile("replicates (\\S{1,64})");
     private static final Pattern REPLICAS = Pattern.compile("([0-9]{1,5}) additional replica");
+    private static final Pattern PRIMARIES = Pattern.compile("keys in ([0-9]{1,5}) (?:masters|primaries)");
     private static final int MAX_PORT = 65535;
     private static final int SHORT_ID = 8;
 
@@ -52,6 +53,7 @@ final class ToolListing {
 
     private int currentNumber;
     private int currentReplicas = -1;
+    private boolean hasSlotsLine;
 
     private ToolListing(Problems problems) {
         this.problems = problems;
@@ -71,6 +73,18 @@ final class ToolListing {
         }
         tool.endEntry();
         return tool.view(listing.plan, counts);
+    }
+
+    /** Notes the totals that the tool prints after its entries. */
+    static void noteResult(String line, Listing listing) {
+        // After its check, "fix" can cover the slots that the entries lack.
+        listing.allCovered |= line.contains("All 16384 slots covered")
+                && listing.notes.troubles().stream()
+                        .noneMatch(trouble -> trouble.kind() == Trouble.Kind.UNCOVERED_SLOTS);
+        Matcher primaries = PRIMARIES.matcher(line);
+        if (primaries.find()) {
+            listing.primaries = Integer.parseInt(primaries.group(1));
+        }
     }
 
     private void line(LineKind kind, String text, int number) {
@@ -95,6 +109,10 @@ final class ToolListing {
             if (currentReplicas >= 0) {
                 replicas.put(node.id(), currentReplicas);
             }
+            if (!hasSlotsLine && node.hasFlag(ClusterNode.MASTER) && currentReplicas >= 0) {
+                problems.add(Problem.SHORTENED, currentNumber, "", "", "a line with the slots of this primary");
+            }
+            hasSlotsLine = false;
             currentReplicas = -1;
             current = null;
         }
@@ -131,7 +149,12 @@ final class ToolListing {
         Matcher primary = REPLICATES.matcher(text);
         Matcher count = REPLICAS.matcher(text);
         if (slots.find()) {
-            node.slots(slots(slots.group(1), number));
+            SlotSet listed = slots(slots.group(1), number);
+            node.slots(listed);
+            hasSlotsLine = true;
+            if (slots.group(3) != null && Integer.parseInt(slots.group(3)) > listed.size()) {
+                problems.add(Problem.SHORTENED, number, "slots", Escaped.of(slots.group(1)), slots.group(3) + " slots");
+            }
             if (slots.group(2) == null) {
                 problems.add(Problem.BAD_SLOT, number, "slots", Escaped.of(slots.group(1)), "slots, then their number");
             }

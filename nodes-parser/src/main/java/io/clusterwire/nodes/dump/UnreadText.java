@@ -47,7 +47,9 @@ final class UnreadText {
     private static boolean isUnread(Problem problem, Dump.Content content) {
         return switch (problem.code()) {
             case Problem.UNKNOWN_LINE ->
-                content instanceof Dump.Shards && !problem.expected().equals(Headings.LINE_OF_LISTING);
+                (content instanceof Dump.Shards && !problem.expected().equals(Headings.LINE_OF_LISTING))
+                        || (content instanceof Dump.Slots
+                                && problem.expected().startsWith("element ")); // An index is missing.
             case Problem.UNKNOWN_FLAG -> !FLAG.matcher(problem.detail()).matches();
             default -> isLosing(problem) && !problem.place().equals(NodeTable.HEADING);
         };

@@ -133,8 +133,6 @@ class ClusterCheckTest {
                         "duplicate-address",
                         "epoch-ahead",
                         "link-down",
-                        "no-replica",
-                        "no-replica",
                         "open-slot",
                         "replica-of-replica",
                         "shard-id-mismatch",
@@ -330,7 +328,7 @@ class ClusterCheckTest {
                 node(2, "slave", 3, "").primaryId(id(1)),
                 node(3, "master", 4, ""));
 
-        assertThat(check(slots)).isEmpty();
+        assertThat(codes(check(slots))).containsExactly(Finding.QUORUM_AT_RISK);
         assertThat(compare(views(slots, nodes))).isEmpty();
         assertThat(codes(compare(views(ClusterView.of(TopologyFormat.SHARDS, List.of(one, two)), nodes))))
                 .containsExactly(Finding.MEMBER_MISSING);

@@ -139,7 +139,8 @@ class PastedCheckTest {
     void shouldReadAReplyAsJavaPrintsIt() {
         CheckReport report = check("[[0, 16383, [192.0.2.1, 7000, " + "1".repeat(40) + "]]]\n");
 
-        assertThat(report.checks()).isEmpty();
+        assertThat(codes(report)).containsExactly(Finding.NO_REPLICA);
+        assertThat(report.state()).isEqualTo(State.UNKNOWN);
         assertThat(report.slotsNotServed()).hasValue(0);
     }
 
