@@ -123,6 +123,15 @@ final class CheckText {
                 : "all slots are served, but there are problems";
     }
 
+    /** Whether an excerpt lacks the owners of some slots. */
+    static boolean lacksSlots(CheckReport report) {
+        return report.findings()
+                        .filter(finding -> finding.code().equals(Finding.EXTRACT)
+                                && !finding.slots().isEmpty())
+                        .count()
+                >= Math.max(1, report.views());
+    }
+
     /** The first line. */
     private String state() {
         int lost = report.slotsNotServed().orElse(0);
@@ -130,7 +139,8 @@ final class CheckText {
             case DOWN ->
                 lost == 0
                         ? "the cluster does not accept commands with keys"
-                        : lost + " of " + SlotHash.SLOT_COUNT + " slots are not served";
+                        : (lacksSlots(report) ? "at least " : "") + lost + " of " + SlotHash.SLOT_COUNT
+                                + " slots are not served";
             case DEGRADED -> degraded(report);
             case OK -> "all slots are served";
             case UNKNOWN -> "the input does not show whether all slots are served";

@@ -6,12 +6,16 @@ import io.clusterwire.cli.console.ExitStatus;
 import io.clusterwire.cli.console.Format;
 import io.clusterwire.cli.console.Terminal;
 import io.clusterwire.cli.console.Version;
+import io.clusterwire.cli.nodes.AgreeingViews.Part;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.dump.Dump;
 import io.clusterwire.nodes.dump.Observation;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,11 +23,16 @@ import picocli.CommandLine.Option;
 /** {@code clusterwire nodes show}: prints the nodes of a dump as a table or as JSON. */
 @Command(
         name = "show",
-        description = "Shows a cluster: each primary with its replicas, or everything as JSON.",
+        description = {
+            "Shows a cluster: each primary with its replicas, or everything as JSON.",
+            "Views that agree share one table."
+        },
         footer = {"", "Example: clusterwire nodes show --sample"},
         mixinStandardHelpOptions = true,
         versionProvider = Version.class)
 final class NodesShowCommand implements Callable<Integer> {
+    private static final int SHOWN_NAMES = 6;
+
     private final Terminal terminal;
 
     @Mixin
@@ -35,6 +44,8 @@ final class NodesShowCommand implements Callable<Integer> {
             description = "One of: ${COMPLETION-CANDIDATES} (default: text).")
     private Format format = Format.text;
 
+    private final List<Part> parts = new ArrayList<>();
+    private @Nullable ClusterView first;
     private int status = ExitStatus.OK;
 
     NodesShowCommand(Terminal terminal) {
@@ -45,11 +56,16 @@ final class NodesShowCommand implements Callable<Integer> {
     public Integer call() {
         List<String> names = inputs.names(terminal);
         for (String name : names) {
-            reporting(() -> {
-                List<String> files = inputs.files(name);
-                files.forEach(file -> reporting(() -> show(file, names.size() > 1 || files.size() > 1)));
-            });
+            reporting(() -> inputs.files(name).forEach(file -> reporting(() -> read(file))));
         }
+        List<List<Part>> groups = AgreeingViews.of(parts);
+        for (int i = 0; i < groups.size(); i++) {
+            if (parts.size() > 1 || names.size() > 1) {
+                terminal.out().line((i == 0 ? "" : "\n") + heading(groups.get(i)));
+            }
+            print(groups.get(i));
+        }
+        parts.forEach(this::complain);
         return status;
     }
 
@@ -64,37 +80,59 @@ final class NodesShowCommand implements Callable<Integer> {
         }
     }
 
-    private void show(String name, boolean severalFiles) {
-        List<Observation> parts = inputs.read(name, null, terminal);
-        for (int i = 0; i < parts.size(); i++) {
-            Observation part = parts.get(i);
-            Dump dump = part.dump();
+    /** JSON is printed at once; tables wait for the other views. */
+    private void read(String file) {
+        List<Observation> listings = inputs.read(file, first, terminal);
+        for (int i = 0; i < listings.size(); i++) {
+            Dump dump = listings.get(i).dump();
             String heading = dump.context().name();
-            String view = parts.size() == 1 ? "" : heading.isEmpty() ? "#" + (i + 1) : heading;
+            Part part = new Part(
+                    file, listings.size() == 1 ? "" : heading.isEmpty() ? "#" + (i + 1) : heading, listings.get(i));
+            first = first == null && dump.content() instanceof Dump.Nodes nodes ? nodes.view() : first;
             if (format == Format.json) {
-                terminal.out().json(json -> DumpJson.write(name, view, part, json));
+                terminal.out().json(json -> DumpJson.write(file, part.name(), part.observation(), json));
+                complain(part);
             } else {
-                if (severalFiles || parts.size() > 1) {
-                    String where = (EscapedText.show(name) + " " + EscapedText.show(view)).strip();
-                    terminal.out().line((i == 0 ? "" : "\n") + where + " (" + dump.format() + ")");
-                }
-                print(part);
+                parts.add(part);
             }
-            terminal.out().flush();
-            for (Problem problem : dump.problems()) {
-                terminal.complain(EscapedText.show(name) + ": " + problem.message());
-            }
-            status = ExitStatus.gravest(status, DumpViews.isFlawed(dump) ? ExitStatus.FINDINGS : ExitStatus.OK);
         }
     }
 
-    private void print(Observation part) {
-        Dump dump = part.dump();
-        ClusterView view = dump.view().orElse(null);
-        if (view == null || view.nodes().isEmpty()) {
-            DumpTable.print(part, terminal.out());
+    private void complain(Part part) {
+        terminal.out().flush();
+        for (Problem problem : part.dump().problems()) {
+            terminal.complain(EscapedText.show(part.file()) + ": " + problem.message());
+        }
+        status = ExitStatus.gravest(status, DumpViews.isFlawed(part.dump()) ? ExitStatus.FINDINGS : ExitStatus.OK);
+    }
+
+    private static String heading(List<Part> group) {
+        Part one = group.get(0);
+        String form = " (" + one.dump().format() + ")";
+        if (group.size() == 1) {
+            return name(one, true) + form;
+        }
+        boolean severalFiles = group.stream().anyMatch(part -> !part.file().equals(one.file()));
+        return group.size() + " views agree: "
+                + group.stream()
+                        .limit(SHOWN_NAMES)
+                        .map(part -> name(part, severalFiles))
+                        .collect(Collectors.joining(", "))
+                + (group.size() > SHOWN_NAMES ? " and " + (group.size() - SHOWN_NAMES) + " more" : "") + form;
+    }
+
+    private static String name(Part part, boolean withFile) {
+        return ((withFile || part.name().isEmpty() ? EscapedText.show(part.file()) : "") + " "
+                        + EscapedText.show(part.name()))
+                .strip();
+    }
+
+    private void print(List<Part> group) {
+        Observation one = group.get(0).observation();
+        if (one.dump().view().map(ClusterView::nodes).orElse(List.of()).isEmpty()) {
+            DumpTable.print(one, terminal.out());
         } else {
-            ShardTable.print(part, view, terminal);
+            ShardTable.print(group.stream().map(Part::observation).toList(), terminal);
         }
     }
 }

@@ -21,9 +21,11 @@ import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prints the nodes of a cluster as a table: each primary with its replicas below it.
@@ -32,7 +34,7 @@ import java.util.Map;
  * down: 3 shards, 6 nodes, 5461 of 16384 slots served
  *
  * NODE                ID        STATE      PONG      SLOTS  SHARE
- * 192.0.2.11:6379     07c37dfe  up, asked            5461   33.3%  0-5460
+ * 192.0.2.11:6379     07c37dfe  up, queried            5461   33.3%  0-5460
  *   192.0.2.16:6379   e7d1eecc  up         1 s ago
  * </pre>
  */
@@ -40,46 +42,86 @@ final class ShardTable {
     private static final List<String> HEAD =
             List.of("NODE", "ID", "STATE", "PONG", "OFFSET", "KEYS", "SLOTS", "SHARE", "RANGES");
 
-    private final Observation observation;
+    private final List<Observation> observations;
     private final ClusterView view;
     private final TextTable table;
     private final Map<NodeId, List<ClusterNode>> replicas = new HashMap<>();
-    private final long newestPong;
+    /** The line of each node in its own view, which alone has its open slots. */
+    private final Map<NodeId, ClusterNode> ownLines = new HashMap<>();
 
-    private ShardTable(Observation observation, ClusterView view, Terminal terminal) {
-        this.observation = observation;
-        this.view = view;
+    private final Map<NodeId, Long> keys = new HashMap<>();
+    /** The longest time since a pong that a view shows, in milliseconds, counted from the newest pong in that view. */
+    private final Map<NodeId, Long> silences = new HashMap<>();
+
+    private final Map<NodeId, String> addresses = new HashMap<>();
+    private final Map<String, String> vars;
+
+    private ShardTable(List<Observation> observations, Terminal terminal) {
+        this.observations = observations;
+        this.view = observations.get(0).dump().view().orElseThrow();
         this.table = TextTable.sparse(new Style(terminal.colour())).row(Tone.QUIET, HEAD);
-        long newest = 0;
+        this.vars = new LinkedHashMap<>(view.vars());
         for (ClusterNode node : view.nodes()) {
-            newest = Math.max(newest, node.pongReceived());
             if (node.primaryId() != null) {
                 replicas.computeIfAbsent(node.primaryId(), id -> new ArrayList<>())
                         .add(node);
             }
         }
-        newestPong = newest;
+        observations.forEach(this::add);
     }
 
-    static void print(Observation observation, ClusterView view, Terminal terminal) {
-        ShardTable shards = new ShardTable(observation, view, terminal);
+    private void add(Observation observation) {
+        ClusterView one = observation.dump().view().orElseThrow();
+        vars.entrySet().retainAll(one.vars().entrySet());
+        long newest =
+                one.nodes().stream().mapToLong(ClusterNode::pongReceived).max().orElse(0);
+        for (ClusterNode node : one.nodes()) {
+            if (node.host() != null) {
+                addresses.computeIfAbsent(node.id(), id -> NodeNames.address(node));
+            }
+            if (node.isMyself()) {
+                ownLines.put(node.id(), node);
+                observation.keys().ifPresent(count -> keys.put(node.id(), count));
+            } else if (node.pongReceived() > 0) {
+                silences.merge(node.id(), newest - node.pongReceived(), Math::max);
+            }
+        }
+    }
+
+    /** Prints one table for listings with nodes that {@link AgreeingViews} has grouped. */
+    static void print(List<Observation> agreeing, Terminal terminal) {
+        ShardTable shards = new ShardTable(agreeing, terminal);
         terminal.out().line(shards.summary()).line("");
         shards.addRows();
         shards.table.print(terminal.out());
-        view.vars().forEach((name, value) -> terminal.out().line(EscapedText.harmless(name + " " + value)));
+        shards.vars.forEach((name, value) -> terminal.out().line(EscapedText.harmless(name + " " + value)));
     }
 
     private String summary() {
-        CheckReport report =
-                ClusterCheck.standard().diagnose(Map.of("", observation)).report();
-        long shards =
-                view.nodes().stream().filter(node -> node.slotRangeCount() > 0).count();
-        String served = report.slotsNotServed().isPresent()
-                ? ", " + (SlotHash.SLOT_COUNT - report.slotsNotServed().getAsInt()) + " of " + SlotHash.SLOT_COUNT
-                        + " slots served"
-                : "";
+        Map<String, Observation> named = new LinkedHashMap<>();
+        observations.stream().filter(each -> !each.isOutdated()).forEach(each -> named.put("#" + named.size(), each));
+        CheckReport report = ClusterCheck.standard()
+                .diagnose(named.isEmpty() ? Map.of("", observations.get(0)) : named)
+                .report();
+        long shards = view.nodes().stream().filter(node -> slotCount(node) > 0).count();
+        String served = "";
+        if (CheckText.lacksSlots(report)) {
+            served = ", " + view.covered().size() + " of " + SlotHash.SLOT_COUNT + " slots in this excerpt";
+        } else if (report.slotsNotServed().isPresent()) {
+            served = ", " + (SlotHash.SLOT_COUNT - report.slotsNotServed().getAsInt()) + " of " + SlotHash.SLOT_COUNT
+                    + " slots served";
+        }
         return report.state().name().toLowerCase(Locale.ROOT) + ": " + Counted.of(shards, "shard") + ", "
                 + Counted.of(view.nodes().size(), "node") + served;
+    }
+
+    private Dump.@Nullable Counts counts(ClusterNode node) {
+        return observations.get(0).dump().context().counts().get(node.id());
+    }
+
+    private int slotCount(ClusterNode node) {
+        Dump.Counts counts = counts(node);
+        return node.slotRangeCount() == 0 && counts != null ? Math.max(0, counts.slots()) : node.slotCount();
     }
 
     /** Primaries by their lowest slot, then nodes whose primary is not listed. */
@@ -104,11 +146,9 @@ final class ShardTable {
     }
 
     private void addRow(ClusterNode node, int depth) {
-        Dump.Counts counts = observation.dump().context().counts().get(node.id());
-        long keys = counts != null
-                ? counts.keys()
-                : node.isMyself() ? observation.keys().orElse(-1) : -1;
-        int slots = node.slotRangeCount() == 0 && counts != null ? Math.max(0, counts.slots()) : node.slotCount();
+        Dump.Counts counts = counts(node);
+        long keyCount = counts != null ? counts.keys() : keys.getOrDefault(node.id(), -1L);
+        int slots = slotCount(node);
         boolean failed = node.hasFlag(ClusterNode.FAIL)
                 || node.hasFlag(ClusterNode.SUSPECTED)
                 || node.hasFlag(ClusterNode.NOADDR);
@@ -116,15 +156,19 @@ final class ShardTable {
         table.row(
                 failed ? Tone.ERROR : null,
                 List.of(
-                        "  ".repeat(depth) + NodeNames.address(node) + name,
+                        "  ".repeat(depth)
+                                + (node.host() == null
+                                        ? addresses.getOrDefault(node.id(), NodeNames.address(node))
+                                        : NodeNames.address(node))
+                                + name,
                         NodeNames.shortened(node.id()),
                         state(node),
                         pong(node),
                         view.format() == TopologyFormat.SHARDS ? String.valueOf(node.replicationOffset()) : "",
-                        keys < 0 ? "" : String.valueOf(keys),
+                        keyCount < 0 ? "" : String.valueOf(keyCount),
                         slots == 0 ? "" : String.valueOf(slots),
                         slots == 0 ? "" : String.format(Locale.ROOT, "%.1f%%", 100.0 * slots / SlotHash.SLOT_COUNT),
-                        ranges(node)));
+                        ranges(node.isMyself() ? node : ownLines.getOrDefault(node.id(), node))));
     }
 
     private String state(ClusterNode node) {
@@ -146,16 +190,15 @@ final class ShardTable {
         if (node.hasFlag(ClusterNode.NOFAILOVER)) {
             words.add("no failover");
         }
-        if (node.isMyself()) {
+        if (node.isMyself() && ownLines.size() == 1) {
             words.add("queried");
         }
         return String.join(", ", words);
     }
 
-    /** The time since the last pong, counted from the newest one in the text. */
     private String pong(ClusterNode node) {
-        boolean known = !node.isMyself() && node.pongReceived() > 0 && newestPong > 0;
-        return known ? (newestPong - node.pongReceived()) / 1000 + " s ago" : "";
+        Long millis = silences.get(node.id());
+        return millis == null ? "" : millis / 1000 + " s ago";
     }
 
     private static String ranges(ClusterNode node) {

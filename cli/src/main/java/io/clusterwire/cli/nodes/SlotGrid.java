@@ -49,7 +49,7 @@ final class SlotGrid {
     /** The fill of an owner's slots: red and hatched if they are not served. */
     String fill(int owner) {
         if (owner == SlotMap.NOBODY) {
-            return "url(#nobody)";
+            return map.isExcerpt() ? "#fff" : "url(#nobody)";
         }
         return map.owners().get(owner).isDown() ? "url(#down)" : COLOURS[owner % COLOURS.length];
     }
@@ -73,13 +73,14 @@ final class SlotGrid {
         }
         StringBuilder bare = paths.get(map.owners().size());
         if (!bare.isEmpty()) {
-            String description = "No owner: " + NodeNames.slots(map.uncovered());
+            String description =
+                    (map.isExcerpt() ? "Not in the input: " : "No owner: ") + NodeNames.slots(map.uncovered());
             group(
                     "uncovered",
                     description,
                     fill(SlotMap.NOBODY),
                     bare,
-                    map.uncovered().size() < SMALL);
+                    !map.isExcerpt() && map.uncovered().size() < SMALL);
         }
         out.empty("path", "d", borders(), "stroke", "#445", "stroke-width", 0.8, "fill", "none");
         numbers();

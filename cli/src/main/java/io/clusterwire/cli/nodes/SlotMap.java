@@ -5,25 +5,32 @@ import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterNode.OpenSlot;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.NodeRole;
+import io.clusterwire.nodes.TopologyFormat;
 import io.clusterwire.nodes.check.CheckReport;
 import io.clusterwire.nodes.check.CheckReport.State;
 import io.clusterwire.nodes.check.Finding;
+import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The content of a slot map: the owners, numbered by their lowest slots, the owner of each slot, and the open slots. */
 final class SlotMap {
     /** No owner. */
     static final int NOBODY = -1;
+
+    private static final int LONGEST_DESCRIPTION = 400;
 
     /**
      * A node that owns slots, or a primary that owns none.
@@ -51,7 +58,7 @@ final class SlotMap {
             text.append(", ").append(String.join(" ", node.flags()));
             text.append(
                     replicas.isEmpty()
-                            ? ", no replica"
+                            ? ", no replica listed"
                             : ", replicas "
                                     + replicas.stream().map(NodeNames::name).collect(Collectors.joining(", ")));
             return text.toString();
@@ -69,8 +76,10 @@ final class SlotMap {
     private final String title;
     private final List<Owner> owners = new ArrayList<>();
     private final int[] ownerOf = new int[SlotHash.SLOT_COUNT];
-    private final List<Open> open = new ArrayList<>();
+    private final Map<Integer, Open> open = new TreeMap<>();
     private final SlotSet uncovered;
+    private final boolean excerpt;
+    private final Set<NodeId> unreplicated = new HashSet<>();
     private final int members;
     private final List<Finding> findings;
     private final boolean isQuorumLost;
@@ -83,6 +92,9 @@ final class SlotMap {
         this.title = title;
         this.members = view.nodes().size();
         this.uncovered = view.covered().complement();
+        this.excerpt = report.findings()
+                .noneMatch(finding -> finding.code().equals(Finding.UNCOVERED_SLOTS)
+                        && finding.slots().intersects(uncovered));
         Set<List<Object>> shown = new HashSet<>();
         this.findings = report.findings()
                 .sorted(Comparator.comparing(Finding::severity))
@@ -90,6 +102,9 @@ final class SlotMap {
                 .filter(finding -> !isExplained(finding, view))
                 .toList();
         this.isQuorumLost = findings.stream().anyMatch(finding -> finding.code().equals(Finding.QUORUM_LOST));
+        findings.stream()
+                .filter(finding -> finding.code().equals(Finding.NO_REPLICA))
+                .forEach(finding -> unreplicated.addAll(finding.nodes()));
         this.state = report.state();
         this.headline = headline(report);
         this.origin = origin(title, view);
@@ -101,10 +116,19 @@ final class SlotMap {
                 .forEach(node -> addOwner(view, node));
         for (ClusterNode node : view.nodes()) {
             for (OpenSlot each : node.migrating()) {
-                addOpen(each, NodeNames.name(node) + " sends it to " + NodeNames.name(view, each.node()));
+                addOpen(each, "migrating from " + NodeNames.name(node) + " to " + NodeNames.name(view, each.node()));
             }
             for (OpenSlot each : node.importing()) {
-                addOpen(each, NodeNames.name(node) + " takes it from " + NodeNames.name(view, each.node()));
+                addOpen(each, "importing at " + NodeNames.name(node) + " from " + NodeNames.name(view, each.node()));
+            }
+        }
+        // A listing of --cluster check has its open slots only in warnings.
+        for (Finding finding : findings) {
+            SlotSet slots = finding.code().equals(Finding.OPEN_SLOT) && view.format() == TopologyFormat.CLUSTER_CHECK
+                    ? finding.slots()
+                    : SlotSet.EMPTY;
+            for (int slot = slots.nextSet(0); slot < SlotHash.SLOT_COUNT; slot = slots.nextSet(slot + 1)) {
+                open.putIfAbsent(slot, new Open(slot, finding.message()));
             }
         }
     }
@@ -124,7 +148,15 @@ final class SlotMap {
 
     private void addOpen(OpenSlot slots, String what) {
         for (int slot = slots.slots().first(); slot <= slots.slots().last(); slot++) {
-            open.add(new Open(slot, "slot " + slot + " is open: " + what));
+            Open known = open.get(slot);
+            String before = known == null ? "slot " + slot + " is open: " : known.description + "; ";
+            open.put(
+                    slot,
+                    new Open(
+                            slot,
+                            before.length() > LONGEST_DESCRIPTION && known != null
+                                    ? known.description
+                                    : before + what));
         }
     }
 
@@ -142,7 +174,8 @@ final class SlotMap {
             case DOWN ->
                 down == 0
                         ? "down: commands with keys are rejected"
-                        : "down: " + down + " of " + SlotHash.SLOT_COUNT + " slots are not served";
+                        : "down: " + (CheckText.lacksSlots(report) ? "at least " : "") + down + " of "
+                                + SlotHash.SLOT_COUNT + " slots are not served";
             case DEGRADED -> "degraded: " + CheckText.degraded(report);
             case OK -> "ok: all slots are served";
             case UNKNOWN -> "unknown: the input does not show whether all slots are served";
@@ -186,8 +219,14 @@ final class SlotMap {
         return ownerOf[slot];
     }
 
-    List<Open> open() {
-        return open;
+    /** Each open slot once, ascending. */
+    Collection<Open> open() {
+        return open.values();
+    }
+
+    /** Whether the {@link #uncovered} slots are only missing from the input, so that they may be served. */
+    boolean isExcerpt() {
+        return excerpt;
     }
 
     SlotSet uncovered() {
@@ -196,6 +235,11 @@ final class SlotMap {
 
     List<Finding> findings() {
         return findings;
+    }
+
+    /** Whether an owner has slots and no healthy replica; an excerpt does not show that. */
+    boolean lacksReplica(Owner owner) {
+        return unreplicated.contains(owner.node().id());
     }
 
     /** The size of the cluster. */

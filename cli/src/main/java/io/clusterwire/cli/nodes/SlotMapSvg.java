@@ -109,10 +109,15 @@ final class SlotMapSvg {
         List<Line> lines = new ArrayList<>();
         List<SlotMap.Owner> down =
                 map.owners().stream().filter(SlotMapSvg::isDown).toList();
-        if (!down.isEmpty() || !map.uncovered().isEmpty()) {
+        boolean unowned = !map.uncovered().isEmpty() && !map.isExcerpt();
+        if (!map.uncovered().isEmpty() && map.isExcerpt()) {
+            lines.add(new Line(
+                    grid.fill(SlotMap.NOBODY), "not in the input: " + NodeNames.slots(map.uncovered()), false));
+        }
+        if (!down.isEmpty() || unowned) {
             lines.add(new Line("", "Not served", true));
         }
-        if (!map.uncovered().isEmpty()) {
+        if (unowned) {
             lines.add(new Line(grid.fill(SlotMap.NOBODY), "no owner: " + NodeNames.slots(map.uncovered()), false));
         }
         for (SlotMap.Owner owner : down.subList(0, Math.min(8, down.size()))) {
@@ -159,7 +164,7 @@ final class SlotMapSvg {
             lines.add(new Line(
                     "", "\u2003\u2003\u2003replica " + NodeNames.address(replica) + " " + health(replica), false));
         }
-        if (owner.replicas().isEmpty() && owner.node().slotCount() > 0) {
+        if (owner.replicas().isEmpty() && map.lacksReplica(owner)) {
             lines.add(new Line("", "\u2003\u2003\u2003no replica", false));
         }
     }
@@ -172,11 +177,11 @@ final class SlotMapSvg {
         return reachable ? "up" : "UNREACHABLE";
     }
 
-    private static String failedReplicas(SlotMap.Owner owner) {
+    private String failedReplicas(SlotMap.Owner owner) {
         long healthy = owner.replicas().stream()
                 .filter(node -> health(node).equals("up"))
                 .count();
-        return healthy == 0 && owner.node().slotCount() > 0 ? ", no replica" : "";
+        return healthy == 0 && map.lacksReplica(owner) ? ", no replica" : "";
     }
 
     private static String shortText(SlotMap.Owner owner) {

@@ -100,7 +100,7 @@ class NodesMapTest {
 
             assertThat(map)
                     .contains("class=\"open\"")
-                    .contains("slot 0 is open: 10.0.0.0:7000 (00000000) sends it to 10.0.0.1:7000 (00000000)")
+                    .contains("slot 0 is open: migrating from 10.0.0.0:7000 (00000000) to 10.0.0.1:7000 (00000000)")
                     .contains("id=\"uncovered\"")
                     .contains("No owner: 5458-5460")
                     .contains("down: 3 of 16384 slots are not served")
@@ -188,5 +188,26 @@ class NodesMapTest {
 
         assertThat(run.status()).isEqualTo(ExitStatus.UNREADABLE);
         assertThat(run.err()).contains(nowhere + ": cannot be written: no such folder");
+    }
+
+    @Test
+    void shouldCountASlotThatIsOpenAtBothNodesOnce() throws IOException {
+        String[] lines = dump(2, false).split("\n", -1);
+        String source = lines[0] + String.format(" [7->-%040x]\n", 2) + lines[1] + "\n";
+        String target = lines[0].replace("myself,", "") + "\n" + lines[1].replace("master", "myself,master")
+                + String.format(" [7-<-%040x]\n", 1);
+
+        assertThat(map(source + "\n" + target, "map.svg"))
+                .contains("2 nodes, 1 open slot<")
+                .containsOnlyOnce("class=\"open\"");
+    }
+
+    @Test
+    void shouldNotDrawSlotsThatAnExcerptLacksAsNotServed() throws IOException {
+        String map = map(dump(3, false).lines().toList().get(1), "map.svg");
+
+        assertThat(map)
+                .contains("not in the input: 0-5460,10922-16383")
+                .doesNotContain("Not served", "url(#nobody)", ">\u2003\u2003\u2003no replica");
     }
 }

@@ -175,4 +175,61 @@ class NodesShowTest {
         assertThat(run.status()).isEqualTo(ExitStatus.UNREADABLE);
         assertThat(run.err()).contains("the name of a file is missing").hasLineCount(1);
     }
+
+    /** What the collect script prints for one of three nodes; the first moves a slot to the second. */
+    private static String collected(int self, String flagsOfThird) {
+        StringBuilder text = new StringBuilder("192.0.2." + self + ":6379> CLUSTER NODES\n");
+        for (int i = 1; i <= 3; i++) {
+            String open = i != self || i == 3
+                    ? ""
+                    : i == 1 ? " [5->-" + "2".repeat(40) + "]" : " [5-<-" + "1".repeat(40) + "]";
+            text.append(String.valueOf(i).repeat(40) + (i == self && i == 1 ? " " : " 192.0.2." + i) + ":6379@16379 "
+                    + (i == self ? "myself," : "")
+                    + (i == 3 ? flagsOfThird + " " + "1".repeat(40) : "master -") + " 0 " + (1000 * i * self) + " "
+                    + (i % 2 + 1) + " connected"
+                    + List.of(" 0-8191", " 8192-16383", "").get(i - 1) + open + "\n");
+        }
+        return text + "192.0.2." + self + ":6379> CLUSTER INFO\ncluster_state:ok\ncluster_my_epoch:" + self
+                + "\n192.0.2." + self + ":6379> DBSIZE\n" + self * 10 + "\n\n";
+    }
+
+    @Test
+    void shouldPrintOneTableForViewsThatAgree() {
+        String dump = collected(1, "slave") + collected(2, "slave") + collected(3, "slave");
+
+        assertThat(CliRun.with(dump.getBytes(StandardCharsets.UTF_8), "nodes", "show")
+                        .lines())
+                .containsExactly(
+                        "3 views agree: 192.0.2.1:6379, 192.0.2.2:6379, 192.0.2.3:6379 (nodes)",
+                        "degraded: 2 shards, 3 nodes, 16384 of 16384 slots served",
+                        "",
+                        "NODE              ID        STATE  PONG     KEYS  SLOTS  SHARE  RANGES",
+                        "192.0.2.1:6379    11111111  up     6 s ago  10    8192   50.0%  0-8191; moving 5 to 22222222",
+                        "  192.0.2.3:6379  33333333  up     0 s ago  30",
+                        "192.0.2.2:6379    22222222  up     3 s ago  20    8192   50.0%  8192-16383; moving 5 from 11111111");
+        assertThat(CliRun.with(dump.getBytes(StandardCharsets.UTF_8), "nodes", "show", "--format", "json")
+                        .lines())
+                .hasSize(6);
+    }
+
+    @Test
+    void shouldPrintAnotherTableForAViewThatDiffers() throws IOException {
+        Files.writeString(folder.resolve("a"), collected(1, "slave"));
+        Files.writeString(folder.resolve("b"), collected(2, "slave,fail?"));
+        Files.writeString(folder.resolve("c"), collected(3, "slave"));
+
+        CliRun run = CliRun.of("nodes", "show", folder.toString());
+
+        assertThat(run.out())
+                .startsWith("2 views agree: ")
+                .contains("b 192.0.2.2:6379 (nodes)")
+                .containsOnlyOnce("suspected");
+    }
+
+    @Test
+    void shouldNotCallTheSlotsThatAnExcerptLacksServed() {
+        CliRun run = CliRun.with((LINE + "...\n").getBytes(StandardCharsets.UTF_8), "nodes", "show");
+
+        assertThat(run.lines()[0]).isEqualTo("unknown: 1 shard, 1 node, 8192 of 16384 slots in this excerpt");
+    }
 }

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Texts as people paste them into public issues, with what {@code nodes check} must and must not report. */
@@ -35,7 +36,7 @@ class ReportsTest {
 
     @Test
     void shouldFindTheReports() throws IOException {
-        assertThat(reports()).hasSize(38);
+        assertThat(reports()).hasSize(46);
     }
 
     @ParameterizedTest
@@ -59,6 +60,39 @@ class ReportsTest {
         checkSummary(actual.get("summary"), expected);
         checkFindings(findings(actual), expected);
         checkRepairs(findings(actual), expected);
+    }
+
+    @ParameterizedTest
+    @MethodSource("reports")
+    void shouldPromiseOnlyStepsThatTheScriptHasAndNameNothingNull(String name) throws IOException {
+        String file = REPORTS.resolve(name + ".txt").toString();
+        CliRun json = CliRun.of("nodes", "check", "--format", "json", file);
+
+        for (JsonNode finding : json.out().isEmpty() ? List.<JsonNode>of() : findings(JSON.readTree(json.out()))) {
+            if (finding.get("message").asText().contains("--repair")) {
+                assertThat(finding.get("repair")).as(finding.toString()).isNotEmpty();
+                assertThat(CliRun.of("nodes", "check", "--repair", file).out()).contains("\nstep ");
+            }
+        }
+        assertThat(CliRun.of("nodes", "check", file).out().replace("/dev/null", "")
+                        + CliRun.of("nodes", "show", file).out())
+                .doesNotContain("null");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            check-names-both-ends-of-a-move | from 192.0.2.41:7100 (6545ee6b) to 192.0.2.42:7100 (84d53612)
+            failover-in-a-shard-without-slots | CLUSTER FAILOVER at its replica replies OK and has no effect
+            replica-of-a-lost-id-cannot-forget-it | A replica refuses to forget its own primary
+            reshard-stops-with-busykey | A key exists at both the source and the target
+            some-lines-of-an-overloaded-host | All 5 unreachable nodes are on host 127.0.0.1
+            some-lines-of-an-overloaded-host | at least 82 of 16384 slots
+            warnings-with-the-addresses-removed | at a node that the text does not name
+            """)
+    void shouldSayWhatTheUserNeeded(String name, String words) {
+        CliRun run = CliRun.of("nodes", "check", REPORTS.resolve(name + ".txt").toString());
+
+        assertThat(run.out().replaceAll("\\s+", " ")).contains(words);
     }
 
     private static void checkSummary(JsonNode summary, JsonNode expected) {
@@ -88,7 +122,7 @@ class ReportsTest {
         }
         assertThat(findings)
                 .extracting(finding -> finding.get("code").asText())
-                .doesNotContainAnyElementsOf(texts(expected.get("mustNot")));
+                .noneMatch(texts(expected.get("mustNot"))::contains);
     }
 
     private static void checkRepairs(List<JsonNode> findings, JsonNode expected) {
