@@ -2,6 +2,7 @@ package io.clusterwire.benchmarks;
 
 import io.clusterwire.resp.ReplyDecoder;
 import io.clusterwire.resp.RespReader;
+import io.clusterwire.resp.RespType;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespValueReader;
 import io.lettuce.core.codec.ByteArrayCodec;
@@ -96,6 +97,17 @@ public class ReadValuesBenchmark extends Timing {
             values.add(typed.read(in, decoder));
         }
         return values;
+    }
+
+    /** Less work than the others: finds each string in the buffer and copies none. Returns the sum of their lengths. */
+    @Benchmark
+    public long oursInPlace() {
+        ByteBuf in = input.next();
+        long sum = 0;
+        for (RespType type = typed.next(in); type != RespType.NEED_MORE; type = typed.next(in)) {
+            sum += type == RespType.BULK_STRING ? typed.payloadLength() : 0;
+        }
+        return sum;
     }
 
     @Benchmark

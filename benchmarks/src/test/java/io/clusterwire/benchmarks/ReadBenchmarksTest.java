@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -72,6 +73,15 @@ class ReadBenchmarksTest {
         List<Object> netty = benchmark.nettyValues();
         assertThat(plain(netty)).isEqualTo(ours);
         netty.forEach(ReferenceCountUtil::release);
+    }
+
+    @Test
+    void shouldFindEveryStringInPlace() {
+        ReadValuesBenchmark benchmark = new ReadValuesBenchmark();
+        benchmark.replies = "bulks100";
+        benchmark.buffer = "heap";
+        benchmark.prepare();
+        assertThat(benchmark.oursInPlace()).isEqualTo(100 * 16);
     }
 
     @ParameterizedTest

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Draws times as horizontal bars, for light and dark pages. Each operation has a scale of its own: its longest bar fills the width. */
+/** Draws times as horizontal bars with their errors, for light and dark pages. Each operation has a scale of its own: its longest bar or error bar fills the width. */
 final class BarChart {
     private static final int WIDTH = 720;
     private static final int LABEL = 130;
@@ -22,7 +22,7 @@ final class BarChart {
             y += 2 * STEP;
             text(bars, "operation", 0, y - 8, operation.getKey());
             double slowest = operation.getValue().stream()
-                    .mapToDouble(Time::nanoseconds)
+                    .mapToDouble(time -> time.nanoseconds() + time.error())
                     .max()
                     .orElseThrow();
             boolean isFirst = true;
@@ -37,7 +37,11 @@ final class BarChart {
                         y,
                         width,
                         BAR));
-                text(bars, "time", (int) (LABEL + width + 6), y + BAR - 3, MainResults.time(time.nanoseconds()));
+                double from = LABEL + Math.max(0, time.nanoseconds() - time.error()) / slowest * LONGEST;
+                double to = LABEL + (time.nanoseconds() + time.error()) / slowest * LONGEST;
+                bars.append(String.format(
+                        Locale.ROOT, "<path d=\"M%.1f %dv8m0 -4H%.1fm0 -4v8\"/>%n", from, y + BAR / 2 - 4, to));
+                text(bars, "time", (int) (to + 6), y + BAR - 3, MainResults.time(time.nanoseconds()));
                 isFirst = false;
                 y += STEP;
             }
@@ -46,12 +50,14 @@ final class BarChart {
             <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %d %d" width="%d" role="img" aria-label="%s: time by library">
             <style>
             text { font: 12px sans-serif; fill: #24292f }
+            path { fill: none; stroke: #24292f }
             .operation { font-weight: bold }
             .library { text-anchor: end }
             .ours { fill: #1a7f5a }
             .other { fill: #a9b4c0 }
             @media (prefers-color-scheme: dark) {
               text { fill: #d0d7de }
+              path { stroke: #d0d7de }
               .ours { fill: #3fb68b }
               .other { fill: #57606a }
             }

@@ -20,14 +20,13 @@ final class MainResults {
         }
     }
 
-    /** The time of a library for an operation, in nanoseconds. */
-    record Time(String library, double nanoseconds) {}
+    /** The time of a library for an operation, and half of its confidence interval, in nanoseconds. */
+    record Time(String library, double nanoseconds, double error) {}
 
     private static final String HASHING = "hashing";
     private static final String WRITING = "writing";
     private static final String READING = "reading";
     private static final String TOPOLOGY = "topology";
-    private static final int MOST_PEERS = 3;
 
     private static final List<Operation> OPERATIONS = List.of(
             new Operation(HASHING, "slot of 7 bytes", "SlotOfBytes", "ours", "length=7 tag=none"),
@@ -41,7 +40,20 @@ final class MainResults {
             new Operation(HASHING, "slot of 64 bytes, direct ByteBuf", "SlotOfByteBuf", "ours", "length=64 tag=none"),
             new Operation(WRITING, "write GET", "WriteCommand", "ours", "buffer=heap command=get"),
             new Operation(WRITING, "write MSET with 100 pairs", "WriteCommand", "ours", "buffer=heap command=mset100"),
-            new Operation(READING, "read 100 bulk strings", "ReadValues", "ours", "buffer=heap replies=bulks100"),
+            new Operation(
+                    READING,
+                    "read 100 bulk strings, each to a byte[]",
+                    "ReadValues",
+                    "oursBytes",
+                    "buffer=heap replies=bulks100"),
+            new Operation(
+                    READING, "the same, each to a RespValue", "ReadValues", "ours", "buffer=heap replies=bulks100"),
+            new Operation(
+                    READING,
+                    "the same in place (less work: peers copy)",
+                    "ReadValues",
+                    "oursInPlace",
+                    "buffer=heap replies=bulks100"),
             new Operation(
                     READING, "read CLUSTER SHARDS, 300 nodes", "ReadValues", "ours", "buffer=heap replies=shards300"),
             new Operation(READING, "read 100 SET requests (server)", "ReadRequests", "ours", "buffer=heap"),
@@ -52,7 +64,7 @@ final class MainResults {
     /** The number of operations. */
     static final int SIZE = OPERATIONS.size();
 
-    /** Our score, then those of the fastest peers. */
+    /** Our score, then those of all peers, fastest first. */
     private final Map<Operation, List<Score>> results = new LinkedHashMap<>();
 
     /** Collects the results of the operations from a report. */
@@ -61,10 +73,7 @@ final class MainResults {
             report.scores().stream()
                     .filter(operation::matches)
                     .map(ours -> Stream.concat(
-                                    Stream.of(ours),
-                                    report.rivals(ours)
-                                            .filter(rival -> !rival.isFloor())
-                                            .limit(MOST_PEERS))
+                                    Stream.of(ours), report.rivals(ours).filter(rival -> !rival.isFloor()))
                             .toList())
                     .filter(scores -> scores.size() > 1)
                     .forEach(scores -> results.put(operation, scores));
@@ -110,7 +119,8 @@ final class MainResults {
                 .put(
                         operation.label,
                         all.stream()
-                                .map(score -> new Time(score.peer().orElse("Clusterwire"), score.nanoseconds()))
+                                .map(score -> new Time(
+                                        score.peer().orElse("Clusterwire"), score.nanoseconds(), score.error()))
                                 .toList()));
         for (Map.Entry<String, Map<String, List<Time>>> topic : topics.entrySet()) {
             Files.writeString(folder.resolve(topic.getKey() + ".svg"), BarChart.svg(topic.getKey(), topic.getValue()));

@@ -38,16 +38,27 @@ class MainResultsTest {
     }
 
     @Test
-    void drawsTheLongestBarForTheSlowestLibrary(@TempDir Path folder) throws IOException {
+    void drawsEveryPeerWithItsError(@TempDir Path folder) throws IOException {
         measured("NodesTextBenchmark.ours", "nodes=1000,runs=8", 250_000);
         measured("NodesTextBenchmark.spring", "nodes=1000,runs=8", 1_000_000);
+        for (String peer : List.of("jedis", "lettuce", "redisson")) {
+            measured("NodesTextBenchmark." + peer, "nodes=1000,runs=8", 500_000);
+        }
 
         new MainResults(report).writeCharts(folder);
 
         assertThat(folder.resolve("topology.svg"))
                 .content()
                 .containsSubsequence(
-                        ">Clusterwire<", "width=\"125.0\"", ">250 µs<", ">Spring Data Redis<", "width=\"500.0\"");
+                        ">Clusterwire<",
+                        "width=\"113.6\"",
+                        "M232.3 ",
+                        "H255.0",
+                        ">250 µs<",
+                        ">Redisson<",
+                        ">Spring Data Redis<",
+                        "width=\"454.5\"",
+                        "H630.0");
     }
 
     @Test

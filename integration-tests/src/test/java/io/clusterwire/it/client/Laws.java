@@ -7,7 +7,9 @@ import io.clusterwire.slot.HashTag;
 import io.clusterwire.testkit.TestCluster;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -122,14 +124,29 @@ public final class Laws {
             Function<InetSocketAddress, Client> connect,
             int seconds)
             throws Exception {
+        return run(cluster, disturbance, Map.of(kind, connect), 0, seconds).get(kind);
+    }
+
+    /** The same with several clients at once. Each starts a key every {@code intervalNanos}, as long as it has fewer than 256 commands in flight. */
+    static Map<String, Result> run(
+            TestCluster cluster,
+            Disturbance disturbance,
+            Map<String, Function<InetSocketAddress, Client>> clients,
+            long intervalNanos,
+            int seconds)
+            throws Exception {
         cluster.primaries().forEach(node -> node.text("FLUSHALL"));
         cluster.await("servers that can do " + disturbance, () -> disturbance.isReady(cluster));
         InetSocketAddress address = cluster.node(1).address();
         AtomicBoolean over = new AtomicBoolean();
-        try (Client client = connect.apply(address)) {
-            Laws laws = new Laws(client, disturbance + "-" + kind);
-            Thread writer = new Thread(() -> laws.write(() -> !over.get()));
-            writer.start();
+        Map<String, Laws> loads = new LinkedHashMap<>();
+        try {
+            clients.forEach(
+                    (kind, connect) -> loads.put(kind, new Laws(connect.apply(address), disturbance + "-" + kind)));
+            List<Thread> writers = loads.values().stream()
+                    .map(laws -> new Thread(() -> laws.write(() -> !over.get(), intervalNanos)))
+                    .toList();
+            writers.forEach(Thread::start);
             long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
             try {
                 do {
@@ -137,18 +154,27 @@ public final class Laws {
                 } while (System.nanoTime() < end && disturbance.isReady(cluster));
             } finally {
                 over.set(true);
-                writer.join();
+                for (Thread writer : writers) {
+                    writer.join();
+                }
             }
             cluster.awaitStable();
-            try (Client reader = connect.apply(address)) {
-                return laws.check(reader);
-            }
+            Map<String, Result> results = new LinkedHashMap<>();
+            clients.forEach((kind, connect) -> {
+                try (Client reader = connect.apply(address)) {
+                    results.put(kind, loads.get(kind).check(reader));
+                }
+            });
+            return results;
+        } finally {
+            loads.values().forEach(laws -> laws.client.close());
         }
     }
 
     /** Writes until it is told to stop, and waits for all replies. */
-    private void write(BooleanSupplier goesOn) {
+    private void write(BooleanSupplier goesOn, long intervalNanos) {
         while (goesOn.getAsBoolean()) {
+            LockSupport.parkNanos(intervalNanos);
             awaitReplies(IN_FLIGHT);
             // Every second key is in a slot that moves.
             int number = rounds.size();
