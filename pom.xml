@@ -634,6 +634,22 @@ Import-Package: ${osgi.optional};resolution:=optional, io.netty.*;resolution:=op
       </properties>
     </profile>
     <profile>
+      <!-- -Dlive.subject=NAME runs only one package of integration-tests, including its long tests. -->
+      <id>subject</id>
+      <activation>
+        <property>
+          <name>live.subject</name>
+        </property>
+      </activation>
+      <properties>
+        <test>io/clusterwire/it/${live.subject}/*Test</test>
+        <it.test>io/clusterwire/it/${live.subject}/*IT</it.test>
+        <live.excluded>none</live.excluded>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
+    <profile>
       <id>jspecify-mode</id>
       <activation>
         <jdk>[22,)</jdk>
