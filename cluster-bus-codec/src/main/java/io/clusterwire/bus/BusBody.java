@@ -12,7 +12,7 @@ import static io.clusterwire.bus.WireField.UPDATE_SLOTS;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a FAIL, UPDATE, PUBLISH, PUBLISHSHARD or MODULE message; messages of other known types have gossip or no
+ * The body of a FAIL, UPDATE, PUBLISH, PUBLISHSHARD, MODULE or FAILOVER_AUTH_NACK message; messages of other known types have gossip or no
  * body. A view of a {@link BusFrame}, valid as long as the frame is. An accessor of another message type than the
  * frame's throws {@link IllegalStateException}. Reading allocates nothing. Not thread-safe.
  */
@@ -23,6 +23,9 @@ public final class BusBody {
     static final int PUBLISH_WIDTH = PUBLISH_MESSAGE_LENGTH.end();
     /** Bytes before the payload of a module message. */
     static final int MODULE_WIDTH = MODULE_TYPE.end();
+
+    /** Bytes of a FAILOVER_AUTH_NACK; the last seven are reserved. */
+    static final int REFUSAL_WIDTH = 16;
 
     /** Characters of a module name that has an id. */
     private static final int MODULE_NAME_LENGTH = 9;
@@ -97,6 +100,26 @@ public final class BusBody {
         return rest(at(MODULE_ID) + MODULE_WIDTH);
     }
 
+    /**
+     * {@return whether the frame is a FAILOVER_AUTH_NACK with a body of 16 bytes} Releases before Valkey 9.2 accept this type with any body, and so do
+     * all receivers. Call this method before {@link #refusedEpoch} and {@link #refusalReason}.
+     */
+    public boolean isRefusedVote() {
+        return frame.messageType() == BusMessageType.FAILOVER_AUTH_NACK
+                && WireField.REFUSAL_EPOCH.isIn(frame.layout())
+                && frame.end() - frame.bodyStart() == REFUSAL_WIDTH;
+    }
+
+    /** {@return the epoch of the election that gets no vote, unsigned; of a FAILOVER_AUTH_NACK} The epoch in the header is the voter's, and can be greater. */
+    public long refusedEpoch() {
+        return Bytes.u64(frame.bytes, at(WireField.REFUSAL_EPOCH));
+    }
+
+    /** {@return why the vote is refused: a number of {@link RefusalReason} or an unknown one, 0..255; of a FAILOVER_AUTH_NACK} */
+    public int refusalReason() {
+        return frame.bytes[at(WireField.REFUSAL_REASON)] & 0xff;
+    }
+
     /** {@return all bytes after the header, of any message type} */
     public BusBytes bytes() {
         return rest(frame.bodyStart());
@@ -108,17 +131,18 @@ public final class BusBody {
 
     private int at(WireField field) {
         int type = frame.messageType();
-        if (!field.part.equals(partOf(type, frame.layout()))) {
+        if (!field.part.equals(part())) {
             throw new IllegalStateException(field.part + " " + field.wireName + ": no such field in message type "
                     + type + " of layout " + frame.layout().label());
         }
         return frame.bodyStart() + field.offset(frame.layout());
     }
 
-    /** The part of {@link WireField} that describes the body of a message type, or an empty text if none does. */
-    static String partOf(int messageType, BusLayout layout) {
-        if (!layout.knows(messageType)) {
-            return "";
+    /** The part of {@link WireField} that describes this body, or an empty text if none does. */
+    String part() {
+        int messageType = frame.messageType();
+        if (!frame.layout().knows(messageType)) {
+            return isRefusedVote() ? WireField.REFUSAL_EPOCH.part : "";
         }
         return switch (messageType) {
             case BusMessageType.FAIL -> FAIL_NODE.part;

@@ -1,6 +1,7 @@
 package io.clusterwire.bus;
 
 import io.clusterwire.slot.NodeId;
+import io.clusterwire.slot.internal.Utf8;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -65,20 +66,11 @@ public final class BusBytes {
     /**
      * Compares with a text.
      *
-     * @param text Latin-1 characters, one for each byte
+     * @param text compared in its UTF-8 encoding
      * @return true if the bytes are the same
      */
     public boolean matches(CharSequence text) {
-        if (length != text.length()) {
-            return false;
-        }
-        byte[] bytes = frame.bytes;
-        for (int i = 0; i < length; i++) {
-            if ((bytes[start + i] & 0xff) != text.charAt(i)) {
-                return false;
-            }
-        }
-        return true;
+        return Utf8.matches(text, frame.bytes, start, length);
     }
 
     /**
@@ -109,9 +101,9 @@ public final class BusBytes {
         return NodeId.of(frame.bytes, start, length);
     }
 
-    /** {@return the bytes as Latin-1 characters; peers can send any, so escape them before showing them} */
+    /** {@return the bytes as UTF-8 text} Invalid UTF-8 is replaced. Peers can send any characters, so escape them before showing them. */
     @Override
     public String toString() {
-        return new String(frame.bytes, start, length, StandardCharsets.ISO_8859_1);
+        return new String(frame.bytes, start, length, StandardCharsets.UTF_8);
     }
 }

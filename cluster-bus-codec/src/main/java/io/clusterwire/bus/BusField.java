@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * }</pre>
  *
  * @param part the part of the frame: empty for the header, {@code gossip}, {@code ext}, {@code fail}, {@code update},
- *     {@code publish}, {@code module}, or {@code body} for an unknown type
+ *     {@code publish}, {@code module}, {@code nack}, or {@code body} for an unknown type
  * @param number counts gossip entries and extensions from 0; 0 in other parts
  * @param name the name in the servers' structures
  * @param kind how to read the bytes
@@ -70,9 +70,15 @@ public record BusField(String part, int number, String name, Kind kind, int inde
             PingExtension extension = frame.extensions();
             for (int i = 0; extension.next(); i++) {
                 fixed("ext", i, header, extension.payloadStart());
-                payload(i, extension.form(), at + extension.payloadLength());
+                int end = at + extension.payloadLength();
+                if (extension.isPriority()) {
+                    visit("ext", i, "value", Kind.NUMBER, Integer.BYTES);
+                    visit("ext", i, "reserved", Kind.RESERVED, end - at);
+                } else {
+                    payload(i, extension.form(), end);
+                }
             }
-            body(BusBody.partOf(frame.messageType(), frame.layout()));
+            body(frame.body().part());
         }
 
         private List<WireField> fields(String part) {

@@ -65,6 +65,26 @@ public final class BusFrameWriter {
     }
 
     /**
+     * Writes a FAILOVER_AUTH_NACK.
+     *
+     * @param out the buffer to write to
+     * @param header the voter, in the layout {@link BusLayout#V1_7_0}
+     * @param epoch the epoch of the request that is refused, unsigned
+     * @param reason a {@link RefusalReason}, 0..255
+     * @return the length of the frame in bytes
+     */
+    public int refusedVote(ByteBuf out, HeaderTemplate header, long epoch, int reason) {
+        int type = BusMessageType.FAILOVER_AUTH_NACK;
+        expect(WireField.REFUSAL_EPOCH.isIn(header.layout), type, "one that the layout of the header has");
+        frame.begin(out, header, type);
+        int body = frame.append(BusBody.REFUSAL_WIDTH);
+        Bytes.setU64(frame.bytes, body + BusBody.REFUSAL_WIDTH - Long.BYTES, 0);
+        Bytes.set(frame.bytes, body, WireField.REFUSAL_EPOCH, header.layout, epoch);
+        Bytes.set(frame.bytes, body, WireField.REFUSAL_REASON, header.layout, reason);
+        return frame.finish(Unpooled.EMPTY_BUFFER, Unpooled.EMPTY_BUFFER);
+    }
+
+    /**
      * Writes a FAIL.
      *
      * @param out the buffer to write to

@@ -85,7 +85,8 @@ public enum BusLayout {
     }
 
     /**
-     * Returns whether servers of this layout know a message type. A frame of an unknown type is accepted with any body.
+     * Returns whether all servers of this layout know a message type. A frame of another type is accepted with any body. That includes
+     * {@link BusMessageType#FAILOVER_AUTH_NACK}, for which there is {@link BusBody#isRefusedVote}.
      *
      * @param messageType a number of {@link BusMessageType}, without the light bit
      * @return true if the body has a known form

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>8</td><td>MFSTART</td><td>H</td><td>Redis 3.0</td><td></td></tr>
  * <tr><td>9</td><td>MODULE</td><td>H + 13 + payload</td><td>Redis 5.0</td><td>Valkey 8.1</td></tr>
  * <tr><td>10</td><td>PUBLISHSHARD</td><td>H + 8 + channel + message</td><td>Redis 7.0</td><td>Valkey 8.0</td></tr>
+ * <tr><td>11</td><td>FAILOVER_AUTH_NACK</td><td>H + 16, see {@link BusBody#isRefusedVote}</td><td>Valkey 9.2</td><td></td></tr>
  * <tr><td>others</td><td></td><td>H or more</td><td></td><td></td></tr>
  * </tbody>
  * </table>
@@ -45,6 +46,8 @@ public final class BusMessageType {
     public static final int MODULE = 9;
     /** A message published to a shard channel. */
     public static final int PUBLISHSHARD = 10;
+    /** A primary refuses its vote to a replica. Sent only to nodes with {@link NodeFlags#AUTH_NACK_SUPPORTED}. */
+    public static final int FAILOVER_AUTH_NACK = 11;
 
     /** Set in the type field of a frame with a light header. */
     public static final int LIGHT_BIT = 0x8000;
@@ -60,7 +63,8 @@ public final class BusMessageType {
         "UPDATE",
         "MFSTART",
         "MODULE",
-        "PUBLISHSHARD"
+        "PUBLISHSHARD",
+        "FAILOVER_AUTH_NACK"
     };
 
     private BusMessageType() {}

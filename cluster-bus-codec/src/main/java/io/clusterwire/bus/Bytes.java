@@ -1,6 +1,7 @@
 package io.clusterwire.bus;
 
 import io.clusterwire.slot.NodeId;
+import io.clusterwire.slot.internal.Utf8;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -132,29 +133,38 @@ final class Bytes {
     /** Writes a text field and its padding, at least one NUL. */
     static void setPaddedText(byte[] bytes, WireField field, BusLayout layout, CharSequence text) {
         int at = field.offset(layout);
-        if (text.length() >= field.width) {
+        long length = textLength(field.wireName, text);
+        if (length >= field.width) {
             throw new IllegalArgumentException(
-                    field.wireName + ": " + text.length() + " characters (expected: 0.." + (field.width - 1) + ")");
+                    field.wireName + ": " + length + " bytes (expected: 0.." + (field.width - 1) + ")");
         }
         int last = at + field.width - Long.BYTES;
         for (int i = at; i < last; i += Long.BYTES) {
             setWord(bytes, i, 0);
         }
         setWord(bytes, last, 0);
-        setText(bytes, at, field.wireName, text);
+        if (length > text.length()) {
+            Utf8.write(text, bytes, at);
+            return;
+        }
+        // Each gossip entry has an address, and addresses are ASCII.
+        for (int i = 0; i < length; i++) {
+            char c = text.charAt(i);
+            bytes[at + i] = (byte) (c < 0x80 ? c : '?');
+        }
     }
 
-    /** Writes Latin-1 characters other than NUL. What is written before an invalid character is found stays. */
-    static void setText(byte[] bytes, int at, String field, CharSequence text) {
+    /** Returns the length of a text in UTF-8. Throws {@link IllegalArgumentException} if it contains a NUL, which would end it. */
+    static long textLength(String field, CharSequence text) {
         int bits = 0;
         for (int i = 0, length = text.length(); i < length; i++) {
             char c = text.charAt(i);
-            bytes[at + i] = (byte) c;
             bits |= c | c - 1; // NUL minus one sets all bits
         }
-        if (bits < 0 || bits > 0xff) {
-            throw new IllegalArgumentException(field + ": \"" + text + "\" (expected: Latin-1 without NUL)");
+        if (bits < 0) {
+            throw new IllegalArgumentException(field + ": \"" + text + "\" (expected: no NUL)");
         }
+        return bits < 0x80 ? text.length() : Utf8.length(text);
     }
 
     static void requireRange(String field, long value, long max) {

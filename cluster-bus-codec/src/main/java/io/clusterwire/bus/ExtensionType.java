@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Types of ping extensions. The set is open: a type that is not listed here is read and written as bytes.
  *
- * <p>Texts end with at least one NUL. Every payload is padded with zeros to a multiple of 8 bytes.
+ * <p>Texts are UTF-8 and end with at least one NUL. Every payload is padded with zeros to a multiple of 8 bytes.
  */
 public final class ExtensionType {
     /** Text: the announced host name. Redis 7.0. */
@@ -33,6 +33,8 @@ public final class ExtensionType {
     public static final int CLIENT_TLS_PORT = 7;
     /** Text: the availability zone of the sender. Valkey 9.1. */
     public static final int AVAILABILITY_ZONE = 8;
+    /** A number: {@code cluster-replica-priority}, see {@link PingExtension#priority}. A node with priority 0 leaves it out. Valkey 9.2. */
+    public static final int REPLICA_PRIORITY = 9;
 
     /** A type as one family uses its number; {@code family} is null if both do. */
     private record Entry(
@@ -49,7 +51,8 @@ public final class ExtensionType {
         new Entry(CLIENT_IPV6, "client-ipv6", Form.TEXT, Family.VALKEY),
         new Entry(CLIENT_PORT, "client-port", Form.PORT, Family.VALKEY),
         new Entry(CLIENT_TLS_PORT, "client-tls-port", Form.PORT, Family.VALKEY),
-        new Entry(AVAILABILITY_ZONE, "availability-zone", Form.TEXT, Family.VALKEY)
+        new Entry(AVAILABILITY_ZONE, "availability-zone", Form.TEXT, Family.VALKEY),
+        new Entry(REPLICA_PRIORITY, "replica-priority", Form.UNKNOWN, Family.VALKEY)
     };
 
     private static final @Nullable Entry[] REDIS = byType(Family.REDIS);
@@ -58,7 +61,7 @@ public final class ExtensionType {
     private ExtensionType() {}
 
     private static @Nullable Entry[] byType(Family family) {
-        @Nullable Entry[] byType = new Entry[AVAILABILITY_ZONE + 1];
+        @Nullable Entry[] byType = new Entry[REPLICA_PRIORITY + 1];
         for (Entry entry : ENTRIES) {
             if (entry.family == null || entry.family == family) {
                 byType[entry.type] = entry;

@@ -14,8 +14,10 @@ public enum Family {
     VALKEY;
 
     /** Header flags that only Valkey sets. */
-    private static final int VALKEY_FLAGS =
-            NodeFlags.LIGHT_HDR_PUBLISH | NodeFlags.LIGHT_HDR_MODULE | NodeFlags.MY_PRIMARY_FAIL;
+    private static final int VALKEY_FLAGS = NodeFlags.LIGHT_HDR_PUBLISH
+            | NodeFlags.LIGHT_HDR_MODULE
+            | NodeFlags.MY_PRIMARY_FAIL
+            | NodeFlags.AUTH_NACK_SUPPORTED;
 
     private static final int TYPE_AT = WireField.EXTENSION_TYPE.offset(BusLayout.V1_7_0);
     private static final int SECRET_LENGTH = PingExtension.HEADER_LENGTH + BusLayout.NODE_ID_LENGTH;

@@ -45,7 +45,7 @@ public final class GossipTemplate {
     /**
      * Sets the node's address.
      *
-     * @param ip IPv4 or IPv6 text of at most 45 characters, empty if unknown
+     * @param ip IPv4 or IPv6 text of at most 45 bytes, empty if unknown
      * @return this
      */
     public GossipTemplate ip(CharSequence ip) {

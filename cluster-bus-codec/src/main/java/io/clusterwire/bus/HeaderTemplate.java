@@ -105,7 +105,7 @@ public final class HeaderTemplate {
     /**
      * Sets the announced address. Since V1-4.0.
      *
-     * @param ip IPv4 or IPv6 text of at most 45 characters, empty to announce none
+     * @param ip IPv4 or IPv6 text of at most 45 bytes, empty to announce none
      * @return this
      */
     public HeaderTemplate myIp(CharSequence ip) {

@@ -35,6 +35,8 @@ public final class NodeFlags {
     public static final int LIGHT_HDR_MODULE = 0x1000;
     /** The node is a replica whose primary has failed in its view. Valkey 9.1. */
     public static final int MY_PRIMARY_FAIL = 0x2000;
+    /** The node reads {@link BusMessageType#FAILOVER_AUTH_NACK}. Valkey 9.2. */
+    public static final int AUTH_NACK_SUPPORTED = 0x4000;
 
     private static final String[] NAMES = {
         "master",
@@ -51,7 +53,7 @@ public final class NodeFlags {
         "light-hdr-publish",
         "light-hdr-module",
         "my-primary-fail",
-        "bit-14",
+        "auth-nack-supported",
         "bit-15"
     };
 

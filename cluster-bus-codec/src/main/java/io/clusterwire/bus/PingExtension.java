@@ -127,6 +127,23 @@ public final class PingExtension {
         return Bytes.u16(frame.bytes, require(Form.PORT.minLength));
     }
 
+    /** {@return whether this is a {@link ExtensionType#REPLICA_PRIORITY} with its number} Its {@linkplain #form form} is {@link Form#UNKNOWN}. */
+    public boolean isPriority() {
+        return type() == ExtensionType.REPLICA_PRIORITY
+                && payloadLength() >= Integer.BYTES
+                && frame.family() != Family.REDIS;
+    }
+
+    /**
+     * Returns the priority of a replica. Among replicas with the same replication offset, the one with the lowest number starts its election first.
+     *
+     * @return 0..4294967295
+     * @throws IllegalStateException if the payload is shorter than 4 bytes
+     */
+    public long priority() {
+        return Bytes.u32(frame.bytes, require(Integer.BYTES));
+    }
+
     int payloadStart() {
         length();
         return start + HEADER_LENGTH;
@@ -156,7 +173,7 @@ public final class PingExtension {
         SECRET(BusLayout.NODE_ID_LENGTH),
         /** A port: {@link #port}. */
         PORT(Short.BYTES),
-        /** Any bytes: {@link #payload}. */
+        /** Any bytes: {@link #payload}; see also {@link #isPriority}. */
         UNKNOWN(0);
 
         /** The least number of bytes, without the NUL of a text. */

@@ -1,6 +1,7 @@
 package io.clusterwire.bus;
 
 import io.clusterwire.slot.NodeId;
+import io.clusterwire.slot.internal.Utf8;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import org.jspecify.annotations.Nullable;
@@ -80,12 +81,12 @@ public final class PingWriter extends FrameImage {
      * Adds an extension with a text: hostname, human name, client address, availability zone.
      *
      * @param type the extension type
-     * @param text Latin-1 characters except NUL
+     * @param text any characters except NUL; written as UTF-8
      * @return this
      */
     public PingWriter text(int type, CharSequence text) {
-        int payload = extension(type, text.length() + 1L);
-        Bytes.setText(bytes, payload, "extension", text);
+        int payload = extension(type, Bytes.textLength("extension", text) + 1);
+        Utf8.write(text, bytes, payload);
         return this;
     }
 
@@ -129,6 +130,19 @@ public final class PingWriter extends FrameImage {
         Bytes.requireRange("port", port, 0xffff);
         int payload = extension(type, PingExtension.Form.PORT.minLength);
         Bytes.setU16(bytes, payload, port);
+        return this;
+    }
+
+    /**
+     * Adds a {@link ExtensionType#REPLICA_PRIORITY}.
+     *
+     * @param priority 0..4294967295
+     * @return this
+     */
+    public PingWriter priority(long priority) {
+        Bytes.requireRange("replica priority", priority, 0xffff_ffffL);
+        int payload = extension(ExtensionType.REPLICA_PRIORITY, Integer.BYTES);
+        Bytes.setU32(bytes, payload, (int) priority);
         return this;
     }
 

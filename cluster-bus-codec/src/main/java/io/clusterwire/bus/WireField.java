@@ -59,7 +59,10 @@ enum WireField {
 
     MODULE_ID("module", "id", BYTES, 8, LIGHT, 0),
     MODULE_LENGTH("module", "len", NUMBER, 4, LIGHT, 8),
-    MODULE_TYPE("module", "type", NUMBER, 1, LIGHT, 12);
+    MODULE_TYPE("module", "type", NUMBER, 1, LIGHT, 12),
+
+    REFUSAL_EPOCH("nack", "epoch", NUMBER, 8, V1_7_0, 0),
+    REFUSAL_REASON("nack", "reason", NUMBER, 1, V1_7_0, 8);
 
     final String part;
     final String wireName;

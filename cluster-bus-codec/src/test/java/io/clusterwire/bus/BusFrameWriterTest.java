@@ -93,7 +93,6 @@ class BusFrameWriterTest {
         assertThatIllegalArgumentException().isThrownBy(() -> header.sender(NodeId.parse("a".repeat(41))));
         assertThatIllegalArgumentException().isThrownBy(() -> header.myIp("1".repeat(46)));
         assertThatIllegalArgumentException().isThrownBy(() -> header.myIp("a\0b"));
-        assertThatIllegalArgumentException().isThrownBy(() -> header.myIp("\u0100"));
         assertThat(header.myIp("1".repeat(45))).isSameAs(header);
         assertThatIllegalArgumentException().isThrownBy(() -> new GossipTemplate(BusLayout.LIGHT));
         assertThatIllegalStateException().isThrownBy(() -> new GossipTemplate(BusLayout.V0).busPort(1));

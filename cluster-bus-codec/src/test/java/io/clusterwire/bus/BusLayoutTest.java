@@ -115,7 +115,7 @@ class BusLayoutTest {
     @Test
     void shouldHaveNoNameForUnknownNumbers() {
         assertThat(BusMessageType.nameOf(BusMessageType.PUBLISHSHARD)).isEqualTo("PUBLISHSHARD");
-        assertThat(BusMessageType.nameOf(BusMessageType.PUBLISHSHARD + 1)).isNull();
+        assertThat(BusMessageType.nameOf(BusMessageType.FAILOVER_AUTH_NACK + 1)).isNull();
         assertThat(BusMessageType.nameOf(-1)).isNull();
         assertThat(BusMessageType.nameOf(BusMessageType.PING)).isEqualTo("PING");
         assertThat(NodeFlags.nameOf(2)).isEqualTo("fail?");

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PingExtensionTest {
-    private static final int NEXT_TYPE = ExtensionType.AVAILABILITY_ZONE + 1;
+    private static final int NEXT_TYPE = ExtensionType.REPLICA_PRIORITY + 1;
     private static final NodeId SECRET = Frames.OTHER;
 
     private static byte[] pong(int flags, Consumer<PingWriter> extensions) {

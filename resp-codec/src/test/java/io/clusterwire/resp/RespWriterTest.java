@@ -12,10 +12,13 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
+import io.netty.util.AsciiString;
 import io.netty.util.IllegalReferenceCountException;
 import java.math.BigInteger;
 import java.nio.ByteOrder;
 import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -514,6 +517,31 @@ class RespWriterTest {
             out.writeByte('x');
             w.integer(2);
             assertThat(out.toString(ISO_8859_1)).isEqualTo("\0".repeat(before) + ":1\r\nx:2\r\n");
+        }
+    }
+
+    @Test
+    void shouldWriteTheUtf8OfEveryKindOfText() {
+        for (String text :
+                new String[] {"\u00e9{\u00ff}", "a".repeat(600) + "\u0080", "\u00e9\ud83d", "\ude00\ud83dx"}) {
+            List<CharSequence> kinds = new ArrayList<>(List.of(text, CharBuffer.wrap(text)));
+            if (text.chars().allMatch(c -> c <= 0xff)) {
+                kinds.add(new AsciiString(text));
+            }
+            String bytes = new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+            String bulk = "$" + bytes.length() + "\r\n" + bytes + "\r\n";
+            for (CharSequence kind : kinds) {
+                ByteBuf buffer = Unpooled.buffer();
+                RespWriter any = new RespWriter().wrap(buffer).protocol(3);
+                any.command(1)
+                        .argument(kind)
+                        .bulkString(kind)
+                        .simpleString(kind)
+                        .verbatimString("txt", kind);
+                assertThat(buffer.toString(StandardCharsets.ISO_8859_1))
+                        .isEqualTo("*1\r\n" + bulk + bulk + "+" + bytes + "\r\n=" + (bytes.length() + 4) + "\r\ntxt:"
+                                + bytes + "\r\n");
+            }
         }
     }
 }

@@ -121,8 +121,9 @@ public final class SlotHash {
      * @param keys the keys
      */
     public static boolean sameSlot(byte[]... keys) {
-        for (byte[] key : keys) {
-            if (slot(key) != slot(keys[0])) {
+        int first = keys.length == 0 ? 0 : slot(keys[0]);
+        for (int i = 1; i < keys.length; i++) {
+            if (slot(keys[i]) != first) {
                 return false;
             }
         }
@@ -136,8 +137,9 @@ public final class SlotHash {
      * @param keys the keys as text
      */
     public static boolean sameSlot(CharSequence... keys) {
-        for (CharSequence key : keys) {
-            if (slot(key) != slot(keys[0])) {
+        int first = keys.length == 0 ? 0 : slot(keys[0]);
+        for (int i = 1; i < keys.length; i++) {
+            if (slot(keys[i]) != first) {
                 return false;
             }
         }

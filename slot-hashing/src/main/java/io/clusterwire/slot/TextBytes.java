@@ -1,5 +1,7 @@
 package io.clusterwire.slot;
 
+import io.clusterwire.slot.internal.Utf8;
+
 /**
  * Hashes text as UTF-8 without encoding it. Eight ASCII characters are hashed as one word. If the text contains any
  * other character, it is hashed again from the start, a character at a time.
@@ -111,29 +113,18 @@ final class TextBytes {
         int crc = 0;
         int i = start;
         while (i < end) {
-            int point = codePoint(text, i, end);
+            int point = Utf8.codePoint(text, i, end);
             i += Character.charCount(point);
             if (point < 0x80) {
                 crc = Crc16.append(crc, point, 1);
             } else if (point < 0x800) {
-                crc = Crc16.append(crc, 0xc080L | point >> 6 << 8 | (point & 0x3f), 2);
+                crc = Crc16.append(crc, Utf8.bytes(point), 2);
             } else if (point < 0x1_0000) {
-                crc = Crc16.append(crc, 0xe0_8080L | point >> 12 << 16 | (point >> 6 & 0x3f) << 8 | (point & 0x3f), 3);
+                crc = Crc16.append(crc, Utf8.bytes(point), 3);
             } else {
-                int high = point >> 18 << 8 | (point >> 12 & 0x3f);
-                crc = Crc16.append(crc, 0xf080_8080L | high << 16 | (point >> 6 & 0x3f) << 8 | (point & 0x3f), 4);
+                crc = Crc16.append(crc, Utf8.bytes(point), 4);
             }
         }
         return crc;
-    }
-
-    /** Returns the code point at {@code index}; a question mark for a lone surrogate, like {@code String.getBytes}. */
-    private static int codePoint(CharSequence text, int index, int end) {
-        char first = text.charAt(index);
-        if (!Character.isSurrogate(first)) {
-            return first;
-        }
-        boolean pair = index + 1 < end && Character.isSurrogatePair(first, text.charAt(index + 1));
-        return pair ? Character.toCodePoint(first, text.charAt(index + 1)) : '?';
     }
 }

@@ -70,4 +70,33 @@ class KeyGroupsTest {
     private static byte[] bytes(String text) {
         return text.getBytes(ISO_8859_1);
     }
+
+    @Test
+    void shouldHashEachKeyOnce() {
+        int[] reads = {0};
+        CharSequence counted = new CharSequence() {
+            @Override
+            public int length() {
+                return 1;
+            }
+
+            @Override
+            public char charAt(int index) {
+                reads[0]++;
+                return 'a';
+            }
+
+            @Override
+            public CharSequence subSequence(int start, int end) {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
+            public String toString() {
+                return "a";
+            }
+        };
+        assertThat(SlotHash.sameSlot(counted, "a", "{a}b", "{a}c")).isTrue();
+        assertThat(reads[0]).isEqualTo(1);
+    }
 }

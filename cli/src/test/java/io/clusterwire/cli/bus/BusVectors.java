@@ -34,7 +34,7 @@ final class BusVectors {
         "light-hdr-publish",
         "light-hdr-module",
         "my-primary-fail",
-        "bit-14",
+        "auth-nack-supported",
         "bit-15"
     };
     private static final String[] TYPES = {

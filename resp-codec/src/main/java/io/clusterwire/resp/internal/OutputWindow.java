@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.util.AsciiString;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -277,8 +278,18 @@ public final class OutputWindow {
         }
     }
 
-    /** Replaces unpaired surrogates by '?'. After a high one, Netty writes only the low byte of the next character. */
+    /**
+     * Returns a text that Netty encodes as {@code String.getBytes} does, because the slot of a key is that of these bytes. After an unpaired high
+     * surrogate, Netty writes only the low byte of the next character. It writes the characters of an {@code AsciiString} as Latin-1.
+     */
     public static CharSequence wellFormed(CharSequence text) {
+        if (text instanceof AsciiString) {
+            for (int i = 0; i < text.length(); i++) {
+                if (text.charAt(i) >= 0x80) {
+                    return text.toString();
+                }
+            }
+        }
         for (int i = 1; i < text.length(); i++) {
             if (Character.isHighSurrogate(text.charAt(i - 1)) && !Character.isLowSurrogate(text.charAt(i))) {
                 return new String(text.toString().getBytes(UTF_8), UTF_8);
