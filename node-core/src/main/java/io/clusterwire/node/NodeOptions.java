@@ -1,5 +1,6 @@
 package io.clusterwire.node;
 
+import io.clusterwire.bus.ExtensionType;
 import io.clusterwire.node.internal.state.Address;
 import io.clusterwire.node.internal.state.Announcements;
 import io.clusterwire.node.internal.state.Settings;
@@ -125,16 +126,26 @@ public final class NodeOptions {
      * {@return options with a text that the node announces, such as its hostname}
      *
      * @param extensionType {@link io.clusterwire.bus.ExtensionType}: hostname, human node name, client address or port, availability zone
-     * @param text letters, digits and {@code . - : _ %}; a port in decimal; empty for none
+     * @param text letters, digits and {@code . - : _ %}; in a node name or zone also characters beyond ASCII, sent as UTF-8; a port in decimal; empty for none
      */
     public NodeOptions announce(int extensionType, String text) {
         if (!Announcements.holds(extensionType)) {
             throw new IllegalArgumentException("extension type: " + extensionType + " (expected: one with a text)");
         }
-        if (!Address.isPlain(text)) {
+        if (!Announcements.isValid(extensionType, text)) {
             throw new IllegalArgumentException("text: " + text + " (expected: letters, digits and . - : _ %)");
         }
         return with(copy -> copy.texts = copy.texts.with(extensionType, text));
+    }
+
+    /**
+     * {@return options with {@code cluster-replica-priority}} Among replicas with the same replication offset, the one with the lowest number starts its
+     * election first. Only the rules of Valkey 9.2 and later use it.
+     *
+     * @param priority 0 (the default and the best) to 4294967295
+     */
+    public NodeOptions replicaPriority(long priority) {
+        return announce(ExtensionType.REPLICA_PRIORITY, Long.toString(priority));
     }
 
     /**

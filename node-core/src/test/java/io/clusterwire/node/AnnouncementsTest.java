@@ -2,11 +2,17 @@ package io.clusterwire.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.ExtensionType;
 import io.clusterwire.node.TestCluster.Host;
+import io.clusterwire.node.internal.state.Announcements;
 import io.clusterwire.nodes.ServerVersion;
+import io.clusterwire.nodes.text.NodesTextReader;
+import io.clusterwire.nodes.text.NodesTextWriter;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +46,45 @@ class AnnouncementsTest {
         assertThat(peer.member(host).texts().get(ExtensionType.AVAILABILITY_ZONE))
                 .isNull();
         assertThat(peer.member(host).texts().get(ExtensionType.HUMAN_NODENAME)).isEqualTo("first");
+    }
+
+    @Test
+    void shouldKeepNamesBeyondAsciiAndThePriorityInTheFile() {
+        ServerVersion version = ServerVersion.valkey(9, 2, 0);
+        TestCluster cluster = TestCluster.of(version, 2, 0, TestCluster::fast);
+        Host host = cluster.host(0);
+        Host peer = cluster.host(1);
+        host.reconfigure(options -> options.announce(ExtensionType.HUMAN_NODENAME, "北京-😀")
+                .announce(ExtensionType.AVAILABILITY_ZONE, "zürich")
+                .replicaPriority(4_294_967_295L));
+        Announcements announced = host.options.settings.texts;
+        cluster.await(
+                "the peer has all texts", 5000, () -> peer.member(host).texts().equals(announced));
+
+        ByteBuf file = Unpooled.buffer();
+        NodesTextWriter.writeConf(peer.core.state().view(), version, file);
+        assertThat(file.toString(UTF_8))
+                .contains(",replica-priority=4294967295,availability-zone=zürich,nodename=北京-😀,");
+        NodeCore restored =
+                NodeCore.restore(peer.options, NodesTextReader.NODES_CONF.parse(file.toString(UTF_8)), 1, cluster.now);
+        assertThat(restored.parts.table.find(host.id()).texts()).isEqualTo(announced);
+
+        host.reconfigure(options -> options.replicaPriority(0));
+        cluster.await(
+                "the priority is gone",
+                5000,
+                () -> peer.member(host).texts().get(ExtensionType.REPLICA_PRIORITY) == null);
+    }
+
+    @Test
+    void shouldRefuseWhatAFileCannotHold() {
+        NodeOptions options = NodeOptions.of(ServerVersion.valkey(9, 2, 0));
+        for (String name : new String[] {"a b", "a,b", "\u0085", "\ud83d"}) {
+            assertThatIllegalArgumentException().isThrownBy(() -> options.announce(ExtensionType.HUMAN_NODENAME, name));
+        }
+        assertThatIllegalArgumentException().isThrownBy(() -> options.announce(ExtensionType.HOSTNAME, "ü"));
+        assertThatIllegalArgumentException().isThrownBy(() -> options.replicaPriority(-1));
+        assertThatIllegalArgumentException().isThrownBy(() -> options.replicaPriority(1L << 32));
     }
 
     /** Host 2 is a replica of host 0. Valkey publishes with a short header. */

@@ -3,6 +3,7 @@ package io.clusterwire.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.bus.BusMessageType;
+import io.clusterwire.bus.ExtensionType;
 import io.clusterwire.bus.NodeFlags;
 import io.clusterwire.node.internal.state.KnownNode;
 import io.clusterwire.nodes.ClusterNode;
@@ -109,6 +110,55 @@ class ElectionTest extends TestNode {
         }
         long delay = core.state().currentEpoch() > 4 ? 0 : request(0, 10_000);
         assertThat(delay).isBetween(shortest, shortest == 0 ? 0 : shortest + UNIT - 1);
+    }
+
+    /** Offsets and priorities of k and p; m has the offset 9 and the priority 5. */
+    @ParameterizedTest
+    @CsvSource({
+        "valkey-9.2.0, 9, 6, 9, 6, 500",
+        "valkey-9.2.0, 9, 5, 9, 5, 1500", // the smaller id is better
+        "valkey-9.2.0, 9, 4, 9, 0, 2500",
+        "valkey-9.2.0, 10, 6, 8, 0, 1500", // more data is better than any priority
+        "valkey-9.1.0, 9, 6, 9, 6, 1500",
+    })
+    void shouldRankByPriority(String version, long k, String ofK, long p, String ofP, long shortest) {
+        start(version, NODE_TIMEOUT);
+        core.reconfigure(core.options().replicaPriority(5), NOW);
+        core.replicated(9, NOW, NOW);
+        for (String letter : List.of("k", "p")) {
+            pong(member(letter).index, pong -> {
+                pong.replicationOffset = letter.equals("k") ? k : p;
+                pong.texts = pong.texts.with(ExtensionType.REPLICA_PRIORITY, letter.equals("k") ? ofK : ofP);
+            });
+        }
+        fail("c");
+        assertThat(request(0, 10_000)).isBetween(shortest, shortest + UNIT - 1);
+    }
+
+    /** Three of four primaries must vote and c has failed, so one refusal decides. */
+    @ParameterizedTest
+    @CsvSource({
+        "valkey-9.2.0, a, 3, 0, true",
+        "valkey-9.2.0, a, 2, 0, true",
+        "valkey-9.2.0, a, 7, 0, true",
+        "valkey-9.2.0, a, 6, 0, false", // a new epoch would get the same answer
+        "valkey-9.2.0, a, 3, 1, false", // for an earlier election
+        "valkey-9.2.0, x, 3, 0, false", // not a voter
+        "valkey-9.1.0, a, 3, 0, false",
+    })
+    void shouldRetrySoonIfRefusalsLeaveNoMajority(String version, String voter, int reason, int age, boolean retries) {
+        start(version, NODE_TIMEOUT);
+        core.replicated(9, NOW, NOW);
+        for (String letter : List.of("k", "p")) {
+            pong(member(letter).index, pong -> pong.flags |= NodeFlags.MY_PRIMARY_FAIL);
+        }
+        fail("c");
+        assertThat(core.state().currentEpoch()).isEqualTo(5);
+        receive(BusMessageType.FAILOVER_AUTH_NACK, member(voter).index, refusal -> {
+            refusal.refusedEpoch = 5L - age;
+            refusal.refusalReason = reason;
+        });
+        assertThat(request(0, 5000)).isBetween(retries ? UNIT : -1L, retries ? 2L * UNIT - 1 : -1);
     }
 
     @Test

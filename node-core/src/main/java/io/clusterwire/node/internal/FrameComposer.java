@@ -88,6 +88,10 @@ public final class FrameComposer {
             }
             case BusMessageType.FAILOVER_AUTH_REQUEST -> composeRequest(out);
             case BusMessageType.FAILOVER_AUTH_ACK -> out.currentEpoch = link.voteEpoch();
+            case BusMessageType.FAILOVER_AUTH_NACK -> {
+                out.refusedEpoch = link.refusedEpoch();
+                out.refusalReason = link.refusalReason();
+            }
             default -> composePublished(out, link, outbox.published());
         }
     }

@@ -217,6 +217,7 @@ public final class FrameHandler {
             case BusMessageType.UPDATE -> handleUpdate(frame);
             case BusMessageType.FAILOVER_AUTH_REQUEST -> voter.requested(sender, frame);
             case BusMessageType.FAILOVER_AUTH_ACK -> election.voted(sender, frame);
+            case BusMessageType.FAILOVER_AUTH_NACK -> election.refused(sender, frame);
             case BusMessageType.MFSTART -> manualFailover.requested(link, sender);
             case BusMessageType.PUBLISH, BusMessageType.PUBLISHSHARD -> publish(sender, frame);
             default -> {} // Of unknown types, only the header is used.

@@ -41,7 +41,8 @@ public final class ViewBuilder {
         "client-ipv6",
         "client-tcp-port",
         "client-tls-port",
-        "availability-zone"
+        "availability-zone",
+        "replica-priority"
     };
 
     private final Settings settings;

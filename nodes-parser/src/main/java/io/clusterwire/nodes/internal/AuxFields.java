@@ -18,6 +18,8 @@ public final class AuxFields {
     private static final Map<String, Since> FIELDS = Map.of(
             AVAILABILITY_ZONE,
             new Since(Family.VALKEY, 9, 1),
+            "replica-priority",
+            new Since(Family.VALKEY, 9, 2),
             "client-tls-port",
             new Since(Family.VALKEY, 9, 0),
             "client-tcp-port",

@@ -21,7 +21,7 @@ public final class Utf8 {
 
     /** Returns the bytes of a code point, the last one in the lowest bits. */
     public static long bytes(int point) {
-        long low = (point >> 6 & 0x3f) << 8 | (point & 0x3f);
+        int low = (point >> 6 & 0x3f) << 8 | (point & 0x3f);
         return switch (width(point)) {
             case 1 -> point;
             case 2 -> 0xc080L | low;

@@ -2,6 +2,7 @@ package io.clusterwire.node.internal.failover;
 
 import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.NodeFlags;
+import io.clusterwire.bus.RefusalReason;
 import io.clusterwire.node.internal.host.Clock;
 import io.clusterwire.node.internal.host.HostEvents;
 import io.clusterwire.node.internal.host.Randomness;
@@ -55,6 +56,10 @@ public final class Election {
     private int primaryRank;
 
     private final Set<KnownNode> voters = new HashSet<>();
+
+    /** The voters that have refused for a reason that a new epoch can remove. */
+    private final Set<KnownNode> refusers = new HashSet<>();
+
     private @Nullable String reportedObstacle;
 
     public Election(
@@ -119,7 +124,11 @@ public final class Election {
         if ((state == State.REQUESTED || state == State.EXPIRED) && epochs.isTaken(epoch) && reset()) {
             notice("given up: another node has taken the epoch");
         }
+        if (state == State.REQUESTED && isLost() && reset()) {
+            notice("given up: " + refusers.size() + " voters have refused, so no majority is left");
+        }
         if (!mayRun(manual == ManualFailover.State.READY)) {
+            refusers.clear();
             if (state == State.REQUESTED && outbox.cancelVoteRequests()) {
                 reset();
             }
@@ -144,13 +153,32 @@ public final class Election {
         return state == State.REQUESTED && count();
     }
 
+    private boolean isLost() {
+        if (refusers.isEmpty()) {
+            return false;
+        }
+        int possible = voters.size();
+        for (int i = 0; i < table.end(); i++) {
+            KnownNode other = table.at(i);
+            if (other != null
+                    && other.isVoter()
+                    && !other.hasFailed()
+                    && !voters.contains(other)
+                    && !refusers.contains(other)) {
+                possible++;
+            }
+        }
+        return possible < serving.majority();
+    }
+
     private void schedule(boolean isManual) {
         enter(State.SCHEDULED);
         voters.clear();
         rank = 0;
         primaryRank = 0;
         time = clock.now();
-        if (!isManual) {
+        // Refusals stay until the next request. Without a delay, a lasting one would cost an epoch for each round trip.
+        if (!isManual || !refusers.isEmpty()) {
             ReleaseRules rules = settings.rules;
             int unit = (int) rules.delayUnit(settings.nodeTimeout);
             time += unit + random.below(unit);
@@ -168,7 +196,7 @@ public final class Election {
         time += (newPrimaryRank - primaryRank) * rules.delayUnit(settings.nodeTimeout);
         rank = newRank;
         primaryRank = newPrimaryRank;
-        if (isBest()) {
+        if (isBest() && refusers.isEmpty()) {
             time = Math.min(time, clock.now());
         }
     }
@@ -177,6 +205,10 @@ public final class Election {
         int count = 0;
         for (KnownNode other : table.self().slotOwner().replicas()) {
             int order = Long.compareUnsigned(other.replicationOffset(), progress.offset());
+            if (order == 0 && settings.rules.ranksByPriority) {
+                order = Long.compare(
+                        table.self().texts().priority(), other.texts().priority());
+            }
             boolean isBetter = order > 0
                     || (order == 0 && other.id().compareTo(table.self().id()) < 0);
             count += other != table.self() && isBetter && !other.is(NodeFlags.NOFAILOVER) ? 1 : 0;
@@ -222,6 +254,7 @@ public final class Election {
 
     private void request() {
         epoch = epochs.startElection();
+        refusers.clear();
         enter(State.REQUESTED);
         outbox.broadcast(BusMessageType.FAILOVER_AUTH_REQUEST, null);
         notice("started");
@@ -231,6 +264,18 @@ public final class Election {
     public void voted(KnownNode sender, Frame frame) {
         if (state == State.REQUESTED && sender.isVoter() && !Epochs.isLess(frame.currentEpoch, epoch)) {
             voters.add(sender);
+        }
+    }
+
+    /** Called when a node has refused its vote. */
+    public void refused(KnownNode sender, Frame frame) {
+        if (state != State.REQUESTED || !sender.isVoter() || frame.refusedEpoch != epoch || voters.contains(sender)) {
+            return;
+        }
+        String reason = RefusalReason.nameOf(frame.refusalReason);
+        notice("gets no vote of " + sender.id() + ": " + (reason == null ? "reason " + frame.refusalReason : reason));
+        if (settings.rules.reportsRefusals && RefusalReason.isRetryable(frame.refusalReason)) {
+            refusers.add(sender);
         }
     }
 

@@ -2,6 +2,8 @@ package io.clusterwire.node.internal.failover;
 
 import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.MessageFlags;
+import io.clusterwire.bus.NodeFlags;
+import io.clusterwire.bus.RefusalReason;
 import io.clusterwire.node.internal.host.Clock;
 import io.clusterwire.node.internal.host.HostEvents;
 import io.clusterwire.node.internal.membership.SlotClaims;
@@ -78,51 +80,64 @@ public final class Voter {
         }
     }
 
-    /** Handles a request for a vote. The requester gets no refusal, only an UPDATE if its view of the slots is old. */
+    /** Handles a request for a vote. The requester gets an UPDATE if its view of the slots is old, and since Valkey 9.2 the reason for a refusal. */
     public void requested(KnownNode requester, Frame frame) {
         if (!table.self().isVoter()) {
             return;
         }
         step();
-        String refusal = refusal(requester, frame);
+        Refusal refusal = refusal(requester, frame);
         if (refusal == null && claims.correct(requester, frame)) {
-            refusal = "it claims a slot whose owner has a greater config epoch";
+            refusal =
+                    new Refusal(RefusalReason.STALE_CONFIG, "it claims a slot whose owner has a greater config epoch");
         }
         if (refusal == null) {
             epochs.vote(requester);
             outbox.sendVote(requester.outbound(), epochs.lastVote());
+        } else if (settings.rules.reportsRefusals && requester.is(NodeFlags.AUTH_NACK_SUPPORTED)) {
+            outbox.sendRefusal(requester.outbound(), frame.currentEpoch, refusal.reason());
         }
         events.notice("vote for " + requester.id() + " in epoch " + Long.toUnsignedString(frame.currentEpoch)
-                + (refusal == null ? " granted" : " refused: " + refusal));
+                + (refusal == null ? " granted" : " refused: " + refusal.text()));
     }
 
-    private @Nullable String refusal(KnownNode requester, Frame frame) {
+    /** A {@link RefusalReason} for the requester, and a text for the log. */
+    private record Refusal(int reason, String text) {}
+
+    private @Nullable Refusal refusal(KnownNode requester, Frame frame) {
         ReleaseRules rules = settings.rules;
         KnownNode primary = requester.primary();
         if (rules.waitsBeforeVoting && !serving.isPastStart()) {
-            return "this node started less than two seconds ago";
+            return new Refusal(RefusalReason.NOT_SAFE, "this node started less than two seconds ago");
         }
         if (Epochs.isLess(frame.currentEpoch, epochs.current())) {
-            return "the current epoch is " + Long.toUnsignedString(epochs.current());
+            return new Refusal(
+                    RefusalReason.REQ_EPOCH_OLD, "the current epoch is " + Long.toUnsignedString(epochs.current()));
         }
         if (epochs.lastVote() == epochs.current()) {
-            return "this node has voted in this epoch";
+            return new Refusal(RefusalReason.ALREADY_VOTED, "this node has voted in this epoch");
         }
         if (predecessor != null
                 && !predecessor.isRemoved()
                 && requester != predecessor
                 && (awaitsPredecessor || epochs.current() == inheritedEpoch)) {
-            return "the primary that this node has replaced can have voted in this epoch";
+            return new Refusal(
+                    awaitsPredecessor ? RefusalReason.NOT_SAFE : RefusalReason.ALREADY_VOTED,
+                    "the primary that this node has replaced can have voted in this epoch");
         }
         if (!requester.isReplica() || primary == null) {
-            return "it is not a replica of a known primary";
+            return new Refusal(
+                    requester.isReplica() ? RefusalReason.NO_PRIMARY : RefusalReason.REQ_IS_PRIMARY,
+                    "it is not a replica of a known primary");
         }
         if (!primary.hasFailed() && (frame.messageFlags & MessageFlags.FORCEACK) == 0) {
-            return "its primary has not failed";
+            return new Refusal(RefusalReason.PRIMARY_UP, "its primary has not failed");
         }
         boolean votedRecently = rules.limitsVotesPerPrimary
                 && primary.votedTime() != 0
                 && clock.now() - primary.votedTime() <= 2 * settings.nodeTimeout;
-        return votedRecently ? "a replica of its primary got a vote within two node timeouts" : null;
+        return votedRecently
+                ? new Refusal(RefusalReason.NOT_SAFE, "a replica of its primary got a vote within two node timeouts")
+                : null;
     }
 }

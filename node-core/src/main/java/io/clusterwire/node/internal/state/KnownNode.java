@@ -16,8 +16,10 @@ public final class KnownNode {
     public static final int SUSPECTED_OR_FAILED = NodeFlags.PFAIL | NodeFlags.FAIL;
 
     /** Flags for what a node supports and observes. Those of the last frame apply. */
-    public static final int CAPABILITIES =
-            NodeFlags.LIGHT_HDR_PUBLISH | NodeFlags.LIGHT_HDR_MODULE | NodeFlags.MY_PRIMARY_FAIL;
+    public static final int CAPABILITIES = NodeFlags.LIGHT_HDR_PUBLISH
+            | NodeFlags.LIGHT_HDR_MODULE
+            | NodeFlags.MY_PRIMARY_FAIL
+            | NodeFlags.AUTH_NACK_SUPPORTED;
 
     // Flags above those of the bus, so that loops over all members need only one number.
     public static final int HAS_SLOTS = 1 << 16;

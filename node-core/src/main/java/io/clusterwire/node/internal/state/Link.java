@@ -38,6 +38,11 @@ public final class Link {
         /** The epoch in which the waiting vote was given. */
         long voteEpoch;
 
+        /** The epoch and the reason of the waiting refusal of a vote. */
+        long refusedEpoch;
+
+        int refusalReason;
+
         /** The owner that a waiting UPDATE describes. */
         @Nullable
         KnownNode updateAbout;
@@ -120,6 +125,19 @@ public final class Link {
 
     public void voteEpoch(long epoch) {
         details().voteEpoch = epoch;
+    }
+
+    public void refusal(long epoch, int reason) {
+        details().refusedEpoch = epoch;
+        details().refusalReason = reason;
+    }
+
+    public long refusedEpoch() {
+        return details().refusedEpoch;
+    }
+
+    public int refusalReason() {
+        return details().refusalReason;
     }
 
     public void cancel(int type) {

@@ -49,6 +49,10 @@ public final class ReleaseRules {
     public final boolean startsBestAtOnce;
     /** Valkey 9.1: no vote in the first two seconds. */
     public final boolean waitsBeforeVoting;
+    /** Valkey 9.2: a voter says why it refuses a vote, and a candidate gives up an election that it cannot win. */
+    public final boolean reportsRefusals;
+    /** Valkey 9.2: {@code cluster-replica-priority} decides between replicas with the same data. */
+    public final boolean ranksByPriority;
 
     public ReleaseRules(ServerVersion version) {
         if (!version.isAtLeast(6, 2, 0)) {
@@ -58,13 +62,17 @@ public final class ReleaseRules {
         boolean valkey80 = version.isValkey(8, 0);
         boolean valkey81 = version.isValkey(8, 1);
         boolean valkey90 = version.isValkey(9, 0);
+        reportsRefusals = version.isValkey(9, 2);
+        ranksByPriority = reportsRefusals;
         family = valkey ? Family.VALKEY : Family.REDIS;
         layout = version.isAtLeast(7, 0, 0) ? BusLayout.V1_7_0 : BusLayout.V1_6_2;
         ownFlags = (valkey80 ? NodeFlags.LIGHT_HDR_PUBLISH : 0)
                 | (valkey81 ? NodeFlags.LIGHT_HDR_MODULE : 0)
-                | (valkey90 ? NodeFlags.EXTENSIONS_SUPPORTED : 0);
+                | (valkey90 ? NodeFlags.EXTENSIONS_SUPPORTED : 0)
+                | (reportsRefusals ? NodeFlags.AUTH_NACK_SUPPORTED : 0);
         boolean showsExtensions = valkey ? version.isAtLeast(7, 2, 5) : version.isAtLeast(8, 0, 0);
         gossipFlags = GOSSIP_FLAGS
+                | (ownFlags & NodeFlags.AUTH_NACK_SUPPORTED)
                 | (showsExtensions ? NodeFlags.EXTENSIONS_SUPPORTED : 0)
                 | (valkey80 ? NodeFlags.LIGHT_HDR_PUBLISH | NodeFlags.LIGHT_HDR_MODULE | NodeFlags.MY_PRIMARY_FAIL : 0);
         extendsPings = version.isAtLeast(7, 2, 0);

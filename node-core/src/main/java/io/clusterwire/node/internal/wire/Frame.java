@@ -62,6 +62,11 @@ public final class Frame {
     public long subjectEpoch;
     public SlotSet subjectSlots = SlotSet.EMPTY;
 
+    // FAILOVER_AUTH_NACK.
+    public long refusedEpoch;
+    /** A {@link io.clusterwire.bus.RefusalReason}; 0 if the body is not understood. */
+    public int refusalReason;
+
     // PUBLISH and PUBLISHSHARD.
     public byte[] channel = NO_BYTES;
     public byte[] content = NO_BYTES;

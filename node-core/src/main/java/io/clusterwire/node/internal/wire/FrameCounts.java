@@ -1,12 +1,22 @@
 package io.clusterwire.node.internal.wire;
 
-import io.clusterwire.bus.BusMessageType;
 import java.util.Map;
 
 /** Counts frames by type. */
 public final class FrameCounts {
     private static final String[] NAMES = {
-        "ping", "pong", "meet", "fail", "publish", "auth-req", "auth-ack", "update", "mfstart", "module", "publishshard"
+        "ping",
+        "pong",
+        "meet",
+        "fail",
+        "publish",
+        "auth-req",
+        "auth-ack",
+        "update",
+        "mfstart",
+        "module",
+        "publishshard",
+        "auth-nack"
     };
 
     private final long[] sent = new long[NAMES.length];
@@ -17,7 +27,7 @@ public final class FrameCounts {
     }
 
     public void received(int type) {
-        if (type <= BusMessageType.PUBLISHSHARD) {
+        if (type < NAMES.length) {
             received[type]++;
         }
     }

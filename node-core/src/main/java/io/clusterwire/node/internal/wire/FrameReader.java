@@ -69,6 +69,11 @@ public final class FrameReader {
                 into.channel = frame.body().channel().toByteArray();
                 into.content = frame.body().message().toByteArray();
             }
+            case BusMessageType.FAILOVER_AUTH_NACK -> {
+                BusBody body = frame.body();
+                into.refusedEpoch = body.isRefusedVote() ? body.refusedEpoch() : 0;
+                into.refusalReason = body.isRefusedVote() ? body.refusalReason() : 0;
+            }
             default -> {}
         }
     }
@@ -145,6 +150,10 @@ public final class FrameReader {
     private static Announcements withText(Announcements texts, PingExtension extension) {
         int type = extension.type();
         String known = texts.get(type);
+        if (type == ExtensionType.REPLICA_PRIORITY) {
+            long priority = extension.isPriority() ? extension.priority() : 0;
+            return priority == texts.priority() ? texts : texts.with(type, Long.toString(priority));
+        }
         if (extension.form() == Form.PORT) {
             int port = extension.port();
             return known != null && Integer.parseInt(known) == port ? texts : texts.with(type, Integer.toString(port));
@@ -153,7 +162,7 @@ public final class FrameReader {
             return texts;
         }
         String text = extension.text().toString();
-        return texts.with(type, Address.isPlain(text) ? text : "");
+        return texts.with(type, Announcements.isValid(type, text) ? text : "");
     }
 
     private void readUpdate(BusBody body, Frame into) {

@@ -56,6 +56,8 @@ public final class FrameWriter {
                         message.type,
                         Unpooled.wrappedBuffer(message.channel),
                         Unpooled.wrappedBuffer(message.content));
+            case BusMessageType.FAILOVER_AUTH_NACK ->
+                writer.refusedVote(out, header, message.refusedEpoch, message.refusalReason);
             default -> writer.bodiless(out, header, message.type);
         }
     }
@@ -88,8 +90,10 @@ public final class FrameWriter {
             if (text != null && isKnown) {
                 if (Announcements.isPort(type)) {
                     ping.port(type, Integer.parseInt(text));
-                } else {
+                } else if (type != ExtensionType.REPLICA_PRIORITY) {
                     ping.text(type, text);
+                } else if (rules.ranksByPriority) {
+                    ping.priority(message.texts.priority());
                 }
             }
         }

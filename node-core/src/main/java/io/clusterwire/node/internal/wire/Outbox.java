@@ -89,6 +89,14 @@ public final class Outbox {
         }
     }
 
+    /** Queues the refusal of a vote. It follows an UPDATE that waits, because its type is greater. */
+    public void sendRefusal(@Nullable Link to, long epoch, int reason) {
+        if (to != null) {
+            to.refusal(epoch, reason);
+            send(to, BusMessageType.FAILOVER_AUTH_NACK);
+        }
+    }
+
     /** Drops the requests for votes that still wait, and returns whether there were any. */
     public boolean cancelVoteRequests() {
         return broadcasts.removeIf(waiting -> waiting.type == BusMessageType.FAILOVER_AUTH_REQUEST);
