@@ -85,7 +85,9 @@ final class ClientCommand implements Callable<Integer> {
             return reply.isError() ? 1 : 0;
         } catch (CompletionException e) {
             if (e.getCause() instanceof ClientException failure) {
-                throw new IOException(String.join(" ", command) + ": " + failure.getMessage(), failure);
+                // The whole command takes the place of its name, with which the message starts.
+                String message = String.valueOf(failure.getMessage()).replaceFirst("^[A-Z][^a-z:]*: ", "");
+                throw new IOException(String.join(" ", command) + ": " + message, failure);
             }
             throw e;
         }

@@ -69,7 +69,10 @@ class JarIT {
         Run lines = run("GET foo\nSUNION a b\n", "client", seed, "--protocol=2");
         assertThat(lines.status()).isEqualTo(1);
         assertThat(lines.out()).isEqualTo("$\"bar\"\n");
-        assertThat(lines.err()).isEqualTo("clusterwire-examples: SUNION a b: the keys are in different slots\n");
+        assertThat(lines.err())
+                .startsWith("clusterwire-examples: SUNION a b: ")
+                .contains("slots 15495 and 3300")
+                .hasLineCount(1);
         Run error = run("", "client", seed, "INCR", "foo");
         assertThat(error.status()).isEqualTo(1);
         assertThat(error.out()).startsWith("-\"ERR value is not an integer");
