@@ -1,5 +1,11 @@
 package io.clusterwire.it.client;
 
+import static io.clusterwire.resp.ReplyDecoder.BOOLEAN;
+import static io.clusterwire.resp.ReplyDecoder.BYTES;
+import static io.clusterwire.resp.ReplyDecoder.LONG;
+import static io.clusterwire.resp.ReplyDecoder.STRING;
+import static io.clusterwire.resp.ReplyDecoder.listOf;
+import static io.clusterwire.resp.ReplyDecoder.mapOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -15,7 +21,7 @@ import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.netty.client.Batch;
 import io.clusterwire.netty.client.ClientBuilder;
 import io.clusterwire.netty.client.ClusterClient;
-import io.clusterwire.netty.client.Session;
+import io.clusterwire.resp.ErrorReplyException;
 import io.clusterwire.resp.Push;
 import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespText;
@@ -28,13 +34,18 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,7 +83,7 @@ class ClusterClientIT {
     void shouldSendTextAndBytes() {
         try (ClusterClient client = ClusterClient.connect(address)) {
             client.call("SET", "user:{42}:name", "Ada").join();
-            String name = client.call("GET", "user:{42}:name").join().text();
+            String name = client.call(STRING, "GET", "user:{42}:name").join();
             assertThat(name).isEqualTo("Ada");
         }
         byte[] key = {0, -1, '\r', '\n'};
@@ -80,6 +91,84 @@ class ClusterClientIT {
         new Random(1).nextBytes(value);
         other.call("SET".getBytes(UTF_8), key, value);
         assertThat(other.call("GET".getBytes(UTF_8), key).join()).isEqualTo(RespText.of(RespType.BULK_STRING, value));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void shouldDecodeRepliesAlikeInBothProtocols(int protocol) {
+        ClientOptions options = ClientOptions.DEFAULT.withProtocol(protocol);
+        try (ClusterClient client =
+                ClusterClient.builder(address).options(options).connect()) {
+            byte[] image = {0, -1, '\r', '\n'};
+            client.call(BOOLEAN, List.of("SET", "image:7", image, "EX", 3600)).join();
+            client.call(LONG, "HSET", "user:7", "name", "Ada").join();
+            long visits = client.call(LONG, "INCR", "visits").join();
+            byte[] stored = client.call(BYTES, "GET", "image:7").join();
+            List<String> values =
+                    client.call(listOf(STRING), "MGET", "visits", "missing").join();
+            Map<String, String> user =
+                    client.call(mapOf(STRING, STRING), "HGETALL", "user:7").join();
+
+            assertThat(visits).isEqualTo(1);
+            assertThat(stored).isEqualTo(image);
+            assertThat(values).containsExactly("1", null);
+            assertThat(user).isEqualTo(Map.of("name", "Ada"));
+            assertThat(client.call(STRING, "GET", "missing").join()).isNull();
+            assertThat(client.call(listOf(STRING), "SUBSCRIBE", "news").join())
+                    .containsExactly("subscribe", "news", "1");
+            assertThatThrownBy(client.call(STRING, "GET", "user:7")::join)
+                    .hasCauseInstanceOf(ErrorReplyException.class)
+                    .hasMessageContaining("WRONGTYPE");
+        }
+    }
+
+    @Test
+    void shouldConnectToAListOfHostsDespiteAnOptionalSetupCommand() {
+        String hosts = LIVE.cluster().nodes().stream()
+                .map(node -> node.host() + ":" + node.port())
+                .collect(Collectors.joining(","));
+        ClientOptions options = ClientOptions.DEFAULT
+                .withOptionalSetup("CLIENT", "UNKNOWN")
+                .withOptionalSetup("CLIENT", "SETNAME", "set-up");
+        try (ClusterClient client =
+                ClusterClient.builder(hosts).options(options).connect()) {
+            client.ready().join();
+            assertThat(LIVE.cluster().nodes())
+                    .allMatch(node -> node.text("CLIENT", "LIST").contains("name=set-up"));
+        }
+    }
+
+    @Test
+    void shouldSendAScriptAgainToANodeThatHasForgottenIt() {
+        ClusterClient client = other;
+        String script = "return redis.call('INCRBY', KEYS[1], ARGV[1])";
+        String sha = client.call(STRING, "SCRIPT", "LOAD", script).join();
+        LIVE.cluster().nodes().forEach(node -> node.text("SCRIPT", "FLUSH"));
+        long total = client.call(LONG, "EVALSHA", sha, "1", "total", "5").join();
+        assertThat(total).isEqualTo(5);
+    }
+
+    @Test
+    void shouldStayBelowTheLimitsWithASemaphore() throws InterruptedException {
+        List<String> keys = IntStream.range(0, 5_000).mapToObj(i -> "key:" + i).toList();
+        Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+        ClientOptions options = ClientOptions.DEFAULT.withLoad(1_000, 1_000, 1 << 20);
+        try (ClusterClient client =
+                ClusterClient.builder(address).options(options).connect()) {
+            Semaphore room = new Semaphore(1_000);
+            for (String key : keys) {
+                room.acquire();
+                client.call(LONG, "INCR", key).whenComplete((count, failure) -> {
+                    if (failure != null) {
+                        failures.add(failure);
+                    }
+                    room.release();
+                });
+            }
+            room.acquire(1_000);
+        }
+        assertThat(failures).isEmpty();
+        assertThat(other.call(LONG, "DBSIZE").join()).isEqualTo(keys.size());
     }
 
     @Test
@@ -92,26 +181,6 @@ class ClusterClientIT {
         assertThat(replies.get(2).join().isError()).isTrue();
         assertThat(reason(replies.get(3))).isEqualTo(Reason.CROSS_SLOT);
         assertThat(replies.get(4).join()).hasToString("*[$\"1\", $\"1\"]");
-    }
-
-    @Test
-    void shouldRunATransactionUnlessItsWatchedKeyHasChanged() {
-        ClusterClient client = other;
-        client.call("SET", "stock", "5").join();
-        try (Session session = client.session("stock")) {
-            session.call("WATCH", "stock").join();
-            long stock = Long.parseLong(session.call("GET", "stock").join().text());
-            session.transaction(new Batch().add("SET", "stock", Long.toString(stock - 1)))
-                    .join();
-        }
-        try (Session session = client.session("stock")) {
-            session.call("WATCH", "stock").join();
-            assertThat(client.transaction(new Batch().add("DECR", "stock")).join())
-                    .hasToString("*[:3]");
-            assertThat(reason(session.transaction(new Batch().add("DEL", "stock"))))
-                    .isEqualTo(Reason.TRANSACTION_ABORTED);
-        }
-        assertThat(client.transaction(new Batch()).join()).hasToString("*[]");
     }
 
     @Test
@@ -186,7 +255,7 @@ class ClusterClientIT {
     }
 
     @Test
-    void shouldNotTakeAnElementForACancelledCall() {
+    void shouldNotTakeAnElementThatACallbackOfItsTimeoutPushes() {
         TestNode owner = LIVE.cluster().node(0);
         String key = "{" + HashTag.forSlot(0) + "}";
         CompletableFuture<RespValue> pop = other.call("BLPOP", key, "0");
@@ -194,10 +263,10 @@ class ClusterClientIT {
                 "the command to block",
                 LIMIT,
                 () -> owner.info("blocked_clients").equals("1"));
-        pop.cancel(false);
-        Await.until(
-                "the command to end", LIMIT, () -> owner.info("blocked_clients").equals("0"));
-        other.call("RPUSH", key, "kept");
+        CompletableFuture<RespValue> pushed =
+                pop.exceptionally(timeout -> other.call("RPUSH", key, "kept").join());
+        pop.orTimeout(1, TimeUnit.MILLISECONDS);
+        pushed.join();
         assertThat(other.call("LLEN", key).join().longValue()).isEqualTo(1);
     }
 

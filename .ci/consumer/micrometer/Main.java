@@ -1,0 +1,45 @@
+package example;
+
+import io.clusterwire.netty.client.ClientBuilder;
+import io.clusterwire.netty.client.ClientListener;
+import io.clusterwire.netty.client.ClusterClient;
+import io.clusterwire.testkit.TestCluster;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+
+/** Runs the listener of docs/netty-client.md. */
+final class Main {
+    public static void main(String[] args) {
+        MeterRegistry registry = new SimpleMeterRegistry();
+        try (TestCluster cluster = TestCluster.builder().primaries(1).replicas(0).start()) {
+            ClientBuilder builder = ClusterClient.builder(cluster.uris().get(0));
+            builder.listener(new ClientListener() {
+                @Override
+                public void commandFinished(String name, InetSocketAddress node, Duration duration, String outcome) {
+                    String at = node == null ? "none" : node.getHostString() + ":" + node.getPort();
+                    registry.timer("redis.commands", "command", name, "node", at, "outcome", outcome).record(duration);
+                }
+
+                @Override
+                public void topologyChanged(List<InetSocketAddress> primaries, List<InetSocketAddress> replicas) {
+                    registry.counter("redis.topology.changes").increment();
+                }
+            });
+            try (ClusterClient client = builder.connect()) {
+                client.ready().join();
+                client.call("GET", "a").join();
+                client.call("GET", "b").join();
+                client.call("GET", "a", "too many").join();
+            }
+        }
+        System.out.println("GET OK " + count(registry, "OK") + ", GET ERROR " + count(registry, "ERROR") + ", topologies "
+                + (long) registry.counter("redis.topology.changes").count());
+    }
+
+    private static long count(MeterRegistry registry, String outcome) {
+        return registry.get("redis.commands").tags("command", "GET", "outcome", outcome).timer().count();
+    }
+}
