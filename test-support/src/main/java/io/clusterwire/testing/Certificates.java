@@ -4,9 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
@@ -17,52 +14,14 @@ import java.util.Map;
  * @param key the private key as a PEM file (PKCS #8, not encrypted)
  */
 public record Certificates(Path certificate, Path key) {
-    private static final String PASSWORD = "changeit";
-
-    /** {@return a new certificate for localhost and 127.0.0.1, with its files in a folder} */
-    public static Certificates create(Path folder) {
-        return create(folder, "dns:localhost,ip:127.0.0.1");
+    /** {@return the certificate for {@code localhost} and {@code node.test}, with its files in a folder} It fits no IP address. */
+    public static Certificates local(Path folder) {
+        return copy("local", folder);
     }
 
-    /** {@return a new certificate for alternative names such as {@code dns:a.test,ip:127.0.0.2}, with its files in a folder} */
-    public static Certificates create(Path folder, String names) {
-        try {
-            Path own = Files.createTempDirectory(folder, "tls");
-            Path file = own.resolve("store.p12");
-            String output = Programs.output(
-                    Path.of(System.getProperty("java.home"), "bin", "keytool"),
-                    "-J-XX:TieredStopAtLevel=1",
-                    "-genkeypair",
-                    "-keyalg",
-                    "EC",
-                    "-alias",
-                    "test",
-                    "-dname",
-                    "CN=" + own.getFileName(),
-                    "-ext",
-                    "san=" + names,
-                    "-keystore",
-                    file.toString(),
-                    "-storepass",
-                    PASSWORD);
-            if (!Files.exists(file)) {
-                throw new IOException("keytool failed: " + output);
-            }
-            KeyStore store = KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray());
-            return new Certificates(
-                    pem(
-                            own.resolve("tls.crt"),
-                            "CERTIFICATE",
-                            store.getCertificate("test").getEncoded()),
-                    pem(
-                            own.resolve("tls.key"),
-                            "PRIVATE KEY",
-                            store.getKey("test", PASSWORD.toCharArray()).getEncoded()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e);
-        }
+    /** {@return the certificate for {@code other.test}, with its files in a folder} */
+    public static Certificates otherHost(Path folder) {
+        return copy("other", folder);
     }
 
     /** {@return the settings for TLS with client certificates, on the bus and for replication too} Skips the test if the server has no TLS. */
@@ -82,8 +41,14 @@ public record Certificates(Path certificate, Path key) {
                 "--tls", "--cacert", certificate.toString(), "--cert", certificate.toString(), "--key", key.toString());
     }
 
-    private static Path pem(Path file, String label, byte[] bytes) throws IOException {
-        String text = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(bytes);
-        return Files.writeString(file, "-----BEGIN " + label + "-----\n" + text + "\n-----END " + label + "-----\n");
+    /** The resources are valid for 100 years, and their keys protect nothing. The test kit creates its own certificate. */
+    private static Certificates copy(String name, Path folder) {
+        try {
+            return new Certificates(
+                    Files.write(folder.resolve(name + ".crt"), TestData.bytes(Certificates.class, name + ".crt")),
+                    Files.write(folder.resolve(name + ".key"), TestData.bytes(Certificates.class, name + ".key")));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -84,7 +84,7 @@ class MapNodeIT {
 
     /** Nodes check no names on the bus. The kit does not trust this certificate, so only the tool can ask the server afterwards. */
     private void useCertificateOfAnotherHost(TestNode server, NodeBuilder builder) throws Exception {
-        Certificates files = Certificates.create(folder, "dns:other.test");
+        Certificates files = Certificates.otherHost(folder);
         List<String> command = new ArrayList<>(List.of("CONFIG", "SET"));
         files.serverSettings().forEach((name, value) -> command.addAll(List.of(name, value)));
         server.text(command.toArray(String[]::new));

@@ -55,7 +55,7 @@ class ConnectingTest {
 
     @BeforeAll
     static void createCertificates(@TempDir Path folder) {
-        certificates = Certificates.create(folder, "dns:localhost,dns:node.test");
+        certificates = Certificates.local(folder);
     }
 
     @AfterEach

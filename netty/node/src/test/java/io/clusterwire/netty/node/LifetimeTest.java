@@ -123,7 +123,7 @@ class LifetimeTest extends NodeFixture {
 
     @Test
     void shouldAdmitOnlyNodesWithACertificate() throws Exception {
-        Certificates files = Certificates.create(folder, "dns:other.test");
+        Certificates files = Certificates.otherHost(folder);
         SslContext server = SslContextBuilder.forServer(
                         files.certificate().toFile(), files.key().toFile())
                 .trustManager(files.certificate().toFile())
