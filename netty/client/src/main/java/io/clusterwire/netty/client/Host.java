@@ -18,10 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -63,8 +61,8 @@ final class Host {
 
     private final CompletableFuture<@Nullable Void> closed;
 
-    private @Nullable Future<?> timer;
-    private long timerAt = Long.MAX_VALUE;
+    private final Alarm alarm;
+
     /** Null until the client has stopped. */
     private volatile @Nullable ClientException stopped;
 
@@ -85,6 +83,7 @@ final class Host {
         calls = new Calls(core);
         queue = new InputQueue(options);
         closed = new LoopFuture<>(loop);
+        alarm = new Alarm(loop, () -> post(same -> same.advance(now())));
     }
 
     static long now() {
@@ -225,7 +224,7 @@ final class Host {
             if (core.isClosed()) {
                 stop(new ClientException(Reason.CLOSED, false, "the client is closed"));
             } else {
-                setTimer(core.deadline());
+                alarm.set(core.deadline());
             }
         } catch (RuntimeException | Error e) {
             abort(e);
@@ -271,26 +270,6 @@ final class Host {
         }
     }
 
-    /** A timer that is too early stays: that is cheaper than a new one for each command. */
-    private void setTimer(long deadline) {
-        if (deadline < timerAt) {
-            cancelTimer();
-            timerAt = deadline;
-            timer = loop.schedule(this::timerDue, deadline - now(), TimeUnit.MILLISECONDS);
-        }
-    }
-
-    private void timerDue() {
-        timerAt = Long.MAX_VALUE;
-        post(core -> core.advance(now()));
-    }
-
-    private void cancelTimer() {
-        if (timer != null && !loop.isShutdown()) {
-            timer.cancel(false);
-        }
-    }
-
     /** The state of a core that has thrown is unspecified: it could give a reply to the wrong call. */
     private void abort(Throwable cause) {
         String message = "the client has stopped after " + cause;
@@ -303,7 +282,7 @@ final class Host {
     private void stop(ClientException reason) {
         stopped = reason;
         reject(queue.end(reason));
-        cancelTimer();
+        alarm.cancel();
         connections.values().forEach(Connection::close);
         connections.clear();
         loop.terminationFuture().removeListener(loopEnded);
