@@ -8,7 +8,9 @@ import io.clusterwire.resp.ErrorReplyException;
 import io.clusterwire.resp.ReplyDecoder;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -161,9 +163,9 @@ public interface ClusterCommands {
      */
     default <T> List<CompletableFuture<@Nullable T>> pipeline(
             CallOptions options, ReplyDecoder<T> decoder, Batch batch) {
-        return batch.commands().stream()
-                .map(words -> call(options, decoder, words))
-                .toList();
+        List<CompletableFuture<@Nullable T>> results = new ArrayList<>();
+        batch.commands().forEach(words -> results.add(call(options, decoder, words)));
+        return Collections.unmodifiableList(results);
     }
 
     /**

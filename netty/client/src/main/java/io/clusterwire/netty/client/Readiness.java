@@ -9,9 +9,10 @@ import io.clusterwire.client.ReadRule;
 import io.clusterwire.client.ResendRule;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -64,33 +65,34 @@ final class Readiness extends CancellableFuture<@Nullable Void> {
         CallOptions options = CallOptions.DEFAULT
                 .withResendRule(ResendRule.ALWAYS)
                 .withTimeout(Duration.ofMillis(Math.max(1, Math.min(ROUND_MILLIS, deadline - Host.now()))));
-        List<Call<Boolean>> pings = new ArrayList<>();
-        List<CompletableFuture<@Nullable Throwable>> ends = new ArrayList<>();
-        for (InetSocketAddress node : nodes) {
-            // An error reply, such as NOPERM, also proves that the node has accepted the connection.
-            Call<Boolean> ping = new Call<>(host, null, options.withNode(node), PING, core -> true);
-            pings.add(ping);
-            ends.add(ping.<@Nullable Throwable>handle((reply, failure) -> failure));
-        }
+        // An error reply, such as NOPERM, also proves that the node has accepted the connection.
+        List<Call<Boolean>> pings = nodes.stream()
+                .map(node -> new Call<Boolean>(host, null, options.withNode(node), PING, core -> true))
+                .toList();
         begin(pings);
-        CompletableFuture.allOf(ends.toArray(CompletableFuture<?>[]::new))
-                .thenRun(() ->
-                        conclude(ends.stream().map(CompletableFuture::join).toList()));
+        Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+        CompletableFuture.allOf(pings.stream()
+                        .map(ping -> ping.exceptionally(failures::add))
+                        .toArray(CompletableFuture<?>[]::new))
+                .thenRun(() -> conclude(List.copyOf(failures), pings.size()));
         host.submit(pings);
     }
 
-    private void conclude(List<@Nullable Throwable> ends) {
-        for (Throwable end : ends) {
-            if (end != null && (has(end, Reason.REFUSED_CONNECTION) || has(end, Reason.CLOSED))) {
-                fail(end);
+    private void conclude(List<Throwable> failures, int pings) {
+        for (Throwable failure : failures) {
+            if (has(failure, Reason.REFUSED_CONNECTION) || has(failure, Reason.CLOSED)) {
+                fail(failure);
                 return;
             }
         }
         if (isWithdrawn()) {
             return;
         }
-        Throwable timeout = ends.isEmpty() ? null : ends.get(0);
-        if (timeout == null || !ends.stream().allMatch(end -> has(end, Reason.TIMEOUT))) {
+        // Other failures, such as OVERLOAD, say nothing about a node.
+        boolean isNoneReached = pings > 0
+                && failures.size() == pings
+                && failures.stream().allMatch(failure -> has(failure, Reason.TIMEOUT));
+        if (!isNoneReached) {
             passed.set(true);
             succeed(null);
         } else if (Host.now() < deadline) {
@@ -100,12 +102,13 @@ final class Readiness extends CancellableFuture<@Nullable Void> {
                     Reason.TIMEOUT,
                     false,
                     "a seed has reported the topology, but no node answers at its reported address; behind NAT, use"
-                            + " ClientBuilder.addressMapping. " + timeout.getMessage(),
-                    timeout.getCause()));
+                            + " ClientBuilder.addressMapping. "
+                            + failures.get(0).getMessage(),
+                    failures.get(0).getCause()));
         }
     }
 
-    private static boolean has(@Nullable Throwable failure, Reason reason) {
+    private static boolean has(Throwable failure, Reason reason) {
         return failure instanceof ClientException known && known.reason() == reason;
     }
 
