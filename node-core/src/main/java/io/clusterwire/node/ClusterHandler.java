@@ -3,6 +3,7 @@ package io.clusterwire.node;
 import static io.clusterwire.node.ClusterArguments.require;
 
 import io.clusterwire.node.ClusterArguments.Refused;
+import io.clusterwire.node.internal.state.KnownNode;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.reply.ReplyWriter;
@@ -11,6 +12,8 @@ import io.clusterwire.resp.RespWriter;
 import io.clusterwire.slot.SlotHash;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -151,7 +154,8 @@ public final class ClusterHandler {
         switch (arguments.word(1)) {
             case "nodes" -> ReplyWriter.writeNodes(client.view(), options.version(), reply);
             case "slots" ->
-                ReplyWriter.writeSlots(client.view(), options.version(), options.preferredEndpoint(), reply);
+                ReplyWriter.writeSlots(
+                        inReplicaOrder(client.view()), options.version(), options.preferredEndpoint(), reply);
             case "shards" ->
                 ReplyWriter.writeShards(client.shardsView(), options.version(), options.preferredEndpoint(), reply);
             case "links" -> ReplyWriter.writeLinks(state.links(), options.version(), reply);
@@ -163,7 +167,7 @@ public final class ClusterHandler {
                         .orElseThrow()
                         .aux()
                         .getOrDefault("shard-id", state.id().toString()));
-            case "replicas", "slaves" -> replicas(arguments, client.view(), reply);
+            case "replicas", "slaves" -> replicas(arguments, inReplicaOrder(client.view()), reply);
             case "keyslot" -> reply.integer(SlotHash.slot(arguments.bytes(2)));
             case "countkeysinslot" ->
                 reply.integer(keys.count(ClusterArguments.slot(arguments.integer(2), "Invalid slot")));
@@ -186,6 +190,20 @@ public final class ClusterHandler {
                 reply.simpleString("OK");
             }
         }
+    }
+
+    /** From Valkey 8.0 on, the replicas of a primary are listed by id. Other releases list them in the order in which they became its replicas. */
+    private ClusterView inReplicaOrder(ClusterView view) {
+        Comparator<ClusterNode> order = core.options().version().isValkey(8, 0)
+                ? Comparator.comparing(ClusterNode::id)
+                : Comparator.comparingInt(node -> position(core.parts.table.find(node.id())));
+        return view.withNodes(view.nodes().stream().sorted(order).toList());
+    }
+
+    private static int position(@Nullable KnownNode node) {
+        return node == null || node.primary() == null
+                ? -1
+                : Arrays.asList(node.primary().replicas()).indexOf(node);
     }
 
     private void replicas(ClusterArguments arguments, ClusterView view, RespWriter reply) {

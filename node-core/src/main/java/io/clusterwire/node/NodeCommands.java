@@ -121,6 +121,9 @@ public final class NodeCommands {
             }
             return done();
         }
+        if (!settings.replicates) {
+            return "The store of this node does not replicate";
+        }
         KnownNode member = table.find(primary);
         if (member == null) {
             return unknown(primary);

@@ -287,8 +287,25 @@ public final class NodeCore {
      * @param now the time
      */
     public void loaded(long now) {
+        loaded(SlotSet.EMPTY, now);
+    }
+
+    /**
+     * Like {@link #loaded(long)}, for a node that kept keys in its last run. A saved replica that does not {@link NodeOptions#replicates replicate} becomes a
+     * primary without slots, and keeps its keys.
+     *
+     * @param kept the last {@link NodeState#keptSlots}; their keys are not deleted
+     * @param now the time
+     */
+    public void loaded(SlotSet kept, long now) {
         clock.advanceTo(now);
-        parts.owners.adoptFilled();
+        boolean detaches = parts.table.self().isReplica() && !parts.settings.replicates;
+        if (detaches) {
+            parts.role.detach();
+        }
+        boolean ownedAll = state.slots().equals(SlotSet.ALL);
+        parts.owners.adoptFilled(detaches ? SlotSet.ALL : kept);
+        parts.tentative.started(ownedAll ? SlotSet.EMPTY : parts.owners.filled(SlotSet.ALL));
         parts.serving.restart();
         parts.cycle.finish();
     }
@@ -306,14 +323,19 @@ public final class NodeCore {
     }
 
     /**
-     * Changes the settings. The ports, {@link NodeOptions#tls} and the release do not change.
+     * Changes the settings. The ports, {@link NodeOptions#tls}, {@link NodeOptions#replicates} and the release do not change.
      *
      * @param options made from those with which the node was created
      * @param now the time
      */
     public void reconfigure(NodeOptions options, long now) {
         clock.advanceTo(now);
+        long timeout = parts.settings.nodeTimeout;
+        long interval = parts.settings.pingInterval;
         parts.settings.reconfigure(options.settings);
+        if (timeout != parts.settings.nodeTimeout || interval != parts.settings.pingInterval) {
+            parts.heartbeat.reschedule();
+        }
         this.options = new NodeOptions(new Settings(parts.settings));
         parts.table.configure(parts.settings);
         parts.cycle.finish();

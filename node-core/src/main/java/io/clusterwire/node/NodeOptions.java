@@ -176,6 +176,16 @@ public final class NodeOptions {
     }
 
     /**
+     * {@return options that say whether the data of this node can be replicated} A node without replication never becomes a replica. It refuses a manual
+     * failover to a replica of its own, which cannot have its data. If such a replica is elected all the same, the keys are {@link NodeState#keptSlots kept}.
+     *
+     * @param value true (the default) if the driver executes {@link NodeCore.Event#REPLICATE} and serves replicas. It is fixed when the node is created
+     */
+    public NodeOptions replicates(boolean value) {
+        return with(copy -> copy.replicates = value);
+    }
+
+    /**
      * {@return options with {@code cluster-require-full-coverage}}
      *
      * @param value true (the default) if the state is fail as soon as one slot is not served

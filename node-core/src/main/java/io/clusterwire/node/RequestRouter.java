@@ -7,7 +7,9 @@ import io.clusterwire.slot.SlotHash;
 import io.netty.buffer.ByteBufUtil;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RequestRouter {
     private static final String CROSS_SLOT = "CROSSSLOT Keys in request don't hash to the same slot";
+
+    private static final Set<String> SHARD_CHANNELS = Set.of("spublish", "ssubscribe", "sunsubscribe");
 
     private final NodeState state;
     private final SlotKeys stored;
@@ -67,9 +71,11 @@ public final class RequestRouter {
                 return CROSS_SLOT;
             }
         }
-        return switch (info.name()) {
+        if (isShardChannel(command)) {
             // The whole shard serves a channel until its slot has moved.
-            case "spublish", "ssubscribe", "sunsubscribe" -> client.redirectionWhileDown(slot, asking, true, 1, 0);
+            return client.redirectionWhileDown(slot, asking, true, 1, 0);
+        }
+        return switch (info.name()) {
             // MIGRATE moves the keys that are here, in either direction.
             case "migrate" -> redirection(slot, List.of(), client, true, false);
             default ->
@@ -94,14 +100,47 @@ public final class RequestRouter {
      */
     public @Nullable String refusal(
             List<byte[]> keys, boolean isWrite, ClientView client, boolean asking, boolean readOnly) {
-        if (keys.isEmpty()) {
+        return refusal(keys, List.of(), isWrite, client, asking, readOnly);
+    }
+
+    /**
+     * Decides about EXEC, for a transaction that may contain commands for shard channels. The whole shard serves a channel, also while its slot moves.
+     *
+     * @param keys the keys of the queued commands
+     * @param channels the arguments of the queued commands for which {@link #isShardChannel} was true
+     * @param isWrite whether {@link #isWrite} was true for one of the commands
+     * @param client from {@link NodeState#forClient}
+     * @param asking whether the client has sent ASKING before MULTI
+     * @param readOnly whether the client has sent READONLY
+     * @return null to execute the transaction, otherwise the error to reply; the transaction is then to be discarded
+     */
+    public @Nullable String refusal(
+            List<byte[]> keys,
+            List<byte[]> channels,
+            boolean isWrite,
+            ClientView client,
+            boolean asking,
+            boolean readOnly) {
+        if (keys.isEmpty() && channels.isEmpty()) {
             return withoutKeys(isWrite);
         }
-        int slot = SlotHash.slot(keys.get(0));
-        if (keys.stream().anyMatch(key -> SlotHash.slot(key) != slot)) {
+        int slot = SlotHash.slot((keys.isEmpty() ? channels : keys).get(0));
+        if (Stream.concat(keys.stream(), channels.stream()).anyMatch(key -> SlotHash.slot(key) != slot)) {
             return CROSS_SLOT;
         }
-        return redirection(slot, isOpen(slot) ? keys : List.of(), client, asking, readOnly && !isWrite);
+        return keys.isEmpty()
+                ? client.redirectionWhileDown(slot, asking && (!isWrite || state.primary() == null), !isWrite, 1, 0)
+                : redirection(slot, isOpen(slot) ? keys : List.of(), client, asking, readOnly && !isWrite);
+    }
+
+    /**
+     * {@return whether the keys of a command are shard channels: it is SPUBLISH, SSUBSCRIBE or SUNSUBSCRIBE}
+     *
+     * @param command the request
+     */
+    public static boolean isShardChannel(CommandCursor command) {
+        CommandInfo info = command.info();
+        return info != null && SHARD_CHANNELS.contains(info.name());
     }
 
     private @Nullable String withoutKeys(boolean isWrite) {

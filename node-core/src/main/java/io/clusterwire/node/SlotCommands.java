@@ -212,7 +212,13 @@ public final class SlotCommands {
         openSlots.setTarget(slot, null);
         openSlots.setSource(slot, null);
         if (owner.isPrimary()) {
+            KnownNode primary = table.self().slotOwner();
+            boolean leaves = owners.owner(slot) == primary && owner != primary;
             owners.assign(SlotSet.of(slot), owner);
+            // The same decision as when the claim of the new owner arrives first.
+            if (leaves && primary.slots().isEmpty() && settings.allowMigration) {
+                role.replicate(owner);
+            }
         }
     }
 

@@ -5,7 +5,7 @@ import java.util.List;
 /** The keys that a host stores, by hash slot. Called in the thread that owns the {@link NodeCore}. */
 public interface SlotKeys {
     /**
-     * {@return whether a key exists and has not expired} Called only while its slot moves.
+     * {@return whether a key exists and has not expired} Called while its slot moves, and for the commands that move keys.
      *
      * @param key the key; not to be changed
      */

@@ -27,6 +27,7 @@ import io.clusterwire.node.internal.state.ReplicationProgress;
 import io.clusterwire.node.internal.state.ServingState;
 import io.clusterwire.node.internal.state.Settings;
 import io.clusterwire.node.internal.state.SlotOwners;
+import io.clusterwire.node.internal.state.TentativeSlots;
 import io.clusterwire.node.internal.wire.FrameCounts;
 import io.clusterwire.node.internal.wire.Outbox;
 import io.clusterwire.nodes.ClusterView;
@@ -44,6 +45,7 @@ public final class Assembly {
     public final Epochs epochs;
     public final OpenSlots openSlots;
     public final SlotOwners owners;
+    public final TentativeSlots tentative;
     public final ForgottenNodes forgotten;
     public final ReplicationProgress progress;
     public final ServingState serving;
@@ -72,6 +74,7 @@ public final class Assembly {
         epochs = new Epochs(clock, saves, table);
         openSlots = new OpenSlots(events, table);
         owners = new SlotOwners(events, table, openSlots);
+        tentative = new TentativeSlots(settings, clock, table);
         forgotten = new ForgottenNodes(clock);
         progress = new ReplicationProgress(settings, clock, events);
         serving = new ServingState(settings, clock, events, table, owners);
@@ -84,14 +87,26 @@ public final class Assembly {
         Gossip gossip = new Gossip(settings, clock, random, schedule, table, forgotten, failures, handshakes);
         heartbeat = new Heartbeat(settings, clock, random, schedule, table, links, outbox, failures, removals);
         PeerRoles peerRoles = new PeerRoles(table, epochs, openSlots, owners);
-        SlotClaims claims = new SlotClaims(settings, events, table, epochs, openSlots, owners, serving, outbox);
+        SlotClaims claims =
+                new SlotClaims(settings, events, table, epochs, openSlots, owners, tentative, serving, outbox);
 
         Voter voter = new Voter(settings, clock, events, table, epochs, serving, outbox, claims);
         Election election = new Election(settings, clock, random, events, table, epochs, progress, serving, outbox);
         ManualFailover manualFailover = new ManualFailover(settings, clock, events, table, progress, outbox, heartbeat);
         ReplicaMigration migration = new ReplicaMigration(settings, clock, table, serving);
         role = new OwnRole(
-                saves, events, table, openSlots, owners, progress, voter, election, manualFailover, migration);
+                settings,
+                random,
+                saves,
+                events,
+                table,
+                openSlots,
+                owners,
+                progress,
+                voter,
+                election,
+                manualFailover,
+                migration);
 
         handler = new FrameHandler(
                 clock,

@@ -190,10 +190,11 @@ public final class FrameHandler {
             if (claims.observe(sender, frame, wasReplica)) {
                 role.replicate(sender);
             }
-            epochs.settleCollision(sender, frame.configEpoch);
+            claims.settleCollision(sender, frame);
         } else {
             role.followPrimary();
         }
+        sender.introduced();
         gossip.observe(sender, frame);
         observeExtensions(sender, frame);
     }

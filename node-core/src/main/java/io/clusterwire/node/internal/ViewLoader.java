@@ -114,6 +114,7 @@ public final class ViewLoader {
                 | (line.isMyself() ? NodeFlags.MYSELF : 0)
                 | (line.hasFlag(ClusterNode.NOFAILOVER) ? NodeFlags.NOFAILOVER : 0);
         KnownNode member = table.add(line.id(), flags);
+        member.introduced();
         member.address(swapsPorts ? address(line).swapped() : address(line));
         epochs.restore(member, isReplica ? 0 : line.configEpoch());
         if (hasFailed) {

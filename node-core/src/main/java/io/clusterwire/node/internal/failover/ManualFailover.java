@@ -89,6 +89,11 @@ public final class ManualFailover {
     /** Handles the request of a replica to stop writes. */
     public void requested(Link link, KnownNode requester) {
         if (table.self().isPrimary() && requester.primary() == table.self()) {
+            if (!settings.replicates) {
+                events.notice(
+                        "manual failover to " + requester.id() + " refused: this node does not replicate its data");
+                return;
+            }
             start(State.PAUSED);
             replica = requester;
             events.pause(clock.now() + 2 * settings.manualFailoverTimeout);

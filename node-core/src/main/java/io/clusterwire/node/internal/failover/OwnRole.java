@@ -2,11 +2,13 @@ package io.clusterwire.node.internal.failover;
 
 import io.clusterwire.bus.NodeFlags;
 import io.clusterwire.node.internal.host.HostEvents;
+import io.clusterwire.node.internal.host.Randomness;
 import io.clusterwire.node.internal.host.SaveRequests;
 import io.clusterwire.node.internal.state.KnownNode;
 import io.clusterwire.node.internal.state.NodeTable;
 import io.clusterwire.node.internal.state.OpenSlots;
 import io.clusterwire.node.internal.state.ReplicationProgress;
+import io.clusterwire.node.internal.state.Settings;
 import io.clusterwire.node.internal.state.SlotOwners;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
@@ -14,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Changes the role of this core. Elections, manual failovers and replica migration return their outcomes to it. */
 public final class OwnRole {
+    private final Settings settings;
+    private final Randomness random;
     private final SaveRequests saves;
     private final HostEvents events;
     private final NodeTable table;
@@ -26,6 +30,8 @@ public final class OwnRole {
     private final ReplicaMigration migration;
 
     public OwnRole(
+            Settings settings,
+            Randomness random,
             SaveRequests saves,
             HostEvents events,
             NodeTable table,
@@ -36,6 +42,8 @@ public final class OwnRole {
             Election election,
             ManualFailover manualFailover,
             ReplicaMigration migration) {
+        this.settings = settings;
+        this.random = random;
         this.saves = saves;
         this.events = events;
         this.table = table;
@@ -104,9 +112,18 @@ public final class OwnRole {
         progress.shardChanged(table.self().isReplica());
     }
 
-    /** Makes this core a replica. It owns no slot any more. */
+    /** Makes this core a replica, unless it cannot hold a copy or would lose keys that it keeps. It owns no slot any more. */
     public void replicate(KnownNode primary) {
         KnownNode self = table.self();
+        if (self.isPrimary() && (!settings.replicates || (!owners.kept().isEmpty() && !self.isInShardOf(primary)))) {
+            events.notice("stays a primary without slots: "
+                    + (settings.replicates ? "it keeps keys" : "it does not replicate"));
+            if (self.isInShardOf(primary)) {
+                self.shard(settings.rules.newShard(random));
+                table.announce();
+            }
+            return;
+        }
         if (!self.isInShardOf(primary)) {
             leaveHistory();
         }
@@ -138,6 +155,13 @@ public final class OwnRole {
         manualFailover.reset();
         table.self().shard(newShard);
         saves.saveDurably();
+    }
+
+    /** Makes a replica the primary of a new shard, with the keys that it has. */
+    public void detach() {
+        leaveHistory();
+        becomePrimary();
+        table.self().shard(settings.rules.newShard(random));
     }
 
     private void becomePrimary() {

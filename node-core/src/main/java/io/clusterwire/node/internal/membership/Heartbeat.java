@@ -55,6 +55,13 @@ public final class Heartbeat {
         this.removals = removals;
     }
 
+    /** Checks all nodes at the next tick, because their times were computed from other settings. */
+    public void reschedule() {
+        for (int i = 0; i < table.end(); i++) {
+            schedule.check(i, clock.now());
+        }
+    }
+
     /** Performs what is due at this tick. */
     public void tick() {
         schedule.advance(clock.now());

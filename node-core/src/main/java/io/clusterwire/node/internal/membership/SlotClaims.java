@@ -8,6 +8,7 @@ import io.clusterwire.node.internal.state.OpenSlots;
 import io.clusterwire.node.internal.state.ServingState;
 import io.clusterwire.node.internal.state.Settings;
 import io.clusterwire.node.internal.state.SlotOwners;
+import io.clusterwire.node.internal.state.TentativeSlots;
 import io.clusterwire.node.internal.wire.Frame;
 import io.clusterwire.node.internal.wire.Outbox;
 import io.clusterwire.slot.SlotHash;
@@ -22,6 +23,7 @@ public final class SlotClaims {
     private final Epochs epochs;
     private final OpenSlots openSlots;
     private final SlotOwners owners;
+    private final TentativeSlots tentative;
     private final ServingState serving;
     private final Outbox outbox;
 
@@ -32,6 +34,7 @@ public final class SlotClaims {
             Epochs epochs,
             OpenSlots openSlots,
             SlotOwners owners,
+            TentativeSlots tentative,
             ServingState serving,
             Outbox outbox) {
         this.settings = settings;
@@ -40,6 +43,7 @@ public final class SlotClaims {
         this.epochs = epochs;
         this.openSlots = openSlots;
         this.owners = owners;
+        this.tentative = tentative;
         this.serving = serving;
         this.outbox = outbox;
     }
@@ -95,12 +99,12 @@ public final class SlotClaims {
         boolean sameShard = claimant.isInShardOf(self);
         SlotSet won = wonBy(claimant, epoch, claimed);
         SlotSet orphaned =
-                won.isEmpty() || self.slots().isEmpty() ? SlotSet.EMPTY : filled(won.intersect(self.slots()));
+                won.isEmpty() || self.slots().isEmpty() ? SlotSet.EMPTY : owners.filled(won.intersect(self.slots()));
         // Without shard ids, a node that claims exactly the slots of this shard is its successor, as in Redis 7.0.
         boolean hasIds = claimant.shard() != null && self.shard() != null;
         boolean succeeds = sameShard || (!hasIds && claimed.equals(primary.slots()));
         boolean lost = won.intersects(primary.slots());
-        openSlots.ownerChanged(won, claimant, sameShard);
+        openSlots.ownerChanged(won, claimant, sameShard && settings.replicates);
         owners.assign(won, claimant);
         owners.confirm(claimant, claimed);
         release(claimant, claimed);
@@ -108,38 +112,60 @@ public final class SlotClaims {
         finishImports(claimant, claimed);
         boolean replaced =
                 hasIds && claimant.slots().isEmpty() && sameShard && Epochs.isLess(primary.configEpoch(), epoch);
-        if ((lost || replaced) && primary.slots().isEmpty() && (succeeds || settings.allowMigration)) {
-            return true;
-        }
-        if (!orphaned.isEmpty()) {
+        boolean follows = (lost || replaced) && primary.slots().isEmpty() && (succeeds || settings.allowMigration);
+        if (!orphaned.isEmpty() && hasOnlyCopy(claimant, sameShard)) {
+            owners.keep(orphaned);
+        } else if (!orphaned.isEmpty() && !follows) {
             events.drop(orphaned);
         }
-        return false;
+        return follows;
+    }
+
+    /**
+     * Whether keys were lost to a claim by accident, and the claimant cannot have them. Otherwise an operator has assigned their slots, or a replica with a
+     * copy has taken over.
+     */
+    private boolean hasOnlyCopy(KnownNode claimant, boolean sameShard) {
+        KnownNode self = table.self();
+        if (settings.replicates) {
+            // A stranger owned the slots before the two nodes met. A node that keeps keys does not follow the taker of
+            // its last slot.
+            return !sameShard
+                    && (claimant.isStranger()
+                            || (self.slots().isEmpty() && !owners.kept().isEmpty()));
+        }
+        // An empty replica has been elected. It may have passed some slots on before this core hears of it.
+        return claimant.isStranger()
+                || sameShard
+                || self.slots().isEmpty()
+                || self.replicas().length > 0
+                || !owners.kept().isEmpty();
+    }
+
+    /** Resolves equal config epochs, unless a new epoch would take slots from a cluster that this core is joining. */
+    public void settleCollision(KnownNode sender, Frame frame) {
+        if (!tentative.givesWay()) {
+            epochs.settleCollision(sender, frame.configEpoch);
+        }
     }
 
     private SlotSet wonBy(KnownNode claimant, long epoch, SlotSet claimed) {
         owners.reclaim(claimant, claimed);
         // During a reshard, each moved slot causes a claim that differs from the last in that slot alone.
         SlotSet added = claimant.slots().containsAll(claimed) ? SlotSet.EMPTY : claimed.minus(claimant.slots());
+        boolean givesWay = claimant.isStranger() && tentative.givesWay();
         SlotSet.Builder won = null;
         for (int slot = added.nextSet(0); slot < SlotHash.SLOT_COUNT; slot = added.nextSet(slot + 1)) {
             KnownNode owner = owners.owner(slot);
-            if (owner == null || owners.isReleased(slot) || Epochs.isLess(owner.configEpoch(), epoch)) {
+            if (owner == null
+                    || owners.isReleased(slot)
+                    || Epochs.isLess(owner.configEpoch(), epoch)
+                    || (givesWay && owner == table.self())) {
                 won = won == null ? SlotSet.builder() : won;
                 won.add(slot);
             }
         }
         return won == null ? SlotSet.EMPTY : won.build();
-    }
-
-    private SlotSet filled(SlotSet slots) {
-        SlotSet.Builder filled = SlotSet.builder();
-        for (int slot = slots.nextSet(0); slot < SlotHash.SLOT_COUNT; slot = slots.nextSet(slot + 1)) {
-            if (owners.isFilled(slot)) {
-                filled.add(slot);
-            }
-        }
-        return filled.build();
     }
 
     /** Slots that a node no longer claims stay its own until another node claims them. */

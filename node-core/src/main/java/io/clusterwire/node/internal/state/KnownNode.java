@@ -59,6 +59,9 @@ public final class KnownNode {
     /** When the last connection from the node ended, or when it was added. */
     private long inboundLost;
 
+    /** True until its role and slots are known from the saved state or from a frame of its own. */
+    private boolean isStranger = true;
+
     private NodeId id;
     /** Null before Redis 7.2. */
     private @Nullable NodeId shard;
@@ -85,6 +88,14 @@ public final class KnownNode {
         this.id = id;
         created = now;
         inboundLost = now;
+    }
+
+    public boolean isStranger() {
+        return isStranger;
+    }
+
+    public void introduced() {
+        isStranger = false;
     }
 
     public NodeId id() {

@@ -22,6 +22,7 @@ public final class Settings {
     public boolean countsOldVotes;
     public boolean keepsReleasedSlots;
     public boolean tls;
+    public boolean replicates = true;
     public PreferredEndpoint preferredEndpoint = PreferredEndpoint.IP;
 
     public Settings(ServerVersion version) {
@@ -35,13 +36,15 @@ public final class Settings {
         copyFrom(from);
     }
 
-    /** Adopts all values but the release, the ports and their kinds. */
+    /** Adopts all values but the release, the ports, their kinds, and whether the node replicates. */
     public void reconfigure(Settings from) {
         Address ports = address;
         boolean wasTls = tls;
+        boolean didReplicate = replicates;
         copyFrom(from);
         address = new Address(from.address.ip(), ports.port(), ports.otherPort(), ports.busPort());
         tls = wasTls;
+        replicates = didReplicate;
     }
 
     private void copyFrom(Settings from) {
@@ -60,6 +63,7 @@ public final class Settings {
         countsOldVotes = from.countsOldVotes;
         keepsReleasedSlots = from.keepsReleasedSlots;
         tls = from.tls;
+        replicates = from.replicates;
         preferredEndpoint = from.preferredEndpoint;
     }
 

@@ -20,6 +20,8 @@ public final class SlotOwners {
     private final BitSet released = new BitSet();
 
     private final BitSet filled = new BitSet();
+    /** Slots that have keys here although this core does not own them, and whose keys must not be deleted. */
+    private SlotSet kept = SlotSet.EMPTY;
 
     public SlotOwners(HostEvents events, NodeTable table, OpenSlots openSlots) {
         this.events = events;
@@ -65,18 +67,36 @@ public final class SlotOwners {
 
     public void setFilled(int slot, boolean value) {
         filled.set(slot, value);
+        if (!value && kept.contains(slot)) {
+            kept = kept.minus(SlotSet.of(slot));
+        }
     }
 
     public boolean isFilled(int slot) {
         return filled.get(slot);
     }
 
+    /** Returns those of some slots that have keys. */
+    public SlotSet filled(SlotSet slots) {
+        SlotSet.Builder found = SlotSet.builder();
+        filled.stream().filter(slots::contains).forEach(found::add);
+        return found.build();
+    }
+
+    public SlotSet kept() {
+        return kept;
+    }
+
+    public void keep(SlotSet slots) {
+        kept = kept.union(slots);
+    }
+
     public boolean hasKeys() {
         return !filled.isEmpty();
     }
 
-    /** Called after a start: takes the slots with keys that have no owner, and has the keys of other owners' slots deleted. */
-    public void adoptFilled() {
+    /** Called after a start: takes the slots with keys that have no owner, and has the keys of other owners' slots deleted, except for those to keep. */
+    public void adoptFilled(SlotSet toKeep) {
         if (!table.self().isPrimary()) {
             return;
         }
@@ -91,7 +111,8 @@ public final class SlotOwners {
             }
         }
         assign(found.build(), table.self());
-        events.drop(foreign.build());
+        keep(filled(toKeep.minus(table.self().slots())));
+        events.drop(foreign.build().minus(kept));
     }
 
     /** Changes the owner of slots; null for none. */
@@ -107,6 +128,9 @@ public final class SlotOwners {
             unowned += (to == null ? 1 : 0) - (from == null ? 1 : 0);
             owners[slot] = to == null ? 0 : (char) (to.index + 1);
             released.clear(slot);
+        }
+        if (to == table.self() && kept.intersects(slots)) {
+            kept = kept.minus(slots);
         }
         if (to != null) {
             if (to.slots().isEmpty() && table.hasReplicas()) {
