@@ -5,6 +5,7 @@ module io.clusterwire.netty.node {
     requires transitive io.netty.handler;
     requires transitive io.netty.transport;
     requires io.netty.codec;
+    requires jdk.management;
     requires static transitive org.jspecify;
 
     exports io.clusterwire.netty.node;

@@ -81,4 +81,25 @@ class RequestRouterTest {
         assertThat(String.valueOf(node.router.refusal(all, true, node.client, false, true)))
                 .startsWith(refusal);
     }
+
+    @Test
+    void shouldRouteATransactionWithChannelsAsItsCommands() {
+        List<byte[]> own = List.of(RequestFixture.words("{b}1"));
+        List<byte[]> foreign = List.of(RequestFixture.words("a"));
+        RequestFixture replica = new RequestFixture(3, "valkey-9.1.0");
+        assertThat(replica.router.refusal(List.of(), own, false, replica.client, false, false))
+                .isNull();
+        assertThat(replica.router.refusal(List.of(), foreign, false, replica.client, false, false))
+                .startsWith("MOVED");
+        assertThat(replica.router.refusal(own, own, true, replica.client, false, true))
+                .startsWith("MOVED");
+        assertThat(replica.router.refusal(own, foreign, false, replica.client, false, true))
+                .startsWith("CROSSSLOT");
+        RequestFixture source = new RequestFixture(0, "valkey-9.1.0");
+        source.cluster("SETSLOT 3300 MIGRATING #1");
+        assertThat(source.router.refusal(List.of(), own, false, source.client, false, false))
+                .isNull();
+        assertThat(source.router.refusal(own, own, true, source.client, false, false))
+                .startsWith("ASK");
+    }
 }

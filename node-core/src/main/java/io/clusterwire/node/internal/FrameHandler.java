@@ -153,6 +153,9 @@ public final class FrameHandler {
         if (peer != null && peer.isInHandshake()) {
             if (handshakes.complete(peer, sender, frame) && frame.type == BusMessageType.PONG) {
                 answered(link, peer);
+                if (frame.slots.isEmpty()) {
+                    peer.introduced(); // What it claims later, it has got as a member.
+                }
             }
             return;
         }

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A command of a {@link Store}, as the reply to COMMAND describes it. For a command that servers have, their keys and their flag {@code write} decide
- * where it is executed.
+ * A command of a {@link Store}, as the reply to COMMAND describes it. It is routed by the declared keys. If servers have a command of this name, their
+ * keys and their flag {@code write} count too.
  *
  * @param name in lower case; a subcommand follows its command and a bar
  * @param arity number of arguments, the name included; negative for at least so many
- * @param flags the node acts on {@code write}, {@code no_auth} and {@code no_multi}
+ * @param flags the node acts on {@code write}, {@code readonly}, {@code blocking}, {@code denyoom}, {@code loading}, {@code no_auth} and {@code no_multi}
  * @param firstKey the first argument that is a key; 0 for none
  * @param lastKey the last one; negative counts from the end
  * @param step distance between keys

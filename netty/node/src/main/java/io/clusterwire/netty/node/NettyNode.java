@@ -17,6 +17,7 @@ import io.clusterwire.netty.node.internal.io.NodeFolder;
 import io.clusterwire.netty.node.internal.io.NodeLog;
 import io.clusterwire.netty.node.internal.io.Setup;
 import io.clusterwire.netty.node.internal.member.Member;
+import io.clusterwire.netty.node.internal.member.Pauses;
 import io.clusterwire.node.NodeCommands;
 import io.clusterwire.node.NodeCore;
 import io.clusterwire.node.NodeOptions;
@@ -79,7 +80,8 @@ public final class NettyNode implements AutoCloseable {
             lifetime.onEnd(save -> folder.unlock());
             listeners = new Listeners(setup, network);
             log.name(listeners.address());
-            options = listeners.announce(setup);
+            options = listeners.announce(setup).replicates(backend.replicates());
+            lifetime.watch();
         } catch (IOException | RuntimeException e) {
             lifetime.endAndWait(false);
             throw e;
@@ -141,11 +143,12 @@ public final class NettyNode implements AutoCloseable {
             Member started =
                     new Member(options, cluster, isNew, backend, folder, network, lifetime, subscriptions, log);
             member = started;
-            ClientContext context = new ClientContext(setup.clientMemory(), passwords, lifetime::later, log);
+            ClientContext context =
+                    new ClientContext(options.version(), setup.clientMemory(), passwords, lifetime::later, log);
             ClientPort port = new ClientPort(context, started.state(), network, setup.maxClients());
             clients = port;
-            Settings settings = new Settings(setup, options, address().getPort(), passwords);
-            Dispatcher dispatcher = new Dispatcher(started, backend, catalog, settings, subscriptions, port);
+            Settings settings = new Settings(setup, options, address().getPort(), passwords, started);
+            Dispatcher dispatcher = new Dispatcher(started, backend, catalog, settings, subscriptions, port, log);
             store.start(this);
             lifetime.onEnd(store::stop);
             started.start();
@@ -241,12 +244,20 @@ public final class NettyNode implements AutoCloseable {
     }
 
     /**
+     * {@return whether the data must not change now: during a failover, or after CLIENT PAUSE} A store that deletes expired keys on its own waits during this
+     * time.
+     */
+    public boolean isPaused() {
+        return lifetime.call(() -> isFailingOver() || started(member).pauses().mode() != Pauses.Mode.NONE);
+    }
+
+    /**
      * Makes the writes of all clients wait, for example while keys are copied to another node. Reads continue.
      *
      * @param until ends the pause when it completes, normally or not, in any thread
      */
     public void pauseWrites(CompletionStage<?> until) {
-        lifetime.run(() -> started(member).pauses().hold(until));
+        lifetime.run(() -> started(member).pauses().hold(Pauses.ALL_SLOTS, until));
     }
 
     /**
@@ -282,7 +293,8 @@ public final class NettyNode implements AutoCloseable {
 
     /**
      * {@return a future that completes when the node has ended and its ports and folder are free} It fails with the cause if the node ended by itself, for
-     * example because {@code nodes.conf} could not be written, or if {@link Store#stop} failed.
+     * example because {@code nodes.conf} could not be written, its event loop was shut down or the heap is exhausted. It also fails if
+     * {@link Store#stop} failed.
      */
     public CompletableFuture<@Nullable Void> ended() {
         return lifetime.ended();

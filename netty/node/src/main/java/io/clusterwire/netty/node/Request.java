@@ -10,8 +10,8 @@ import io.netty.channel.Channel;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A command of a client. Argument 0 is its name. The store may keep the arguments and read them in any thread, but must not change them. The methods that
- * reply may be used only during {@link Store#execute}.
+ * A command of a client. Argument 0 is its name. The store may keep the arguments and read them in any thread, but must not change them; see also
+ * {@link Store#keepsRequests}. The methods that reply may be used only during {@link Store#execute}.
  */
 public final class Request {
     private final Call call;
@@ -25,6 +25,11 @@ public final class Request {
     /** {@return the name in lower case, such as {@code get}; a declared subcommand follows its command and a bar} */
     public String name() {
         return call.name();
+    }
+
+    /** {@return the hash slot of the keys, 0..16383; -1 for a command without keys} */
+    public int slot() {
+        return call.slot();
     }
 
     /** {@return the number of arguments, the name included} */
@@ -90,6 +95,9 @@ public final class Request {
     /**
      * Replies when a result is there. Until then the next requests of this client wait, and those of others do not. A stage that fails is handled like an
      * exception of {@link Store#execute}.
+     *
+     * <p>Until then the keys of a write count as existing, so their slot is not handed over, and MIGRATE waits. If another node takes the slot by force, the
+     * client gets a redirection in place of the reply. Neither applies to a command with the flag {@code blocking}, such as BLPOP.
      *
      * @param reply may complete in any thread
      * @throws IllegalStateException inside a transaction, after {@link Store#execute} has returned, or at the second call

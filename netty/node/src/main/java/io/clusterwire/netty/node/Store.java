@@ -16,7 +16,7 @@ import java.util.Map;
  */
 public interface Store extends SlotKeys {
     /**
-     * Executes a command, and replies exactly once. The client has authenticated, this node serves the keys, and writes are not paused.
+     * Executes a command, and replies exactly once; any other output is replaced by one error. The client has authenticated, this node serves the keys, and writes are not paused.
      *
      * @param request the command and the destination of the reply
      */
@@ -40,8 +40,28 @@ public interface Store extends SlotKeys {
     }
 
     /**
+     * Says whether the store uses a {@link Request} after {@link #execute} has returned, or in another thread. If it does not, the node allocates nothing for
+     * a request, and copies an argument only when the store asks for it. Called once, by the builder.
+     *
+     * @return true (the default) to get requests that stay valid. With false, the arrays of arguments may still be kept, and so may a request after
+     *     {@link Request#replyLater}
+     */
+    default boolean keepsRequests() {
+        return true;
+    }
+
+    /**
+     * {@return whether the store is loading its data in the background; false by default} Commands without the flag {@code loading} then get the error
+     * {@code LOADING}. Called for each request.
+     */
+    default boolean isLoading() {
+        return false;
+    }
+
+    /**
      * Loads the data. The folder is locked, and no connection has been accepted yet. Afterwards the node drops the keys of slots that other nodes own, and a
-     * primary takes the slots without an owner that have keys.
+     * primary takes the slots without an owner that have keys. If the cluster that it joins owns such a slot, the keys are
+     * {@link io.clusterwire.node.NodeState#keptSlots kept}, not dropped.
      *
      * @param node the node of this store
      * @throws IOException if the data cannot be loaded; the node does not start, and {@link #stop} is not called

@@ -11,9 +11,11 @@ import org.jspecify.annotations.Nullable;
 /** Presents a {@link Store} to the internal packages, which do not depend on the public interfaces. */
 final class StoreAdapter implements Backend {
     private final Store store;
+    private final boolean keepsRequests;
 
     StoreAdapter(Store store) {
         this.store = store;
+        keepsRequests = store.keepsRequests();
     }
 
     @Override
@@ -23,7 +25,17 @@ final class StoreAdapter implements Backend {
 
     @Override
     public void execute(Call request, Services node) {
-        store.execute(new Request(request, node));
+        if (keepsRequests) {
+            request.keep();
+        }
+        Request facade = request.facade() instanceof Request known ? known : new Request(request, node);
+        request.facade(facade);
+        store.execute(facade);
+    }
+
+    @Override
+    public boolean isLoading() {
+        return store.isLoading();
     }
 
     @Override

@@ -11,16 +11,20 @@ import io.clusterwire.slot.SlotSet;
 import io.clusterwire.testing.Certificates;
 import io.clusterwire.testing.PlainClient;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.SelectStrategy;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
+import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -142,5 +146,60 @@ class LifetimeTest extends NodeFixture {
         assertThat(node.view().node(anonymous.id())).isEmpty();
         assertThat(connect(node).call("PING")).isNotEqualTo("+PONG");
         assertThatThrownBy(builder().tls(server)::start).hasMessageContaining("plainPort");
+    }
+
+    @Test
+    @SuppressWarnings("deprecation") // The group that both Netty lines have.
+    void shouldEndWhenItsLoopIsShutDown() throws Exception {
+        EventLoopGroup group = new NioEventLoopGroup(1);
+        NettyNode node = closing(builder()
+                .folder(folder)
+                .eventLoops(group, NioServerSocketChannel.class, NioSocketChannel.class)
+                .start());
+        group.shutdownGracefully(0, 0, TimeUnit.SECONDS).sync();
+        assertThatThrownBy(() -> node.ended().get(1, TimeUnit.MINUTES))
+                .hasRootCauseMessage("the event loop has been shut down");
+        assertThat(store.stops).containsExactly(true);
+        closing(builder().folder(folder).port(node.address().getPort()).start());
+    }
+
+    @Test
+    @SuppressWarnings("deprecation") // The group that both Netty lines have.
+    void shouldFreeItsPortsWhenItsLoopDies() throws Exception {
+        AtomicBoolean dies = new AtomicBoolean();
+        EventLoopGroup group =
+                new NioEventLoopGroup(1, (Executor) null, SelectorProvider.provider(), () -> (selector, hasTasks) -> {
+                    if (dies.getAndSet(false)) {
+                        throw new AssertionError("the loop dies on purpose");
+                    }
+                    return hasTasks ? selector.get() : SelectStrategy.SELECT;
+                });
+        NettyNode node = closing(builder()
+                .eventLoops(group, NioServerSocketChannel.class, NioSocketChannel.class)
+                .start());
+        PlainClient client = connect(node);
+        assertThat(client.call("PING")).isEqualTo("+PONG");
+        dies.set(true);
+        assertThatThrownBy(() -> node.ended().get(1, TimeUnit.MINUTES)).hasCauseInstanceOf(IllegalStateException.class);
+        assertThat(client.read()).isEqualTo(CLOSED);
+        closing(builder().port(node.address().getPort()).start());
+    }
+
+    @Test
+    void shouldKeepTheKeysThatItBringsIntoACluster() throws Exception {
+        NettyNode member = serving(builder(new TestStore()));
+        store.values.put("b", new byte[1]);
+        NettyNode node = joining(builder().folder(folder), member);
+        awaitLog("keeps the keys of 1 slots");
+        int port = node.address().getPort();
+        node.kill();
+        NettyNode restarted = closing(builder().folder(folder).port(port).start());
+        assertThat(store.values).containsOnlyKeys("b");
+
+        PlainClient client = connect(restarted);
+        client.call("CLUSTER SETSLOT 3300 IMPORTING " + member.id());
+        client.call("CLUSTER SETSLOT 3300 NODE " + restarted.id());
+        PlainClient.await(() -> client.call("GET b").equals("\0"));
+        assertThat(folder.resolve("kept-slots")).doesNotExist();
     }
 }

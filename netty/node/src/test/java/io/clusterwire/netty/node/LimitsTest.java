@@ -130,5 +130,6 @@ class LimitsTest extends NodeFixture {
     void shouldExecuteNothingOfAnHttpRequest() throws IOException {
         client.write("POST / HTTP/1.1\r\nHost: localhost\r\n\r\nSET k v\r\n");
         assertThat(client.read()).isEqualTo(CLOSED);
+        assertThat(store.values.get("k")).hasSize(LARGE.length());
     }
 }

@@ -7,6 +7,7 @@ import io.clusterwire.node.NodeOptions;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.testing.PlainClient;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -156,5 +157,49 @@ class RequestsTest extends NodeFixture {
         NettyNode node = serving(builder().options(options).announcePorts(1234, 0, 5678));
         assertThat(node.address().getAddress().isLoopbackAddress()).isTrue();
         assertThat(connect(node).call("CLUSTER NODES")).contains("127.0.0.9:1234@5678");
+    }
+
+    @Test
+    void shouldPauseClients() throws Exception {
+        NettyNode node = serving(builder());
+        PlainClient operator = connect(node);
+        PlainClient writer = connect(node);
+        assertThat(operator.call("CLIENT PAUSE 600000 WRITE")).isEqualTo("+OK");
+        assertThat(operator.call("CLIENT PAUSE 0 WRITE")).isEqualTo("+OK");
+        writer.write("PING\r\nSET k v\r\n");
+        assertThat(writer.read()).isEqualTo("+PONG");
+        assertThat(operator.call("GET k")).isEmpty();
+        assertThat(node.isPaused()).isTrue();
+        operator.call("CLIENT UNPAUSE");
+        assertThat(writer.read()).isEqualTo("+OK");
+
+        long start = System.nanoTime();
+        assertThat(operator.call("CLIENT PAUSE 200")).isEqualTo("+OK");
+        assertThat(writer.call("GET k")).isEqualTo("v");
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(Duration.ofMillis(200));
+        assertThat(operator.call("CLIENT PAUSE 1 some")).contains("WRITE or ALL");
+    }
+
+    @Test
+    void shouldChangeTheNodeTimeout() throws Exception {
+        NettyNode node = serving(builder());
+        PlainClient client = connect(node);
+        assertThat(client.call("CONFIG SET cluster-node-timeout 1234")).isEqualTo("+OK");
+        assertThat(client.call("CONFIG SET cluster-node-timeout 0")).contains("between 1 and");
+        assertThat(client.call("CONFIG SET cluster-node-timeout 5 port 1")).contains("immutable");
+        assertThat(client.call("CONFIG GET cluster-node-*")).isEqualTo("[cluster-node-timeout, 1234]");
+        assertThat(node.call(core -> core.options()).nodeTimeout()).isEqualTo(1234);
+    }
+
+    @Test
+    void shouldRefuseCommandsWhileTheStoreLoads() throws Exception {
+        PlainClient client = connect(serving(builder(new TestStore() {
+            @Override
+            public boolean isLoading() {
+                return true;
+            }
+        })));
+        assertThat(client.call("GET k")).isEqualTo("-LOADING Valkey is loading the dataset in memory");
+        assertThat(client.call("INFO persistence")).contains("loading:1");
     }
 }

@@ -26,7 +26,12 @@ class TestStore implements TransactionalStore {
                 values.put(request.text(1), request.bytes(2));
                 request.reply().simpleString("OK");
             }
-            case "late" -> request.replyLater(late);
+            case "append" ->
+                request.replyLater(late.thenApply(reply -> {
+                    values.put(request.text(1), request.bytes(2));
+                    return reply;
+                }));
+            case "late", "blpop" -> request.replyLater(late);
             case "silent" -> {}
             case "broken" -> {
                 request.reply().array(2).integer(1);

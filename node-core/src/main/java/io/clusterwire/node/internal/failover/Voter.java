@@ -131,7 +131,8 @@ public final class Voter {
                     "it is not a replica of a known primary");
         }
         if (primary == table.self() && !settings.replicates) {
-            return "it has no copy of the data, because this node does not replicate";
+            return new Refusal(
+                    RefusalReason.PRIMARY_UP, "it has no copy of the data, because this node does not replicate");
         }
         if (!primary.hasFailed() && (frame.messageFlags & MessageFlags.FORCEACK) == 0) {
             return new Refusal(RefusalReason.PRIMARY_UP, "its primary has not failed");

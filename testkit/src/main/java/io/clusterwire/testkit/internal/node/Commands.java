@@ -79,11 +79,11 @@ final class Commands {
 
     /** The subcommands of Valkey 9.1 and Redis 8.8 that the node lacks although it has their command. */
     private static final List<String> LACKING_SUBCOMMANDS = List.of("""
-            client|caching client|capa client|getredir client|help client|import-source client|pause client|reply
-            client|tracking client|trackinginfo client|unblock client|unpause
+            client|caching client|capa client|getredir client|help client|import-source client|reply
+            client|tracking client|trackinginfo client|unblock
             cluster|cancelslotmigrations cluster|flushslot cluster|getslotmigrations cluster|migrateslots
             cluster|migration cluster|slot-stats cluster|syncslots
-            command|getkeysandflags command|help command|list config|help config|resetstat config|rewrite pubsub|help
+            command|getkeysandflags command|help command|list config|help config|resetstat pubsub|help
             function|delete function|flush function|help function|kill function|load function|stats
             """.strip().split("\\s+", -1));
 

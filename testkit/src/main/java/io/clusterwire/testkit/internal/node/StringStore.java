@@ -107,9 +107,9 @@ final class StringStore implements ReplicatingStore, TransactionalStore {
         replicas.tick();
     }
 
-    /** Whether the node may delete expired keys. During a failover that would change the offset for which the successor waits. */
+    /** Whether the node may delete expired keys. During a failover or CLIENT PAUSE that would change the offset for which the successor waits. */
     private boolean mayChange() {
-        return !stream.isReplica() && !node.isFailingOver();
+        return !stream.isReplica() && !node.isPaused();
     }
 
     @Override

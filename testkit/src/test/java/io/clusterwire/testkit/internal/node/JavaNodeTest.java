@@ -231,7 +231,7 @@ class JavaNodeTest {
                 "HSET b f v",
                 "EVAL x 0",
                 "SETBIT b 1 1",
-                "CLIENT PAUSE 1",
+                "CLIENT TRACKING on",
                 "CLUSTER SLOT-STATS x",
                 "ACL LIST",
                 "DEBUG RELOAD")) {

@@ -3,25 +3,89 @@ package io.clusterwire.netty.node.internal.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.netty.node.CommandException;
+import io.clusterwire.resp.RespRequestReader;
 import io.clusterwire.resp.RespWriter;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
-/** One request of a client. Argument 0 is the name of its command. */
+/**
+ * One request of a client. Argument 0 is the name of its command. The arguments stay in the input buffer until they are asked for, and the object serves
+ * the next request of its connection. {@link #keep} ends both.
+ */
 public final class Call {
+    /** In place of a slot. */
+    public static final int NO_SLOT = -1;
+
     private static final int MAX_QUOTED = 128;
+    private static final int FEW = 8;
 
     private final ClientConnection client;
-    private final String name;
-    private final byte[][] arguments;
-    private final int writtenSlot;
+    private String name = "";
+    private int size;
+    private int slot = NO_SLOT;
+    private boolean mayChangeKeys;
+    private boolean isKept;
+    /** The arguments that have been copied. */
+    private byte[][] copies = {};
+    /** Null once the arguments have been copied or given up. */
+    private @Nullable RespRequestReader reader;
 
-    public Call(ClientConnection client, String name, byte[][] arguments, int writtenSlot) {
+    private ByteBuf input = Unpooled.EMPTY_BUFFER;
+    private @Nullable Object facade;
+
+    Call(ClientConnection client) {
         this.client = client;
+    }
+
+    void point(String name, RespRequestReader reader, ByteBuf in) {
+        release();
         this.name = name;
-        this.arguments = arguments;
-        this.writtenSlot = writtenSlot;
+        this.reader = reader;
+        input = reader.arguments(in);
+        size = reader.argumentCount();
+        if (size > copies.length) {
+            copies = new byte[size][];
+        }
+    }
+
+    /** Gives up the input and the copies, unless the request is kept. */
+    void release() {
+        if (!isKept) {
+            if (copies.length > FEW) {
+                copies = new byte[FEW][];
+            }
+            Arrays.fill(copies, null);
+            reader = null;
+            input = Unpooled.EMPTY_BUFFER;
+            size = 0;
+        }
+    }
+
+    /** Copies the arguments, so that the request stays valid, and can be read by other threads. */
+    public void keep() {
+        if (!isKept) {
+            copies = arguments();
+            isKept = true;
+            reader = null;
+            input = Unpooled.EMPTY_BUFFER;
+        }
+    }
+
+    boolean isKept() {
+        return isKept;
+    }
+
+    /** The object that represents this request to the store; it is used again with this one. */
+    public @Nullable Object facade() {
+        return facade;
+    }
+
+    public void facade(Object value) {
+        facade = value;
     }
 
     public ClientConnection client() {
@@ -33,17 +97,34 @@ public final class Call {
         return name;
     }
 
-    /** The slot of the keys that the command can change, -1 for none. */
-    public int writtenSlot() {
-        return writtenSlot;
+    public void routed(int slot, boolean mayChangeKeys) {
+        this.slot = slot;
+        this.mayChangeKeys = mayChangeKeys;
+    }
+
+    /** The slot of the keys, or {@link #NO_SLOT}. */
+    public int slot() {
+        return slot;
+    }
+
+    /** Whether the command has keys, and is not known to be read-only. */
+    public boolean mayChangeKeys() {
+        return mayChangeKeys;
     }
 
     public int size() {
-        return arguments.length;
+        return size;
     }
 
     public byte[][] arguments() {
-        return arguments;
+        if (isKept) {
+            return copies;
+        }
+        for (int i = 0; i < size; i++) {
+            bytes(i);
+        }
+        // A request that is not kept clears its array.
+        return Arrays.copyOf(copies, size);
     }
 
     public List<byte[]> from(int index) {
@@ -54,7 +135,11 @@ public final class Call {
         if (index >= size()) {
             throw new CommandException(wrongArity());
         }
-        return arguments[index];
+        if (reader != null && copies[index] == null) {
+            copies[index] = new byte[reader.argumentLength(index)];
+            input.getBytes(reader.argumentIndex(index), copies[index]);
+        }
+        return copies[index];
     }
 
     public long integer(int index) {

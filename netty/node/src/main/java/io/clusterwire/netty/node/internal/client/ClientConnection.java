@@ -52,6 +52,10 @@ public final class ClientConnection extends BoundedConnection implements Pauses.
     private State state = State.READY;
     /** The request whose handler is running. */
     private @Nullable Call running;
+    /** Where its reply starts. */
+    private int replyStart;
+
+    private @Nullable Call spare;
 
     ClientConnection(Channel channel, long id, ClientView view, ClientContext context, RequestHandler handler) {
         super(channel, context.budget, context.log);
@@ -63,6 +67,7 @@ public final class ClientConnection extends BoundedConnection implements Pauses.
         reader = new RespRequestReader(RespLimits.DEFAULT
                 .withBulk(Math.min(max, RespLimits.DEFAULT.bulk()))
                 .withArguments(max / ARGUMENT_OVERHEAD));
+        reader.joinQuotedParts(context.version.isValkey(9, 0));
         replies = new Replies(this, context.buffers);
         session.isAuthenticated = !context.passwords.isRequired();
     }
@@ -140,6 +145,9 @@ public final class ClientConnection extends BoundedConnection implements Pauses.
                     e.serverText(), "ERR Protocol error: " + e.kind().code()));
             quit();
         } finally {
+            if (spare != null) {
+                spare.release();
+            }
             flush();
         }
         if (state == State.CLOSING && unsent() == 0) {
@@ -171,24 +179,49 @@ public final class ClientConnection extends BoundedConnection implements Pauses.
         }
     }
 
+    /** Returns the last request of a reader, in an object that is used again unless it is {@link Call#keep kept}. */
+    public Call read(String name, RespRequestReader from, ByteBuf in) {
+        if (spare == null || spare.isKept()) {
+            spare = new Call(this);
+        }
+        spare.point(name, from, in);
+        return spare;
+    }
+
     /** Runs a command, and makes sure that the request has a reply or will get one. */
     public void execute(Call request, Consumer<Call> command) {
         Call outer = running;
+        int outerStart = replyStart;
         running = request;
-        int start = replies.begin();
+        replyStart = replies.begin();
         try {
             command.accept(request);
-            boolean needsReply = state != State.AWAITING_REPLY && !(isReplica() && outer == null);
-            if (!replies.closeIfOverflowed() && needsReply && replies.size() == start) {
+            if (!replies.closeIfOverflowed() && needsReply() && replies.size() == replyStart) {
                 throw new IllegalStateException("no reply was written");
             }
         } catch (Throwable e) {
-            failed(request, e, start);
+            failed(request, e, replyStart);
         } finally {
             running = outer;
+            replyStart = outerStart;
             replies.end();
         }
         handler.executed(request);
+    }
+
+    private boolean needsReply() {
+        return state != State.AWAITING_REPLY && (!isReplica() || transaction.isRunning());
+    }
+
+    /** Checks what foreign code has written for the running request. If it throws, the client gets one error, or only the late reply. */
+    public void requireOneReply(Call request) {
+        if (state == State.AWAITING_REPLY && replies.size() != replyStart) {
+            throw new IllegalStateException(
+                    "a reply was written, and replyLater was called too (expected: one of them)");
+        }
+        if (needsReply()) {
+            replies.requireOne(replyStart, request.name().endsWith("subscribe"), context.checker);
+        }
     }
 
     private void failed(Call request, Throwable failure, int start) {
@@ -215,6 +248,7 @@ public final class ClientConnection extends BoundedConnection implements Pauses.
         if (transaction.isRunning()) {
             throw new IllegalStateException("a late reply inside a transaction (expected: a reply at once)");
         }
+        request.keep();
         stage.whenComplete((result, failure) -> context.loop.execute(() -> {
             enter(State.READY);
             execute(request, same -> {

@@ -1,8 +1,12 @@
 package io.clusterwire.netty.node.internal.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.clusterwire.netty.node.internal.io.Descriptors;
 import io.clusterwire.netty.node.internal.io.Network;
 import io.clusterwire.node.ClientView;
 import io.clusterwire.node.NodeState;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import java.net.Inet6Address;
@@ -14,6 +18,8 @@ import java.util.Set;
 
 /** Admits clients, and lists those that are connected. */
 public final class ClientPort {
+    private static final String TOO_MANY = "ERR max number of clients reached";
+
     private final ClientContext context;
     private final NodeState state;
     private final Network network;
@@ -33,8 +39,15 @@ public final class ClientPort {
         return Collections.unmodifiableSet(connections);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // Adding a listener cannot fail.
+    @SuppressWarnings("FutureReturnValueIgnored") // A connection that fails is closed.
     public void accept(Channel channel, RequestHandler handler) {
+        if (!Descriptors.admitsClient()) {
+            context.log.rarely("refuses a client: the process is near its limit of " + Descriptors.limit()
+                    + " open files. Raise it with ulimit -n");
+            channel.writeAndFlush(Unpooled.copiedBuffer("-" + TOO_MANY + "\r\n", UTF_8));
+            Network.abort(channel); // A TLS handshake would keep the descriptor.
+            return;
+        }
         boolean isIpv6 = ((InetSocketAddress) channel.remoteAddress()).getAddress() instanceof Inet6Address;
         ClientView view = state.forClient(channel.pipeline().get(SslHandler.class) != null, isIpv6);
         ClientConnection client = new ClientConnection(channel, ++lastId, view, context, handler);
@@ -43,7 +56,7 @@ public final class ClientPort {
             connections.add(client);
             channel.closeFuture().addListener(done -> connections.remove(client));
         } else {
-            client.error("ERR max number of clients reached");
+            client.error(TOO_MANY);
             client.quit();
             context.loop.execute(client::resume);
         }

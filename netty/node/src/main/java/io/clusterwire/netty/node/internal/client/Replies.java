@@ -1,8 +1,10 @@
 package io.clusterwire.netty.node.internal.client;
 
 import io.clusterwire.netty.node.internal.io.BoundedConnection;
+import io.clusterwire.resp.RespReader;
 import io.clusterwire.resp.RespWriter;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -57,6 +59,7 @@ final class Replies {
 
     /** Starts a reply, and returns its position. Nothing is sent until {@link #end}. */
     int begin() {
+        writer.wrap(Unpooled.EMPTY_BUFFER);
         depth++;
         return size();
     }
@@ -77,7 +80,35 @@ final class Replies {
         return true;
     }
 
+    /**
+     * Checks that exactly one whole reply follows a position. Pushes of RESP3 may come before and after it.
+     *
+     * @param mayRepeat whether there may be one reply or push for each argument, as for SUBSCRIBE
+     */
+    void requireOne(int position, boolean mayRepeat, RespReader checker) {
+        writer.finish();
+        ByteBuf written = buffer().readerIndex(position);
+        int count = 0;
+        try {
+            checker.reset();
+            while (written.isReadable()) {
+                count += mayRepeat || written.getByte(written.readerIndex()) != '>' ? 1 : 0;
+                if (!checker.skip(written)) {
+                    throw new IllegalStateException(
+                            "the reply is incomplete: an array or map has fewer elements than its header says");
+                }
+            }
+        } finally {
+            written.readerIndex(0);
+        }
+        if (count == 0 || (count > 1 && !mayRepeat)) {
+            throw new IllegalStateException(count + " replies were written (expected: 1)");
+        }
+    }
+
     void end() {
+        // A store that has kept the writer must not reach the buffer, which other connections use next.
+        writer.reset().wrap(Unpooled.EMPTY_BUFFER);
         if (--depth == 0 && !held.isEmpty()) {
             connection.charge((long) -OVERHEAD * held.size());
             held.forEach(this::push);

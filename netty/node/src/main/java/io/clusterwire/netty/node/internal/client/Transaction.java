@@ -2,10 +2,10 @@ package io.clusterwire.netty.node.internal.client;
 
 import static io.clusterwire.netty.node.internal.client.Checks.require;
 
-import io.clusterwire.slot.SlotHash;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,6 +36,10 @@ public final class Transaction {
     private Map<ByteBuffer, BooleanSupplier> watched = new HashMap<>();
     private List<Runnable> queue = new ArrayList<>();
     private List<byte[]> keys = new ArrayList<>();
+    private List<byte[]> channels = new ArrayList<>();
+    /** The slot of the first key or channel. */
+    private int slot = Call.NO_SLOT;
+
     private long memory;
     private boolean isOpen;
     private boolean isRunning;
@@ -67,11 +71,22 @@ public final class Transaction {
         return keys;
     }
 
+    /** The shard channels of all queued commands. */
+    public List<byte[]> channels() {
+        return channels;
+    }
+
+    public int slot() {
+        return slot;
+    }
+
     /** A command was refused: EXEC will not run the others. Valkey also forgets them, so that their keys cause no other error. */
     public void fail(boolean forgetsKeys) {
         isFailed = isOpen;
         if (forgetsKeys) {
             keys.clear();
+            channels.clear();
+            slot = Call.NO_SLOT;
         }
     }
 
@@ -79,14 +94,17 @@ public final class Transaction {
         return isOpen && !NOT_QUEUED.contains(name);
     }
 
-    public void queue(Call request, Consumer<Call> handler, List<byte[]> commandKeys, boolean writes) {
+    public void queue(
+            Call request, Consumer<Call> handler, List<byte[]> commandKeys, boolean areChannels, boolean writes) {
         // Servers queue nothing after a watched key has changed. That shows only if EXEC would reply CROSSSLOT.
-        if (!isCrossSlot && !keys.isEmpty() && !commandKeys.isEmpty()) {
-            isCrossSlot = SlotHash.slot(keys.get(0)) != SlotHash.slot(commandKeys.get(0)) && !isChanged();
+        if (!isCrossSlot && slot != Call.NO_SLOT && request.slot() != Call.NO_SLOT) {
+            isCrossSlot = slot != request.slot() && !isChanged();
         }
         if (!isFailed && !isChanged) {
+            request.keep();
+            slot = slot == Call.NO_SLOT ? request.slot() : slot;
             queue.add(() -> request.client().execute(request, handler));
-            keys.addAll(commandKeys);
+            (areChannels ? channels : keys).addAll(commandKeys);
             isWrite |= writes;
             charge(request.from(0).stream()
                     .mapToLong(word -> (long) word.length + ClientConnection.ARGUMENT_OVERHEAD)
@@ -143,7 +161,14 @@ public final class Transaction {
         request.reply().array(commands.size());
         isRunning = true;
         try {
-            store.transaction(() -> commands.forEach(Runnable::run));
+            Iterator<Runnable> left = commands.iterator();
+            store.transaction(() -> {
+                request.client().requireRunning(request);
+                left.forEachRemaining(Runnable::run);
+            });
+            if (left.hasNext()) {
+                throw new IllegalStateException("TransactionalStore.transaction has not run the commands");
+            }
         } finally {
             isRunning = false;
         }
@@ -158,6 +183,8 @@ public final class Transaction {
     public void discard() {
         queue = new ArrayList<>();
         keys = new ArrayList<>();
+        channels = new ArrayList<>();
+        slot = Call.NO_SLOT;
         watched = new HashMap<>();
         budget.accept(-memory);
         memory = 0;

@@ -13,6 +13,7 @@ import io.clusterwire.netty.node.internal.client.Subscriptions.Kind;
 import io.clusterwire.netty.node.internal.io.Network;
 import io.clusterwire.netty.node.internal.io.NodeLog;
 import io.clusterwire.netty.node.internal.member.Member;
+import io.clusterwire.netty.node.internal.member.Pauses;
 import io.clusterwire.nodes.ServerVersion;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,15 +36,19 @@ final class ClientCommands {
         client|info 2 noscript,loading,stale
         client|list -2 admin,noscript,loading,stale
         client|kill -3 admin,noscript,loading,stale
+        client|pause -3 admin,noscript,loading,stale
+        client|unpause 2 admin,noscript,loading,stale
         """;
     private static final int MAX_LABEL = 1024;
 
     private final Set<ClientConnection> clients;
     private final Subscriptions subscriptions;
+    private final Pauses pauses;
     /** Whether LIST has the filters of KILL, and both take several ids. */
     private final boolean hasCommonFilters;
 
-    ClientCommands(Set<ClientConnection> clients, Subscriptions subscriptions, ServerVersion version) {
+    ClientCommands(Set<ClientConnection> clients, Subscriptions subscriptions, Pauses pauses, ServerVersion version) {
+        this.pauses = pauses;
         this.clients = clients;
         this.subscriptions = subscriptions;
         hasCommonFilters = version.isValkey(8, 1);
@@ -59,6 +64,11 @@ final class ClientCommands {
                         .verbatimString(
                                 "txt", listed(request).stream().map(this::line).collect(Collectors.joining()));
             case "kill" -> kill(request);
+            case "pause" -> pause(request);
+            case "unpause" -> {
+                pauses.unpauseClients();
+                request.replyOk();
+            }
             case "getname" -> {
                 if (session.name.isEmpty()) {
                     request.reply().nullValue();
@@ -71,6 +81,21 @@ final class ClientCommands {
                 request.replyOk();
             }
         }
+    }
+
+    /** CLIENT PAUSE milliseconds [WRITE | ALL] */
+    private void pause(Call request) {
+        require(
+                request.size() <= 4,
+                "ERR unknown subcommand or wrong number of arguments for '" + request.quoted(1)
+                        + "'. Try CLIENT HELP.");
+        String mode = request.size() == 4 ? request.word(3) : "all";
+        require(mode.equals("all") || mode.equals("write"), "ERR CLIENT PAUSE mode must be WRITE or ALL");
+        long millis = request.integer(2, "ERR timeout is not an integer or out of range");
+        require(millis >= 0, "ERR timeout is negative");
+        require(millis <= Long.MAX_VALUE - Member.now(), "ERR timeout is out of range");
+        pauses.pauseClients(mode.equals("all") ? Pauses.Mode.ALL : Pauses.Mode.WRITE, millis);
+        request.replyOk();
     }
 
     private static void set(Call request, Session session) {

@@ -35,10 +35,6 @@ final class ClusterRequests {
                         });
                 return;
             }
-        } else {
-            boolean needsCopy = (request.word(1).equals("replicate") && request.size() == 3)
-                    || (request.word(1).equals("failover") && !member.isPrimary());
-            require(!needsCopy, "ERR The store of this node does not replicate");
         }
         run(request);
     }

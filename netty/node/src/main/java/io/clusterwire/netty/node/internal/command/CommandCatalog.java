@@ -13,6 +13,7 @@ import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.command.CommandCursor;
 import io.clusterwire.resp.command.CommandInfo;
 import io.clusterwire.resp.command.CommandTable;
+import io.netty.buffer.ByteBufUtil;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -31,7 +32,7 @@ public final class CommandCatalog {
         SERVER(ServerCommands.COMMANDS),
         CHANNELS(ChannelCommands.COMMANDS),
         TRANSACTION(Transaction.COMMANDS),
-        CLUSTER("cluster -2"),
+        CLUSTER("cluster -2 loading"),
         STORE("");
 
         private final String table;
@@ -52,9 +53,16 @@ public final class CommandCatalog {
             .flatMap(group -> CommandDescription.parse(group.table).stream().map(command -> new Entry(command, group)))
             .toList();
 
+    private static final int MAX_NAME = 128;
+    private static final Set<String> FREEING =
+            Set.of(("del unlink getdel flushall flushdb migrate expire pexpire expireat pexpireat"
+                            + " hdel lpop rpop lrem ltrim spop srem zpopmin zpopmax zrem")
+                    .split(" ", -1));
+
     private final Map<String, Entry> entries = new LinkedHashMap<>();
     private final Set<String> containers = new HashSet<>();
     private final boolean isComplete;
+    private final boolean declaresMemory;
     private final CommandTable table;
 
     public CommandCatalog(Backend store) {
@@ -64,6 +72,7 @@ public final class CommandCatalog {
         List<CommandDescription> declared = store.commands();
         declared.forEach(command -> add(new Entry(command, Group.STORE)));
         isComplete = !declared.isEmpty();
+        declaresMemory = declared.stream().anyMatch(command -> command.flags().contains("denyoom"));
         table = CommandTable.builtIn()
                 .extendedBy(RespAggregate.of(
                         RespType.ARRAY,
@@ -90,12 +99,14 @@ public final class CommandCatalog {
     private void requireRoutable(CommandDescription command) {
         boolean hasKeys = command.firstKey() > 0 || command.flags().contains("write");
         if (command.flags().contains("movablekeys") || (command.name().contains("|") && hasKeys)) {
-            CommandInfo known = new CommandCursor(CommandTable.builtIn())
+            CommandCursor cursor = new CommandCursor(CommandTable.builtIn())
                     .read(Arrays.stream(command.name().split("\\|", -1))
                             .map(word -> word.getBytes(UTF_8))
-                            .toArray(byte[][]::new))
-                    .info();
-            if (known == null || !known.name().equals(command.name())) {
+                            .toArray(byte[][]::new));
+            CommandInfo known = cursor.info();
+            // Without its arguments, a command of servers that has keys is invalid.
+            boolean lacksKeys = command.flags().contains("movablekeys") && cursor.keyCount() == 0;
+            if (known == null || !known.name().equals(command.name()) || (lacksKeys && !known.isScript())) {
                 throw new IllegalArgumentException(
                         "command " + command.name()
                                 + " cannot be routed (expected: a command of servers, or one without subcommands and with keys at fixed positions)");
@@ -110,6 +121,26 @@ public final class CommandCatalog {
     /** Whether the store has declared its commands, so that all others are unknown. */
     boolean isComplete() {
         return isComplete;
+    }
+
+    /** Returns the name of the request that a cursor is on. Allocates nothing for a known command without subcommands. */
+    String name(CommandCursor cursor) {
+        CommandInfo info = cursor.info();
+        if (info != null && !containers.contains(info.name()) && info.name().indexOf('|') < 0) {
+            return info.name();
+        }
+        byte[][] words = new byte[Math.min(2, cursor.argumentCount())][];
+        Arrays.setAll(
+                words,
+                i -> ByteBufUtil.getBytes(cursor.buffer(), cursor.index(i), Math.min(cursor.length(i), MAX_NAME)));
+        return name(words);
+    }
+
+    /** Whether a write is refused while the heap is full. Unless the store has declared that, only commands that free memory are not. */
+    boolean needsMemory(String name, @Nullable Entry entry) {
+        return (declaresMemory && entry != null)
+                ? entry.description.flags().contains("denyoom")
+                : !FREEING.contains(name);
     }
 
     /** Returns the name under which a request is listed, or would be. */

@@ -7,12 +7,14 @@ import io.clusterwire.netty.node.internal.client.RequestHandler;
 import io.clusterwire.netty.node.internal.client.Subscriptions;
 import io.clusterwire.netty.node.internal.client.Transaction;
 import io.clusterwire.netty.node.internal.command.CommandCatalog.Group;
+import io.clusterwire.netty.node.internal.io.HeapReserve;
+import io.clusterwire.netty.node.internal.io.NodeLog;
 import io.clusterwire.netty.node.internal.member.Member;
+import io.clusterwire.netty.node.internal.member.Pauses;
 import io.clusterwire.node.RequestRouter;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.resp.RespRequestReader;
 import io.clusterwire.resp.command.CommandCursor;
-import io.clusterwire.slot.SlotHash;
 import io.netty.buffer.ByteBuf;
 import java.util.EnumMap;
 import java.util.List;
@@ -20,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,11 +41,17 @@ public final class Dispatcher implements RequestHandler {
             "reset");
     private static final String NO_AUTH = "NOAUTH Authentication required.";
 
+    /** Servers replicate these, so CLIENT PAUSE WRITE stops them. */
+    private static final Set<String> PUBLISHING = Set.of("publish", "spublish");
+
     private final Member member;
+    private final Backend store;
+    private final NodeLog log;
     private final CommandCatalog catalog;
     private final Subscriptions subscriptions;
     private final ServerVersion version;
     private final CommandCursor cursor;
+    private final RequestKeys keys;
     private final RequestRouter router;
     private final StoreCommands storeCommands;
     private final Map<Group, Consumer<Call>> handlers = new EnumMap<>(Group.class);
@@ -55,21 +62,27 @@ public final class Dispatcher implements RequestHandler {
             CommandCatalog catalog,
             Settings settings,
             Subscriptions subscriptions,
-            ClientPort clients) {
+            ClientPort clients,
+            NodeLog log) {
+        this.store = store;
+        this.log = log;
         this.member = member;
         this.catalog = catalog;
         this.subscriptions = subscriptions;
         version = settings.version();
         cursor = new CommandCursor(catalog.table());
+        keys = new RequestKeys(cursor);
         router = member.newRouter();
-        storeCommands = new StoreCommands(store, clients, version);
+        storeCommands = new StoreCommands(store, member, keys, clients, version);
         ServerInfo info = new ServerInfo(member, store, settings, clients.connections());
         handlers.put(Group.STORE, storeCommands::execute);
         handlers.put(
                 Group.CONNECTION,
                 new ConnectionCommands(member, settings.passwords(), subscriptions, version)::execute);
-        handlers.put(Group.CLIENT, new ClientCommands(clients.connections(), subscriptions, version)::execute);
-        handlers.put(Group.SERVER, new ServerCommands(info, settings, catalog)::execute);
+        handlers.put(
+                Group.CLIENT,
+                new ClientCommands(clients.connections(), subscriptions, member.pauses(), version)::execute);
+        handlers.put(Group.SERVER, new ServerCommands(info, settings, catalog, store)::execute);
         handlers.put(Group.CHANNELS, new ChannelCommands(member, subscriptions)::execute);
         handlers.put(Group.CLUSTER, new ClusterRequests(member, store)::execute);
         handlers.put(
@@ -78,8 +91,8 @@ public final class Dispatcher implements RequestHandler {
 
     @Override
     public void executed(Call request) {
-        if (request.writtenSlot() >= 0) {
-            member.written(request.writtenSlot());
+        if (request.mayChangeKeys()) {
+            member.written(request.slot());
         }
     }
 
@@ -91,30 +104,31 @@ public final class Dispatcher implements RequestHandler {
 
     @Override
     public boolean dispatch(ClientConnection client, RespRequestReader reader, ByteBuf in) {
-        byte[][] arguments = reader.copyArguments(in);
-        String name = catalog.name(arguments);
-        if (name.equals("post") || name.equals("host:")) {
+        if (reader.isHttp(in)) {
             client.abort("it sends HTTP"); // A web page can make a browser send commands to the loopback address.
             return true;
         }
+        String name = catalog.name(cursor.read(reader, in));
         Transaction transaction = client.transaction();
         boolean isExec = transaction.isOpen() && name.equals("exec");
-        cursor.read(reader, in);
-        boolean isWrite = isExec ? transaction.isWrite() : RequestRouter.isWrite(cursor);
-        int slot = isWrite && cursor.keyCount() > 0 ? SlotHash.slot(arguments[cursor.keyArgument(0)]) : -1;
-        Call request = new Call(client, name, arguments, slot);
         CommandCatalog.Entry entry = catalog.find(name);
+        keys.read(entry);
+        Call request = client.read(name, reader, in);
+        request.routed(keys.slot(), keys.mayChange());
         String refusal = refusal(request, entry);
         if (refusal == null) {
-            refusal = redirection(client, isExec);
+            refusal = redirection(request, isExec);
         } else if (entry != null && name.equals("exec")) {
             refusal = "EXECABORT Transaction discarded because of: " + refusal.replaceFirst("^ERR ", "");
+        }
+        if (refusal == null) {
+            refusal = unavailability(name, entry);
         }
         if (refusal != null) {
             refuse(request, refusal);
             return true;
         }
-        if (member.pauses().isPaused() && (isWrite || cursor.info() == null || ClusterRequests.isSetSlot(request))) {
+        if (isPaused(request, isExec)) {
             member.pauses().await(client);
             return false;
         }
@@ -122,12 +136,7 @@ public final class Dispatcher implements RequestHandler {
         Consumer<Call> handler = Objects.requireNonNull(handlers.get(entry == null ? Group.STORE : entry.group()));
         if (transaction.queues(name)) {
             transaction.queue(
-                    request,
-                    handler,
-                    IntStream.range(0, cursor.keyCount())
-                            .mapToObj(key -> arguments[cursor.keyArgument(key)])
-                            .toList(),
-                    isWrite);
+                    request, handler, keys.list(request), RequestRouter.isShardChannel(cursor), keys.isWrite());
             client.reply().simpleString("QUEUED");
         } else {
             client.execute(request, handler);
@@ -135,6 +144,33 @@ public final class Dispatcher implements RequestHandler {
             client.session().isAsking &= transaction.isOpen() || name.equals("asking");
         }
         return true;
+    }
+
+    private boolean isPaused(Call request, boolean isExec) {
+        Pauses pauses = member.pauses();
+        Transaction transaction = request.client().transaction();
+        if (pauses.mode() != Pauses.Mode.NONE
+                && !request.client().isReplica()
+                && (pauses.mode() == Pauses.Mode.ALL || PUBLISHING.contains(request.name()))) {
+            return true;
+        }
+        if (isExec) {
+            return transaction.isWrite() && pauses.stopsWrite(transaction.slot());
+        }
+        return (keys.isWrite() || cursor.info() == null || ClusterRequests.isSetSlot(request))
+                && pauses.stopsWrite(request.slot());
+    }
+
+    /** Returns the error if the store cannot execute the command now, otherwise null. */
+    private @Nullable String unavailability(String name, CommandCatalog.@Nullable Entry entry) {
+        if (keys.isWrite() && HeapReserve.isLow() && catalog.needsMemory(name, entry)) {
+            log.rarely("refuses writes, because the Java heap is full: delete keys, move slots away, or raise -Xmx");
+            return "OOM command not allowed when the Java heap is full.";
+        }
+        if (store.isLoading() && (entry == null || !entry.description().flags().contains("loading"))) {
+            return "LOADING " + (version.isValkey(8, 0) ? "Valkey" : "Redis") + " is loading the dataset in memory";
+        }
+        return null;
     }
 
     private void refuse(Call request, String refusal) {
@@ -180,16 +216,17 @@ public final class Dispatcher implements RequestHandler {
         return null;
     }
 
-    private @Nullable String redirection(ClientConnection client, boolean isExec) {
+    private @Nullable String redirection(Call request, boolean isExec) {
+        ClientConnection client = request.client();
         boolean isAsking = client.session().isAsking;
         boolean isReadOnly = client.session().isReadOnly && member.hasCopy();
-        return isExec
-                ? router.refusal(
-                        client.transaction().keys(),
-                        client.transaction().isWrite(),
-                        client.view(),
-                        isAsking,
-                        isReadOnly)
-                : router.refusal(cursor, client.view(), isAsking, isReadOnly);
+        if (isExec) {
+            Transaction queued = client.transaction();
+            return router.refusal(
+                    queued.keys(), queued.channels(), queued.isWrite(), client.view(), isAsking, isReadOnly);
+        }
+        return keys.isAsForServers()
+                ? router.refusal(cursor, client.view(), isAsking, isReadOnly)
+                : router.refusal(keys.list(request), keys.isWrite(), client.view(), isAsking, isReadOnly);
     }
 }

@@ -2,6 +2,7 @@ package io.clusterwire.netty.node.internal.command;
 
 import static io.clusterwire.netty.node.internal.client.Checks.require;
 
+import io.clusterwire.netty.node.CommandException;
 import io.clusterwire.netty.node.internal.client.Call;
 import io.clusterwire.netty.node.internal.member.Member;
 import io.clusterwire.resp.RespWriter;
@@ -19,6 +20,7 @@ final class ServerCommands {
         dbsize 1 readonly,fast
         config|get -3 admin,noscript,loading,stale
         config|set -4 admin,noscript,loading,stale
+        config|rewrite 2 admin,noscript,loading,stale
         command -1 loading,stale
         command|info -2 loading,stale
         command|count 2 loading,stale
@@ -37,8 +39,10 @@ final class ServerCommands {
     private final ServerInfo info;
     private final Settings settings;
     private final CommandCatalog catalog;
+    private final Backend store;
 
-    ServerCommands(ServerInfo info, Settings settings, CommandCatalog catalog) {
+    ServerCommands(ServerInfo info, Settings settings, CommandCatalog catalog, Backend store) {
+        this.store = store;
         this.info = info;
         this.settings = settings;
         this.catalog = catalog;
@@ -57,15 +61,22 @@ final class ServerCommands {
             case "time" -> reply.array(2).bulkString("" + now / 1000).bulkString("" + now % 1000 * 1000);
             case "dbsize" -> reply.integer(info.keys());
             case "config|get" -> settings.get(request);
-            case "config|set" -> settings.set(request);
+            case "config|set" -> settings.set(request, explanation(request));
+            case "config|rewrite" -> reply.error("ERR The server is running without a config file");
             case "command", "command|info" -> describe(request, reply);
             case "command|count" -> reply.integer(catalog.list().size());
             case "command|docs" -> reply.map(0);
             case "command|getkeys" -> keys(request.from(2).toArray(byte[][]::new), reply);
             case "function|list" -> listFunctions(request);
             case "function|restore" -> restoreFunctions(request);
-            default -> reply.error(NO_FUNCTIONS);
+            default -> throw new CommandException(NO_FUNCTIONS + explanation(request));
         }
+    }
+
+    /** What the store appends to the error for something that the node lacks. */
+    private String explanation(Call request) {
+        String text = store.explainUnknown(request.name());
+        return text.isEmpty() ? "" : " " + text;
     }
 
     private void describe(Call request, RespWriter reply) {
@@ -110,7 +121,7 @@ final class ServerCommands {
     }
 
     /** redis-cli copies the functions of the cluster to a new node, even if there are none. */
-    private static void restoreFunctions(Call request) {
+    private void restoreFunctions(Call request) {
         require(
                 request.size() <= 4,
                 "ERR unknown subcommand or wrong number of arguments for '" + request.quoted(1)
@@ -119,7 +130,7 @@ final class ServerCommands {
                 request.size() == 3 || List.of("flush", "append", "replace").contains(request.word(3)),
                 "ERR Wrong restore policy given, value should be either FLUSH, APPEND or REPLACE.");
         byte[] payload = request.bytes(2);
-        require(payload.length == 0 || payload[0] != LIBRARY, NO_FUNCTIONS);
+        require(payload.length == 0 || payload[0] != LIBRARY, NO_FUNCTIONS + explanation(request));
         require(payload.length == EMPTY_PAYLOAD, "ERR DUMP payload version or checksum are wrong");
         request.replyOk();
     }

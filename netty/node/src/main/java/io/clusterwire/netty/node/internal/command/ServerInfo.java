@@ -62,7 +62,7 @@ final class ServerInfo {
                         "connected_clients",
                         clients.stream().filter(client -> !client.isReplica()).count()));
         sections.put("Memory", Map.of("used_memory", jvm.totalMemory() - jvm.freeMemory()));
-        sections.put("Persistence", Map.of("loading", 0));
+        sections.put("Persistence", Map.of("loading", store.isLoading() ? 1 : 0));
         sections.put("Replication", Map.of("role", member.isPrimary() ? "master" : "slave"));
         sections.put("Cluster", Map.of("cluster_enabled", 1));
         sections.put("Keyspace", keys == 0 ? Map.of() : Map.of("db0", "keys=" + keys + ",expires=0,avg_ttl=0"));

@@ -8,6 +8,8 @@ import io.clusterwire.netty.node.Glob;
 import io.clusterwire.netty.node.internal.client.Call;
 import io.clusterwire.netty.node.internal.client.Passwords;
 import io.clusterwire.netty.node.internal.io.Setup;
+import io.clusterwire.netty.node.internal.member.Member;
+import io.clusterwire.node.NodeCore;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.resp.RespWriter;
@@ -17,17 +19,20 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** The settings of a running node, with those that tools and clients read by CONFIG GET. Only the passwords can be changed. */
+/** The settings of a running node, with those that tools and clients read by CONFIG GET. Only the passwords and the node timeout can be changed. */
 public final class Settings {
     private static final String PASSWORD = "requirepass";
     private static final String PRIMARY_PASSWORD = "masterauth";
+    private static final String NODE_TIMEOUT = "cluster-node-timeout";
 
     private final ServerVersion version;
     private final int port;
     private final Passwords passwords;
+    private final Member member;
     private final Map<String, String> fixed = new HashMap<>();
 
-    public Settings(Setup setup, NodeOptions options, int port, Passwords passwords) {
+    public Settings(Setup setup, NodeOptions options, int port, Passwords passwords, Member member) {
+        this.member = member;
         version = options.version();
         this.port = port;
         this.passwords = passwords;
@@ -35,7 +40,6 @@ public final class Settings {
         fixed.put("appendonly", "no");
         fixed.put("cluster-databases", "1"); // valkey-cli reads it before it moves keys.
         fixed.put("cluster-enabled", "yes");
-        fixed.put("cluster-node-timeout", "" + options.nodeTimeout());
         fixed.put("databases", options.version().isRedis(7, 4) ? "1" : "16");
         fixed.put("maxclients", "" + setup.maxClients());
         fixed.put("maxmemory", "0");
@@ -67,6 +71,7 @@ public final class Settings {
                 .toList();
         Map<String, byte[]> found =
                 new TreeMap<>(Map.of(PASSWORD, passwords.own(), PRIMARY_PASSWORD, passwords.primary()));
+        found.put(NODE_TIMEOUT, ("" + member.call(NodeCore::options).nodeTimeout()).getBytes(UTF_8));
         fixed.forEach((name, value) -> found.put(name, value.getBytes(UTF_8)));
         found.keySet().removeIf(name -> patterns.stream().noneMatch(pattern -> pattern.matches(name.getBytes(UTF_8))));
         RespWriter reply = request.reply().map(found.size());
@@ -74,23 +79,42 @@ public final class Settings {
     }
 
     /** CONFIG SET name value…: changes all given settings, or none if one is invalid. */
-    void set(Call request) {
+    void set(Call request, String explanation) {
         requireSyntax(request.size() % 2 == 0);
         Map<String, byte[]> changes = new HashMap<>();
+        long timeout = 0;
         for (int i = 2; i < request.size(); i += 2) {
             String name = request.word(i).equals("primaryauth") ? PRIMARY_PASSWORD : request.word(i);
             String failed = "ERR CONFIG SET failed (possibly related to argument '" + request.quoted(i) + "') - ";
-            if (!name.equals(PASSWORD) && !name.equals(PRIMARY_PASSWORD)) {
+            if (name.equals(NODE_TIMEOUT)) {
+                timeout = request.integer(i + 1, failed + "argument couldn't be parsed into an integer");
+                require(
+                        timeout >= 1 && timeout <= Integer.MAX_VALUE,
+                        failed + "argument must be between 1 and " + Integer.MAX_VALUE + " inclusive");
+            } else if (!name.equals(PASSWORD) && !name.equals(PRIMARY_PASSWORD)) {
                 require(
                         fixed.containsKey(name),
-                        "ERR Unknown option or number of arguments for CONFIG SET - '" + request.quoted(i) + "'");
-                require(request.quoted(i + 1).equals(fixed.get(name)), failed + "can't set immutable config");
+                        "ERR Unknown option or number of arguments for CONFIG SET - '" + request.quoted(i) + "'"
+                                + explanation);
+                require(
+                        request.quoted(i + 1).equals(fixed.get(name)),
+                        failed + "can't set immutable config" + explanation);
             }
             require(changes.put(name, request.bytes(i + 1)) == null, failed + "duplicate parameter");
         }
         passwords.set(
                 changes.getOrDefault(PASSWORD, passwords.own()),
                 changes.getOrDefault(PRIMARY_PASSWORD, passwords.primary()));
+        if (timeout != 0) {
+            setNodeTimeout(timeout);
+        }
         request.replyOk();
+    }
+
+    private void setNodeTimeout(long millis) {
+        member.call(core -> {
+            core.reconfigure(core.options().nodeTimeout(millis), Member.now());
+            return true;
+        });
     }
 }

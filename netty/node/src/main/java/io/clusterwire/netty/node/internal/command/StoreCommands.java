@@ -1,11 +1,16 @@
 package io.clusterwire.netty.node.internal.command;
 
+import io.clusterwire.netty.node.CommandException;
 import io.clusterwire.netty.node.internal.client.Call;
+import io.clusterwire.netty.node.internal.client.ClientConnection;
 import io.clusterwire.netty.node.internal.client.ClientPort;
 import io.clusterwire.netty.node.internal.io.NodeLog;
+import io.clusterwire.netty.node.internal.member.LateWrites;
+import io.clusterwire.netty.node.internal.member.Member;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.resp.RespValue;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 
 /** Passes requests to the store. */
@@ -13,22 +18,40 @@ final class StoreCommands implements Backend.Services {
     private static final int MAX_QUOTED = 128;
 
     private final Backend store;
+    private final Member member;
+    private final RequestKeys keys;
     private final ClientPort clients;
     private final ServerVersion version;
 
-    StoreCommands(Backend store, ClientPort clients, ServerVersion version) {
+    StoreCommands(Backend store, Member member, RequestKeys keys, ClientPort clients, ServerVersion version) {
         this.store = store;
+        this.member = member;
+        this.keys = keys;
         this.clients = clients;
         this.version = version;
     }
 
     void execute(Call request) {
         store.execute(request, this);
+        request.client().requireOneReply(request);
     }
 
     @Override
     public void replyLater(Call request, CompletionStage<? extends RespValue> reply) {
-        request.client().await(request, reply, value -> request.reply().value(value));
+        ClientConnection client = request.client();
+        client.requireRunning(request);
+        // A blocking command waits for a write of another client. If it counted as a key, its slot could never move.
+        boolean isWrite = request.mayChangeKeys() && !client.transaction().isRunning() && !keys.isBlocking();
+        LateWrites.Write write = isWrite ? member.lateWrite(request.slot(), keys.list(request), reply) : null;
+        client.await(request, reply, value -> {
+            if (write != null && write.isLost()) {
+                throw new CommandException(Objects.requireNonNullElse(
+                        client.view().redirection(write.slot(), false, false, 1, 0),
+                        "TRYAGAIN The slot has moved during the write"));
+            }
+            request.reply().reply(value);
+            client.requireOneReply(request);
+        });
     }
 
     @Override

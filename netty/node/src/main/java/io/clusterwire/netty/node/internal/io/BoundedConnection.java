@@ -165,6 +165,7 @@ public abstract class BoundedConnection extends ChannelInboundHandlerAdapter {
     @Override
     public final void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         String failed = "connection with " + NodeLog.text(channel.remoteAddress()) + " failed";
+        Network.abort(channel);
         if (cause.getCause() instanceof SSLException tls) {
             log.rarely(failed + ": " + (tls instanceof NotSslRecordException ? "the peer does not use TLS" : tls));
         } else if (cause instanceof IOException) {
@@ -172,6 +173,5 @@ public abstract class BoundedConnection extends ChannelInboundHandlerAdapter {
         } else {
             log.error(failed, cause);
         }
-        Network.abort(channel);
     }
 }

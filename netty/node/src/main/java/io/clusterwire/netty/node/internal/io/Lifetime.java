@@ -1,5 +1,7 @@
 package io.clusterwire.netty.node.internal.io;
 
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
@@ -7,6 +9,7 @@ import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,10 +28,49 @@ public final class Lifetime {
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
     private final AtomicBoolean isRunning = new AtomicBoolean(true);
     private volatile @Nullable Throwable failure;
+    /** Whether a thread other than the loop is ending the resources. */
+    private volatile boolean isEnding;
 
     public Lifetime(Network network, NodeLog log) {
         this.network = network;
         this.log = log;
+    }
+
+    /** Ends the node when its loop ends, or when the heap is exhausted. */
+    public void watch() {
+        HeapReserve.prepare();
+        EventLoop loop = network.loop();
+        Thread thread = call(Thread::currentThread);
+        // A loop cancels its tasks when it begins to end, and can still close channels then.
+        Future<?> sentinel = loop.schedule(() -> {}, Long.MAX_VALUE, TimeUnit.NANOSECONDS);
+        sentinel.addListener(done -> guarded(() -> {
+            throw new IllegalStateException("the event loop has been shut down");
+        }));
+        onEnd(save -> sentinel.cancel(false));
+        Runnable check = () -> check(thread);
+        Watchdog.add(check);
+        ended.whenComplete((result, cause) -> Watchdog.remove(check));
+    }
+
+    /** Runs in the thread of the watchdog. Allocates nothing unless the node has to end. */
+    private void check(Thread loopThread) {
+        if (network.loop().isTerminated() || !loopThread.isAlive()) {
+            boolean isFull = HeapReserve.isLost();
+            if (isFull) {
+                HeapReserve.releaseLast();
+            }
+            network.abandonLoop();
+            guarded(() -> {
+                throw new IllegalStateException("the event loop has died" + (isFull ? ": the Java heap is full" : ""));
+            });
+            if (!isEnding) {
+                complete();
+            }
+        } else if (isRunning() && HeapReserve.isExhausted()) {
+            later(() -> {
+                throw new OutOfMemoryError("the Java heap is full, although writes of clients are refused: raise -Xmx");
+            });
+        }
     }
 
     /** Adds a resource. The last one is ended first. */
@@ -75,15 +117,22 @@ public final class Lifetime {
         }
     }
 
-    /** Runs a task without which the node cannot continue. On the loop only. */
+    /** Runs a task without which the node cannot continue. On the loop only, while there is one. */
     public void guarded(Runnable task) {
         try {
             if (isRunning()) {
                 task.run();
             }
         } catch (Throwable e) {
-            failed(e instanceof UncheckedIOException && e.getCause() != null ? e.getCause() : e);
-            endAndWait(true);
+            fail(e instanceof UncheckedIOException && e.getCause() != null ? e.getCause() : e);
+        }
+    }
+
+    private void fail(Throwable cause) {
+        try {
+            failed(cause);
+        } finally {
+            end(true);
         }
     }
 
@@ -108,29 +157,39 @@ public final class Lifetime {
         if (!isRunning.getAndSet(false)) {
             return false;
         }
-        network.closeChannels();
-        for (Resource resource : resources) {
-            try {
-                resource.end(save);
-            } catch (Throwable e) {
-                failed(e);
+        isEnding = !network.loop().inEventLoop();
+        try {
+            resources.push(unused -> network.closeChannels());
+            for (Resource resource : resources) {
+                try {
+                    resource.end(save);
+                } catch (Throwable e) {
+                    failed(e);
+                }
             }
+        } finally {
+            isEnding = false;
+            network.end(this::complete);
         }
-        network.end(() -> {
-            Throwable cause = failure;
-            if (cause == null) {
-                ended.complete(null);
-            } else {
-                ended.completeExceptionally(cause);
-            }
-        });
         return true;
     }
 
+    private void complete() {
+        Throwable cause = failure;
+        if (cause == null) {
+            ended.complete(null);
+        } else {
+            ended.completeExceptionally(cause);
+        }
+    }
+
     private void failed(Throwable cause) {
-        log.error("ends with a failure: " + cause.getMessage(), cause);
+        if (cause instanceof OutOfMemoryError) {
+            HeapReserve.releaseLast();
+        }
         if (failure == null) {
             failure = cause;
         }
+        log.error("ends with a failure: " + cause.getMessage(), cause);
     }
 }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ public final class Network {
 
     private boolean isIsolated;
     private boolean isClosed;
+    private volatile boolean isAbandoned;
 
     public Network(Setup setup) {
         ownsLoop = setup.group() == null;
@@ -62,6 +64,7 @@ public final class Network {
 
     /** Closes a channel when the node ends. */
     void add(Channel channel) {
+        Descriptors.count(channel);
         track(channels, channel, isClosed);
     }
 
@@ -126,9 +129,16 @@ public final class Network {
         }
     }
 
+    /** The thread of the loop has died, perhaps without the loop knowing. */
+    void abandonLoop() {
+        isAbandoned = true;
+    }
+
     void closeChannels() {
         isClosed = true;
-        List.copyOf(channels).forEach(Network::abort);
+        // A loop that has died closes nothing any more.
+        boolean isDead = isAbandoned || loop.isTerminated();
+        channels.forEach(isDead ? channel -> channel.unsafe().closeForcibly() : Network::abort);
     }
 
     /** Ends the loop if it belongs to the node, and runs a task when the ports are free. */
@@ -139,8 +149,12 @@ public final class Network {
         if (loop.isShuttingDown()) {
             loop.terminationFuture().addListener(done -> then.run());
         } else {
-            // NIO frees the port of a closed channel at its next selection.
-            loop.schedule(() -> {}, 1, TimeUnit.MILLISECONDS).addListener(done -> then.run());
+            try {
+                // NIO frees the port of a closed channel at its next selection.
+                loop.schedule(() -> {}, 1, TimeUnit.MILLISECONDS).addListener(done -> then.run());
+            } catch (RejectedExecutionException e) {
+                loop.terminationFuture().addListener(done -> then.run());
+            }
         }
     }
 }

@@ -6,6 +6,7 @@ import io.clusterwire.node.NodeCore;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.TopologyException;
 import io.clusterwire.nodes.text.NodesTextReader;
+import io.clusterwire.slot.SlotSet;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -26,6 +27,7 @@ public final class NodeFolder {
     private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
 
     private static final String NAME = "nodes.conf";
+    private static final String KEPT = "kept-slots";
 
     private final @Nullable Path folder;
     private @Nullable FileChannel lock;
@@ -83,10 +85,7 @@ public final class NodeFolder {
         }
         Path file = folder.resolve(NAME);
         try {
-            // An editor may have added a byte order mark and changed the line ends.
-            String text = Files.readString(file, ISO_8859_1)
-                    .replaceFirst("^\u00ef\u00bb\u00bf", "")
-                    .replaceAll("[ \t]*+\r\n?|[ \t]++\n", "\n");
+            String text = read(file);
             if (text.isEmpty()) {
                 return null;
             }
@@ -107,29 +106,62 @@ public final class NodeFolder {
 
     /** Executes {@link NodeCore.Event#SAVE}. A crash leaves the old file or the new one. */
     public void save(NodeCore core) throws IOException {
-        if (folder == null) {
-            return;
+        if (folder != null) {
+            ByteBuf text = Unpooled.buffer();
+            core.writeTo(text);
+            replace(folder, NAME, ByteBufUtil.getBytes(text), core.isDurable());
         }
-        ByteBuf text = Unpooled.buffer();
-        core.writeTo(text);
-        Path temporary = folder.resolve(NAME + ".tmp");
+    }
+
+    /** Returns what {@link #saveKept} has written last. */
+    public SlotSet kept() throws IOException {
+        if (folder == null || Files.notExists(folder.resolve(KEPT))) {
+            return SlotSet.EMPTY;
+        }
+        Path file = folder.resolve(KEPT);
+        try {
+            return SlotSet.parse(read(file).strip());
+        } catch (IllegalArgumentException e) {
+            throw new IOException(
+                    file + " is malformed: " + e.getMessage() + ". Write 0-16383 into it to keep all keys", e);
+        }
+    }
+
+    /** Records the slots of other nodes whose keys a restart must not delete. The file exists only while there are some. */
+    public void saveKept(SlotSet slots) throws IOException {
+        if (folder != null && slots.isEmpty()) {
+            Files.deleteIfExists(folder.resolve(KEPT));
+        } else if (folder != null) {
+            replace(folder, KEPT, (slots + "\n").getBytes(ISO_8859_1), true);
+        }
+    }
+
+    /** An editor may have added a byte order mark and changed the line ends. */
+    private static String read(Path file) throws IOException {
+        return Files.readString(file, ISO_8859_1)
+                .replaceFirst("^\u00ef\u00bb\u00bf", "")
+                .replaceAll("[ \t]*+\r\n?|[ \t]++\n", "\n");
+    }
+
+    private static void replace(Path folder, String name, byte[] content, boolean isDurable) throws IOException {
+        Path temporary = folder.resolve(name + ".tmp");
         try {
             Files.write(
                     temporary,
-                    ByteBufUtil.getBytes(text),
+                    content,
                     StandardOpenOption.CREATE,
                     StandardOpenOption.TRUNCATE_EXISTING,
                     StandardOpenOption.SYNC);
-            Files.move(temporary, folder.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+            Files.move(temporary, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
             // The new name is in the directory, which Windows does not let a program open.
-            if (core.isDurable()
+            if (isDurable
                     && folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
                 try (FileChannel directory = FileChannel.open(folder)) {
                     directory.force(true);
                 }
             }
         } catch (IOException e) {
-            throw new IOException("cannot write " + folder.resolve(NAME) + ": " + e, e);
+            throw new IOException("cannot write " + folder.resolve(name) + ": " + e, e);
         }
     }
 }

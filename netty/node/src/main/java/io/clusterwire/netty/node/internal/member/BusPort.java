@@ -1,6 +1,7 @@
 package io.clusterwire.netty.node.internal.member;
 
 import io.clusterwire.netty.node.internal.io.BoundedConnection;
+import io.clusterwire.netty.node.internal.io.Descriptors;
 import io.clusterwire.netty.node.internal.io.MemoryBudget;
 import io.clusterwire.netty.node.internal.io.Network;
 import io.clusterwire.netty.node.internal.io.NodeLog;
@@ -13,7 +14,9 @@ import io.netty.util.NetUtil;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** The connections of the cluster bus: they carry frames between the core and other nodes. */
@@ -28,6 +31,8 @@ final class BusPort {
     private final NodeLog log;
     private final MemoryBudget budget = new MemoryBudget(Runtime.getRuntime().maxMemory() / 4);
     private final Map<Integer, Link> links = new HashMap<>();
+    /** The accepted connections that may not belong to a member, the oldest first. */
+    private final Set<Integer> unidentified = new LinkedHashSet<>();
 
     BusPort(NodeCore core, Consumer<Runnable> inputs, Network network, NodeLog log) {
         this.core = core;
@@ -37,19 +42,49 @@ final class BusPort {
     }
 
     void accept(Channel channel) {
-        if (links.size() >= MAX_LINKS) {
-            log.rarely("refuses a bus connection: there are " + MAX_LINKS);
+        if (!makeRoom()) {
+            log.rarely("refuses a bus connection: "
+                    + (links.size() >= MAX_LINKS
+                            ? "there are " + MAX_LINKS
+                            : "the process is near its limit of " + Descriptors.limit()
+                                    + " open files. Raise it with ulimit -n"));
             Network.abort(channel);
             return;
         }
         String remote = NetUtil.toAddressString(((InetSocketAddress) channel.remoteAddress()).getAddress());
         String local = NetUtil.toAddressString(((InetSocketAddress) channel.localAddress()).getAddress());
-        inputs.accept(() -> add(core.accepted(remote, local, System.currentTimeMillis()), channel));
+        inputs.accept(() -> {
+            int number = core.accepted(remote, local, System.currentTimeMillis());
+            unidentified.add(number);
+            add(number, channel);
+        });
+    }
+
+    /** Returns whether there is room for a connection. Those of members have priority over those on which no member has spoken. */
+    private boolean makeRoom() {
+        boolean isFull = links.size() >= MAX_LINKS || !Descriptors.admitsNode();
+        while (!unidentified.isEmpty() && (isFull || unidentified.size() >= Descriptors.limit() / 4)) {
+            int oldest = unidentified.iterator().next();
+            unidentified.remove(oldest);
+            Link link = links.get(oldest);
+            if (link != null && core.state().peer(oldest) == null) {
+                log.rarely("closes a bus connection on which no member has spoken, to accept another one");
+                Network.abort(link.channel());
+                return true;
+            }
+        }
+        return !isFull;
     }
 
     /** Executes {@link NodeCore.Event#OPEN}. */
     void open() {
         int number = core.link();
+        if (!Descriptors.allowsConnecting()) {
+            log.rarely(
+                    "opens no bus connection: the process is near its limit of " + Descriptors.limit() + " open files");
+            core.closed(number, System.currentTimeMillis());
+            return;
+        }
         InetSocketAddress remote = new InetSocketAddress(core.host(), core.port());
         ChannelFuture attempt = network.connect(remote, new ChannelInboundHandlerAdapter());
         Channel channel = attempt.channel();
@@ -114,6 +149,7 @@ final class BusPort {
         @Override
         protected void closed() {
             links.remove(number);
+            unidentified.remove(number);
             inputs.accept(() -> core.closed(number, System.currentTimeMillis()));
         }
     }

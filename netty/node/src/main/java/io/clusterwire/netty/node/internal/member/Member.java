@@ -23,7 +23,9 @@ import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.security.SecureRandom;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,8 @@ public final class Member {
     private final Data store;
     private final BusPort bus;
     private final Pauses pauses;
+    private final LateWrites keys;
+    private final DataWarnings warnings;
     private final NodeFolder folder;
     private final EventLoop loop;
     private final Lifetime lifetime;
@@ -84,7 +88,9 @@ public final class Member {
         } else {
             core = NodeCore.create(options, seed, now());
         }
-        pauses = new Pauses(lifetime::later);
+        keys = new LateWrites(store);
+        warnings = new DataWarnings(core.state(), folder, log);
+        pauses = new Pauses(loop, lifetime::later);
         bus = new BusPort(core, this::input, network, log);
     }
 
@@ -94,10 +100,13 @@ public final class Member {
 
     /** Starts after the store has loaded its data. */
     public void start() {
-        lifetime.onEnd(save -> cancelTimer());
+        lifetime.onEnd(save -> {
+            cancelTimer();
+            pauses.cancelTimer();
+        });
         written.set(0, SlotHash.SLOT_COUNT);
         reportKeys();
-        core.loaded(now() - (isNewCluster ? START_DELAY : 0));
+        core.loaded(warnings.savedKeptSlots(), now() - (isNewCluster ? START_DELAY : 0));
         core.commands().saveConfig(now()); // A folder that cannot be written fails the start.
         follow();
         core.advance(now());
@@ -119,12 +128,12 @@ public final class Member {
     }
 
     public RequestRouter newRouter() {
-        return new RequestRouter(core, store);
+        return new RequestRouter(core, keys);
     }
 
     /** The handler changes the core, so it is to be used inside {@link #call}. */
     public ClusterHandler newClusterHandler() {
-        return new ClusterHandler(core, store);
+        return new ClusterHandler(core, keys);
     }
 
     public void publish(int type, byte[] channel, byte[] content) {
@@ -143,6 +152,25 @@ public final class Member {
     /** A command may have added the first key of a slot, or removed the last one. */
     public void written(int slot) {
         written.set(slot);
+    }
+
+    /** The keys of the store and of outstanding writes. */
+    public LateWrites keys() {
+        return keys;
+    }
+
+    /** Counts the keys of a write as keys of their slot until a stage completes. */
+    @SuppressWarnings("FutureReturnValueIgnored") // The outcome is for the client.
+    public LateWrites.Write lateWrite(int slot, List<byte[]> names, CompletionStage<?> stage) {
+        LateWrites.Write write = keys.begin(slot, names);
+        stage.whenComplete((result, failure) -> lifetime.later(() -> {
+            if (write.wasDropped() && hasLeft(slot) && !core.state().keptSlots().contains(slot)) {
+                store.drop(slot);
+            }
+            written.set(slot);
+            keys.end(write);
+        }));
+        return write;
     }
 
     /** Gives the core an input; an exception ends the node. */
@@ -170,7 +198,7 @@ public final class Member {
 
     private void reportKeys() {
         for (int slot = written.nextSetBit(0); slot >= 0; slot = written.nextSetBit(slot + 1)) {
-            core.filled(slot, store.count(slot) > 0);
+            core.filled(slot, keys.isFilled(slot));
         }
         written.clear();
     }
@@ -211,6 +239,13 @@ public final class Member {
         for (String notice = core.nextNotice(); notice != null; notice = core.nextNotice()) {
             log.line(Level.INFO, notice);
         }
+        try {
+            if (lifetime.isRunning()) {
+                warnings.settle();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         isBusy = false;
         schedule();
     }
@@ -238,12 +273,16 @@ public final class Member {
 
     private void save() {
         try {
+            warnings.beforeSave();
             folder.save(core);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         core.saved(now());
-        dropForeignChannels();
+        if (!store.replicates()) {
+            warnings.checkReplicas();
+        }
+        slotsChanged();
     }
 
     private void follow() {
@@ -259,10 +298,6 @@ public final class Member {
         written.set(0, SlotHash.SLOT_COUNT); // Replication adds keys without requests.
         if (store.replicates()) {
             store.follow(primary);
-        } else if (primary != null) {
-            log.line(
-                    Level.WARNING,
-                    "has no slots and its store does not replicate: it serves no keys and starts no election");
         }
         reportProgress();
     }
@@ -273,20 +308,25 @@ public final class Member {
             wasServing = !wasServing;
             log.line(Level.INFO, "cluster state: " + (wasServing ? "ok" : "fail"));
         }
-        dropForeignChannels();
+        slotsChanged();
     }
 
     /** Each change of a slot's owner is saved; only those of the node's own slots are reported as a change. */
-    private void dropForeignChannels() {
+    private void slotsChanged() {
+        subscriptions.dropShardChannels(this::hasLeft);
+        keys.markLost(this::hasLeft);
+    }
+
+    private boolean hasLeft(int slot) {
         NodeState state = core.state();
         NodeId shard = Objects.requireNonNullElse(state.primary(), state.id());
-        subscriptions.dropShardChannels(
-                slot -> !Objects.equals(shard, state.owner(slot)) && state.importingFrom(slot) == null);
+        return !Objects.equals(shard, state.owner(slot)) && state.importingFrom(slot) == null;
     }
 
     private void drop(SlotSet slots) {
         log.line(Level.INFO, "deletes the keys of slots that it does not own: " + slots);
         for (int slot = slots.nextSet(0); slot < SlotHash.SLOT_COUNT; slot = slots.nextSet(slot + 1)) {
+            keys.markDropped(slot);
             store.drop(slot);
             written.set(slot);
         }

@@ -1,48 +1,99 @@
 package io.clusterwire.netty.node.internal.member;
 
-import io.clusterwire.node.NodeCore;
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.ScheduledFuture;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/** The reasons for which writes wait, and the clients that wait. */
+/** The reasons for which requests wait, and the clients that wait. */
+@SuppressWarnings("FutureReturnValueIgnored") // A failure ends a pause too.
 public final class Pauses {
     /** A client whose next request waits. */
     public interface Waiter {
         void resume();
     }
 
-    private final Executor loop;
-    private final Set<Waiter> waiting = new LinkedHashSet<>();
-    private boolean isFailingOver;
-    private int holds;
+    /** What CLIENT PAUSE stops, in ascending order. */
+    public enum Mode {
+        NONE,
+        WRITE,
+        ALL
+    }
 
-    Pauses(Executor loop) {
+    /** In place of a slot. */
+    public static final int ALL_SLOTS = -1;
+
+    private final EventLoop loop;
+    private final Executor later;
+    private final Set<Waiter> waiting = new LinkedHashSet<>();
+    /** The slots whose writes wait, once for each reason. */
+    private final List<Integer> held = new ArrayList<>();
+
+    private boolean isFailingOver;
+    private Mode mode = Mode.NONE;
+    private @Nullable ScheduledFuture<?> modeEnd;
+
+    Pauses(EventLoop loop, Executor later) {
         this.loop = loop;
+        this.later = later;
     }
 
     /** Executes {@link NodeCore.Event#PAUSE}. The core ends each pause that it starts, so no clock is compared here. */
     void failOver(long until) {
         isFailingOver = until != 0;
-        loop.execute(this::resume);
+        later.execute(this::resume);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // A failure ends the pause too.
-    public void hold(CompletionStage<?> until) {
-        holds++;
-        until.whenComplete((result, failure) -> loop.execute(() -> {
-            holds--;
+    /** Makes the writes to a slot wait, and those without keys. */
+    public void hold(int slot, CompletionStage<?> until) {
+        held.add(slot);
+        until.whenComplete((result, failure) -> later.execute(() -> {
+            held.remove(Integer.valueOf(slot));
             resume();
         }));
+    }
+
+    /** CLIENT PAUSE. As at servers, a second pause neither shortens nor weakens the first. */
+    public void pauseClients(Mode wanted, long millis) {
+        mode = mode == Mode.ALL ? mode : wanted;
+        if (modeEnd == null || modeEnd.getDelay(TimeUnit.MILLISECONDS) < millis) {
+            cancelTimer();
+            modeEnd = loop.schedule(this::unpauseClients, millis, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    public void unpauseClients() {
+        cancelTimer();
+        mode = Mode.NONE;
+        later.execute(this::resume);
+    }
+
+    void cancelTimer() {
+        if (modeEnd != null) {
+            modeEnd.cancel(false);
+            modeEnd = null;
+        }
     }
 
     public boolean isFailingOver() {
         return isFailingOver;
     }
 
-    public boolean isPaused() {
-        return isFailingOver || holds > 0;
+    public Mode mode() {
+        return mode;
+    }
+
+    /** Whether a write to a slot has to wait. */
+    public boolean stopsWrite(int slot) {
+        return isFailingOver
+                || mode != Mode.NONE
+                || (!held.isEmpty() && (slot == ALL_SLOTS || held.contains(slot) || held.contains(ALL_SLOTS)));
     }
 
     public void await(Waiter client) {
@@ -53,11 +104,10 @@ public final class Pauses {
         waiting.remove(client);
     }
 
+    /** A client that still has to wait is added again, so the order stays. */
     private void resume() {
-        while (!isPaused() && !waiting.isEmpty()) {
-            Waiter first = waiting.iterator().next();
-            waiting.remove(first);
-            first.resume();
-        }
+        List<Waiter> clients = List.copyOf(waiting);
+        waiting.clear();
+        clients.forEach(Waiter::resume);
     }
 }

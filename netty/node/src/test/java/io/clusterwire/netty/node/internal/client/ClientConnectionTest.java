@@ -30,7 +30,8 @@ class ClientConnectionTest implements RequestHandler {
             NodeCore.create(NodeOptions.of(ServerVersion.valkey(9, 1, 0)), 1, 1)
                     .state()
                     .forClient(false, false),
-            new ClientContext(1 << 20, new Passwords(), channel.eventLoop(), new NodeLog(quiet())),
+            new ClientContext(
+                    ServerVersion.valkey(9, 1, 0), 1 << 20, new Passwords(), channel.eventLoop(), new NodeLog(quiet())),
             this);
     private boolean isPaused;
     private boolean isClosed;
@@ -55,7 +56,7 @@ class ClientConnectionTest implements RequestHandler {
     public boolean dispatch(ClientConnection client, RespRequestReader reader, ByteBuf in) {
         byte[][] arguments = reader.copyArguments(in);
         if (!isPaused) {
-            client.execute(new Call(client, Call.quoted(arguments[0]), arguments, -1), this::run);
+            client.execute(client.read(Call.quoted(arguments[0]), reader, in), this::run);
         }
         return !isPaused;
     }

@@ -1,0 +1,96 @@
+package io.clusterwire.netty.node.internal.io;
+
+import java.lang.ref.SoftReference;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects a full heap before allocations fail. The JVM clears soft references before it throws an {@link OutOfMemoryError}. So the loss of a softly held
+ * reserve is the warning, and its memory lets the nodes go on. There is one reserve for all nodes of a JVM. Thread-safe.
+ */
+public final class HeapReserve {
+    private static final int CHUNK = 64 * 1024;
+    private static final int CHUNKS = (int) (Math.min(Runtime.getRuntime().maxMemory() / 16, 16 << 20) / CHUNK);
+    /** A renewal that fails has caused a full garbage collection. Such attempts take at most this share of the time. */
+    private static final int PAUSE_FACTOR = 20;
+
+    private static final long MIN_PAUSE = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final int ATTEMPTS_UNTIL_EXHAUSTED = 3;
+
+    private static volatile SoftReference<List<byte[]>> reserve = new SoftReference<>(new ArrayList<>());
+    /** Memory for ending a node after an allocation has failed. */
+    private static volatile byte @Nullable [] last;
+
+    private static long nextAttempt = System.nanoTime();
+    private static int hopelessAttempts;
+
+    private HeapReserve() {}
+
+    static synchronized void prepare() {
+        if (last == null) {
+            // At least one region of the G1 collector, which allocates in empty regions only.
+            last = new byte[(int) Math.min(Math.max(Runtime.getRuntime().maxMemory() / 1024, 1 << 20), 32 << 20)];
+            reserve = new SoftReference<>(new ArrayList<>());
+            fill(reserve, CHUNKS);
+        }
+    }
+
+    /** To be called only when the loop of the node runs nothing else, which could take the memory. */
+    static void releaseLast() {
+        last = null;
+    }
+
+    static boolean isLost() {
+        return reserve.get() == null;
+    }
+
+    /** Whether the data must not grow. Allocates nothing while there is room. */
+    public static boolean isLow() {
+        return isLost() && !renew();
+    }
+
+    /** Whether even the memory of the reserve has been used up. */
+    static synchronized boolean isExhausted() {
+        return isLow() && hopelessAttempts >= ATTEMPTS_UNTIL_EXHAUSTED;
+    }
+
+    /** Succeeds if there is room for the reserve twice. */
+    private static synchronized boolean renew() {
+        long start = System.nanoTime();
+        if (reserve.get() == null && start - nextAttempt >= 0) {
+            SoftReference<List<byte[]>> next = new SoftReference<>(new ArrayList<>());
+            int count = fill(next, 2 * CHUNKS);
+            hopelessAttempts = count < CHUNKS / 4 ? hopelessAttempts + 1 : 0;
+            List<byte[]> chunks = next.get();
+            if (chunks != null) {
+                chunks.subList(CHUNKS, chunks.size()).clear();
+                reserve = next;
+            } else {
+                long end = System.nanoTime();
+                nextAttempt = end + Math.max(MIN_PAUSE, PAUSE_FACTOR * (end - start));
+            }
+        }
+        return reserve.get() != null;
+    }
+
+    /** Returns how many chunks there were when the list was complete, or was cleared by the JVM. */
+    private static int fill(SoftReference<List<byte[]>> list, int wanted) {
+        int count = 0;
+        try {
+            while (count < wanted && add(list, new byte[CHUNK])) {
+                count++;
+            }
+        } catch (OutOfMemoryError e) {
+            list.clear();
+        }
+        return count;
+    }
+
+    /** A method of its own, so that the list is held only softly while the next chunk is allocated. */
+    private static boolean add(SoftReference<List<byte[]>> list, byte[] chunk) {
+        List<byte[]> chunks = list.get();
+        return chunks != null && chunks.add(chunk);
+    }
+}

@@ -1,0 +1,143 @@
+package io.clusterwire.netty.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.nodes.text.NodesTextReader;
+import io.clusterwire.testing.PlainClient;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node in a process with a small heap and few file descriptors. */
+class SmallProcessTest extends NodeFixture {
+    @TempDir
+    Path folder;
+
+    private Process process;
+    private InetSocketAddress address;
+
+    /** Prints its port. After LEAK, a task fills the heap. */
+    static final class Main extends TestStore {
+        private final List<byte[]> leak = new ArrayList<>(100_000);
+
+        private void fillHeap() {
+            for (int size = 32_000; size > 100; size /= 4) {
+                try {
+                    while (true) {
+                        leak.add(new byte[size]);
+                    }
+                } catch (OutOfMemoryError e) {
+                    // Smaller arrays fill the rest.
+                }
+            }
+        }
+
+        @Override
+        public void execute(Request request) {
+            if (request.name().equals("leak")) {
+                request.channel().eventLoop().execute(this::fillHeap);
+            } else if (request.name().equals("flushall")) {
+                values.clear();
+            } else {
+                super.execute(request);
+                return;
+            }
+            request.reply().simpleString("OK");
+        }
+
+        @Override
+        public long count(int slot) {
+            return 0;
+        }
+
+        public static void main(String[] arguments) throws IOException {
+            NettyNode node =
+                    NettyNode.builder(new Main()).folder(Path.of(arguments[0])).bind();
+            node.start(NodesTextReader.NODES_CONF.parse(
+                    "a".repeat(40) + " 127.0.0.1:1@2 myself,master - 0 0 1 connected 0-16383\n"));
+            System.out.println(node.address().getPort());
+            Runtime.getRuntime()
+                    .halt(node.ended()
+                            .handle((result, failure) -> failure == null ? 0 : 3)
+                            .join());
+        }
+    }
+
+    private PlainClient start(String... prefix) throws Exception {
+        List<String> command = new ArrayList<>(List.of(prefix));
+        command.addAll(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx32m",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName(),
+                folder.toString()));
+        process = new ProcessBuilder(command)
+                .redirectError(folder.resolve("log").toFile())
+                .start();
+        closing(() -> process.destroyForcibly().waitFor());
+        address = new InetSocketAddress(
+                InetAddress.getLoopbackAddress(),
+                Integer.parseInt(process.inputReader().readLine()));
+        PlainClient client = closing(new PlainClient(address));
+        PlainClient.await(() -> client.call("SET first 1").equals("+OK"));
+        return client;
+    }
+
+    @Test
+    void shouldRefuseWritesWhileTheHeapIsFull() throws Exception {
+        PlainClient client = start();
+        String reply = "+OK";
+        for (int i = 0; reply.equals("+OK"); i++) {
+            reply = client.call("SET key" + i + " " + "x".repeat(20_000));
+        }
+        assertThat(reply).startsWith("-OOM");
+        assertThat(PlainClient.ask(address, "GET first")).isEqualTo("1");
+        assertThat(client.call("FLUSHALL")).isEqualTo("+OK");
+        PlainClient.await(() -> client.call("SET first 2").equals("+OK"));
+    }
+
+    @Test
+    void shouldAnswerOrEndIfTheHeapFillsWithoutWrites() throws Exception {
+        start().call("LEAK");
+        // Which of the two depends on how much garbage there was when the heap was filled.
+        PlainClient.await(() -> process.isAlive() ? answers() : process.exitValue() == 3);
+    }
+
+    private boolean answers() throws IOException {
+        try {
+            return PlainClient.ask(address, "PING").equals("+PONG");
+        } catch (SocketException e) {
+            return false;
+        }
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void shouldKeepDescriptorsForItsOwnWork() throws Exception {
+        PlainClient client = start("sh", "-c", "ulimit -n 400 && exec \"$@\"", "sh");
+        InetSocketAddress bus = new InetSocketAddress(InetAddress.getLoopbackAddress(), address.getPort() + 10_000);
+        for (int i = 0; i < 450; i++) {
+            closing(new PlainClient(bus));
+        }
+        assertThat(PlainClient.ask(address, "PING")).isEqualTo("+PONG");
+        for (int i = 0; i < 450; i++) {
+            closing(new PlainClient(address));
+        }
+        assertThat(closing(new PlainClient(address)).read()).isEqualTo("-ERR max number of clients reached");
+
+        assertThat(client.call("CLUSTER SAVECONFIG")).isEqualTo("+OK");
+        NettyNode other = closing(builder().start());
+        other.meet("127.0.0.1", address.getPort());
+        PlainClient.await(() -> client.call("CLUSTER NODES").contains(other.id().toString()));
+    }
+}
