@@ -15,10 +15,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the listings of one text. */
 final class TextDumps {
+    private static final Pattern EMPTY_ELEMENT = Pattern.compile("[ 0-9)#~]*+");
+
     private final @Nullable String command;
     private final Observations observations = new Observations();
     private @Nullable TopologyException failure;
@@ -134,7 +137,12 @@ final class TextDumps {
         }
         TextBlock block = new TextBlock();
         for (int i = 0; i < listing.size(); i++) {
-            block.add(listing.line(i).text, listing.line(i).number);
+            String text = listing.line(i).text;
+            // Terminals pad copied lines. Only after an index does a blank belong to the reply: its element is empty.
+            boolean padded = listing.form == Listing.Form.TTY
+                    && text.endsWith(" ")
+                    && !EMPTY_ELEMENT.matcher(text).matches();
+            block.add(padded ? text.stripTrailing() : text, listing.line(i).number);
         }
         block.trim();
         if (listing.form == Listing.Form.CLIENT) {

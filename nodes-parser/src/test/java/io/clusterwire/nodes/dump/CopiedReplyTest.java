@@ -118,4 +118,13 @@ class CopiedReplyTest {
 
         assertThat(dump.problems()).isEmpty();
     }
+
+    @Test
+    void shouldReadAReplyWhoseLinesArePadded() {
+        String reply =
+                "1) 1) (integer) 0\n   2) (integer) 99\n   3) 1) \"192.0.2.1\"\n      2) (integer) 7000\n      3) \""
+                        + "a".repeat(40) + "\"\n      4) (empty array)\n";
+
+        assertThat(read(reply.replace("\n", "   \n"))).isEqualTo(read(reply));
+    }
 }
