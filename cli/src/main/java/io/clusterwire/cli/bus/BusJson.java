@@ -12,6 +12,7 @@ import io.clusterwire.bus.ExtensionType;
 import io.clusterwire.bus.Family;
 import io.clusterwire.bus.GossipEntry;
 import io.clusterwire.bus.PingExtension;
+import io.clusterwire.bus.RefusalReason;
 import io.clusterwire.cli.console.EscapedText;
 import io.clusterwire.cli.console.Output;
 import io.netty.buffer.ByteBuf;
@@ -138,6 +139,13 @@ final class BusJson implements BusReport {
     private static void body(JsonGenerator json, BusFrame frame) throws IOException {
         int type = frame.messageType();
         BusBody body = frame.body();
+        if (body.isRefusedVote()) {
+            json.writeObjectFieldStart("refusal");
+            unsigned(json, "epoch", body.refusedEpoch());
+            json.writeNumberField("reason", body.refusalReason());
+            json.writeStringField("reasonName", RefusalReason.nameOf(body.refusalReason()));
+            json.writeEndObject();
+        }
         if (!frame.layout().knows(type)) {
             return;
         }
@@ -224,7 +232,13 @@ final class BusJson implements BusReport {
             }
             case ID, SECRET -> json.writeString(BusReport.text(extension.id()));
             case PORT -> json.writeNumber(extension.port());
-            case UNKNOWN -> json.writeString(extension.name() == null ? hex(extension.payload()) : null);
+            case UNKNOWN -> {
+                if (extension.isPriority()) {
+                    json.writeNumber(extension.priority());
+                } else {
+                    json.writeString(extension.name() == null ? hex(extension.payload()) : null);
+                }
+            }
         }
         json.writeEndObject();
     }

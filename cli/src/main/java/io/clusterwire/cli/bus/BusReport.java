@@ -1,11 +1,13 @@
 package io.clusterwire.cli.bus;
 
+import io.clusterwire.bus.BusBody;
 import io.clusterwire.bus.BusBytes;
 import io.clusterwire.bus.BusFrame;
 import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.ExtensionType;
 import io.clusterwire.bus.NodeFlags;
 import io.clusterwire.bus.PingExtension;
+import io.clusterwire.bus.RefusalReason;
 import io.clusterwire.bus.SlotBitmap;
 import io.clusterwire.cli.capture.Address;
 import io.clusterwire.cli.capture.Flow;
@@ -54,7 +56,18 @@ interface BusReport {
     /** The name of the message type, or null if the frame's layout has none for it. */
     static @Nullable String typeName(BusFrame frame) {
         int type = frame.messageType();
-        return frame.layout().knows(type) ? BusMessageType.nameOf(type) : null;
+        return frame.layout().knows(type) || frame.body().isRefusedVote() ? BusMessageType.nameOf(type) : null;
+    }
+
+    /** The name of the reason for a refused vote, or its number if no known release has that reason. */
+    static String refusal(BusBody body) {
+        String name = RefusalReason.nameOf(body.refusalReason());
+        return name == null ? "reason-" + body.refusalReason() : name;
+    }
+
+    /** A text of the frame for people: {@code -} if it is empty. */
+    static String shown(BusBytes bytes) {
+        return bytes.isEmpty() ? "-" : EscapedText.show(bytes.toByteArray());
     }
 
     /** The names of the set bits, in their order. */

@@ -62,7 +62,7 @@ final class BusText implements BusReport {
             return columns(place, "-", "-", "-", BusVerdict.toString(verdict));
         }
         String name = BusReport.typeName(frame);
-        String sender = frame.layout().hasSender() ? String.valueOf(BusReport.text(frame.sender())) : "-";
+        String sender = frame.layout().hasSender() ? BusReport.shown(frame.sender()) : "-";
         return columns(
                 place,
                 frame.layout().label(),
@@ -82,14 +82,17 @@ final class BusText implements BusReport {
         }
         int type = frame.messageType();
         BusBody body = frame.body();
-        if (!frame.layout().knows(type)) {
+        if (body.isRefusedVote()) {
+            add(text, "refused epoch " + Long.toUnsignedString(body.refusedEpoch()));
+            add(text, BusReport.refusal(body));
+        } else if (!frame.layout().knows(type)) {
             add(text, "body of " + body.bytes().length() + " bytes");
         } else if (BusMessageType.isPing(type)) {
             ping(frame, text, showSecrets);
         } else if (type == BusMessageType.FAIL) {
-            add(text, "failed " + BusReport.text(body.failedNode()));
+            add(text, "failed " + BusReport.shown(body.failedNode()));
         } else if (type == BusMessageType.UPDATE) {
-            add(text, "owner " + BusReport.text(body.updateNode()));
+            add(text, "owner " + BusReport.shown(body.updateNode()));
             add(text, "epoch " + Long.toUnsignedString(body.updateConfigEpoch()));
             add(text, "slots " + slots(body.updateSlots()));
         } else if (BusMessageType.isPublish(type)) {
@@ -113,7 +116,7 @@ final class BusText implements BusReport {
                         + Long.toUnsignedString(frame.currentEpoch()));
         add(text, "offset " + Long.toUnsignedString(frame.replicationOffset()));
         if (!frame.replicaOf().isEmpty()) {
-            add(text, "replica of " + BusReport.text(frame.replicaOf()));
+            add(text, "replica of " + BusReport.shown(frame.replicaOf()));
         }
         add(text, "slots " + slots(frame.slots()));
         add(text, frame.state() == 0 ? "ok" : "state " + frame.state());
@@ -135,7 +138,7 @@ final class BusText implements BusReport {
                 add(
                         text,
                         String.join(",", BusReport.flagNames(failing)) + " "
-                                + (ip == null ? BusReport.text(entry.node()) : new Address(ip, entry.port())));
+                                + (ip == null ? BusReport.shown(entry.node()) : new Address(ip, entry.port())));
             }
         }
         PingExtension extension = frame.extensions();
@@ -150,11 +153,13 @@ final class BusText implements BusReport {
         return switch (extension.form()) {
             case TEXT -> EscapedText.show(extension.text().toByteArray());
             case FORGOTTEN_NODE ->
-                BusReport.text(extension.id()) + " for " + Long.toUnsignedString(extension.ttl()) + " s";
-            case ID, SECRET -> String.valueOf(BusReport.text(extension.id()));
+                BusReport.shown(extension.id()) + " for " + Long.toUnsignedString(extension.ttl()) + " s";
+            case ID, SECRET -> BusReport.shown(extension.id());
             case PORT -> "" + extension.port();
             case UNKNOWN ->
-                shortened(HexFormat.of().formatHex(extension.payload().toByteArray()));
+                extension.isPriority()
+                        ? "" + extension.priority()
+                        : shortened(HexFormat.of().formatHex(extension.payload().toByteArray()));
         };
     }
 

@@ -26,6 +26,7 @@ final class Event {
         PAUSED,
         VOTE_REQUEST,
         VOTES,
+        VOTE_REFUSED,
         NO_VOTE,
         PRIMARY,
         SLOTS_TAKEN,
@@ -58,6 +59,9 @@ final class Event {
 
     @Nullable
     Address address;
+
+    @Nullable
+    String reason;
 
     SlotSet slots = SlotSet.EMPTY;
 

@@ -5,6 +5,7 @@ import io.clusterwire.cli.capture.Stamp;
 import io.clusterwire.slot.SlotSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -167,6 +168,19 @@ final class OwnerWatch {
         Event votes = events.once(Event.Kind.VOTES, stamp, candidate, epoch);
         votes.epoch = epoch;
         events.mention(votes, voter);
+    }
+
+    /** Like a vote, a refusal is sent to the candidate. */
+    void refusal(Member voter, @Nullable Member candidate, long epoch, String reason, Stamp stamp) {
+        Event refusal = events.once(Event.Kind.VOTE_REFUSED, stamp, candidate, List.of(epoch, reason));
+        refusal.epoch = epoch;
+        refusal.reason = reason;
+        events.mention(refusal, voter);
+        Event request = events.find(Event.Kind.VOTE_REQUEST, candidate, epoch);
+        Set<Member> silent = request == null ? null : electorates.get(request);
+        if (silent != null) {
+            silent.remove(voter);
+        }
     }
 
     void finish() {

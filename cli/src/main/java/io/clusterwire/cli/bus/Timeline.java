@@ -211,6 +211,8 @@ final class Timeline implements BusReport {
         BusBody body = frame.body();
         if (frame.messageType() == BusMessageType.FAIL) {
             failures.fail(sender, member(body.failedNode()), stamp);
+        } else if (body.isRefusedVote()) {
+            owners.refusal(sender, receiver(packet), body.refusedEpoch(), BusReport.refusal(body), stamp);
         } else if (frame.messageType() == BusMessageType.UPDATE) {
             Member owner = member(body.updateNode());
             Event update =

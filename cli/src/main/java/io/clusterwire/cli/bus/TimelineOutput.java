@@ -84,6 +84,7 @@ final class TimelineOutput {
             case PAUSED -> node + " pauses its clients";
             case VOTE_REQUEST -> node + " asks for votes" + epoch + (event.other == null ? "" : " to replace " + other);
             case VOTES -> node + " gets " + Counted.of(event.by.size(), "vote") + epoch + ": " + by;
+            case VOTE_REFUSED -> node + " is refused a vote" + epoch + " by " + by + ": " + event.reason;
             case NO_VOTE -> "no vote for " + node + epoch + " seen from " + by;
             case PRIMARY -> node + " becomes a primary without slots";
             case SLOTS_TAKEN ->
@@ -179,6 +180,9 @@ final class TimelineOutput {
         }
         if (event.epoch != null) {
             BusJson.unsigned(json, "epoch", event.epoch);
+        }
+        if (event.reason != null) {
+            json.writeStringField("reason", event.reason);
         }
         if (!event.slots.isEmpty()) {
             json.writeStringField("slots", event.slots.toString(","));

@@ -8,6 +8,7 @@ import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.GossipTemplate;
 import io.clusterwire.bus.HeaderTemplate;
 import io.clusterwire.bus.NodeFlags;
+import io.clusterwire.bus.RefusalReason;
 import io.clusterwire.cli.CliRun;
 import io.clusterwire.cli.capture.Recording;
 import io.clusterwire.slot.NodeId;
@@ -233,5 +234,23 @@ class TimelineTest {
         assertThat(CliRun.of("bus", "--timeline").err()).contains("not a packet capture");
         assertThat(recording.run("bus", "--timeline", "--format", "hex").status())
                 .isEqualTo(64);
+    }
+
+    @Test
+    void shouldTellWhoRefusedAVoteAndWhy() {
+        election(4, 2, 4);
+        send(3, 4, out -> writer.refusedVote(out, header(3).currentEpoch(5), 4, RefusalReason.ALREADY_VOTED));
+        send(1, 4, out -> writer.refusedVote(out, header(1).currentEpoch(4), 4, 200));
+        assertThat(timeline())
+                .containsExactly(
+                        "n:4 asks for votes in epoch 4 to replace n:1",
+                        "n:4 gets 1 vote in epoch 4: n:2",
+                        "n:4 is refused a vote in epoch 4 by n:3: already-voted",
+                        "n:4 is refused a vote in epoch 4 by n:1: reason-200");
+        assertThat(recording.run("bus", "--timeline", "--format", "json").out())
+                .contains("\"event\":\"vote-refused\"", "\"reason\":\"already-voted\"");
+        assertThat(recording.run("bus").out()).contains("FAILOVER_AUTH_NACK", "refused epoch 4  already-voted");
+        assertThat(recording.run("bus", "--format", "json").out())
+                .contains("\"refusal\":{\"epoch\":4,\"reason\":200,\"reasonName\":null}");
     }
 }
