@@ -74,7 +74,7 @@ public final class CaptureInput {
         CliException failure = null;
         try {
             for (PacketReader.Packet packet = reader.next(); packet != null; packet = reader.next()) {
-                Segment segment = Segment.of(packet, summary.losses);
+                Segment segment = Layers.segment(packet, summary);
                 if (segment != null) {
                     connections.add(segment);
                 }

@@ -38,8 +38,10 @@ public enum Loss {
     UNCERTAIN_PAIRS(
             ExitStatus.OK,
             "connection",
-            "with pipelined commands at a gap or at the start of the capture",
-            "Until such a connection is idle once, a reply can be shown with a later command. Start the capture before the client connects."),
+            "with uncertain pairs, marked with ?",
+            "After a gap, a late start or an unexpected reply, a reply can be shown with a later command or an earlier one. Start the capture before the client connects."),
+    ONE_DIRECTION(
+            ExitStatus.OK, "connection", "with requests only", "To see the replies, capture both directions: TCPDUMP"),
     REPLICATION(ExitStatus.OK, "replication link", "skipped", ""),
     CONNECTION_LIMIT(
             ExitStatus.FINDINGS,

@@ -33,6 +33,12 @@ public interface Protocol {
         /** Receives the new bytes of a segment, which are valid during the call. */
         void data(int side, ByteBuf bytes, Stamp stamp);
 
+        /** Receives, before the bytes of a segment, how many of the other side's bytes so far its sender had not received; 0 if that is unknown. */
+        default void unreceived(long bytes) {}
+
+        /** Receives the news that the other side has acknowledged bytes of this side that come after all captured ones. */
+        default void unseen(int side) {}
+
         /** Receives the number of bytes that are missing next: {@code cut} off a packet, or not captured at all. */
         void gap(int side, long length, boolean cut, Stamp stamp);
 

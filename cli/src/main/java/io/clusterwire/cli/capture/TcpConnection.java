@@ -77,11 +77,15 @@ final class TcpConnection {
     void deliverAcknowledged(int side, Segment segment) {
         if (dependsOnPeer(segment)) {
             streams[1 - side].catchUp(segment.acknowledged(), segment.stamp());
+            if (streams[1 - side].advancesUnseen(segment.acknowledged())) {
+                decoder().unseen(1 - side);
+            }
         }
     }
 
-    void data(int side, ByteBuf bytes, Stamp stamp) {
+    void data(int side, Segment segment, ByteBuf bytes, Stamp stamp) {
         tls |= isTlsRecord(bytes);
+        decoder().unreceived(dependsOnPeer(segment) ? streams[1 - side].deliveredAfter(segment.acknowledged()) : 0);
         decoder().data(side, bytes, stamp);
     }
 

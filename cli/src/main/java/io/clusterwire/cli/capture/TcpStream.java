@@ -2,6 +2,7 @@ package io.clusterwire.cli.capture;
 
 import java.util.Comparator;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Puts the segments of one direction in order. A segment is first announced and later released, both in the order of the file. A hole before a
@@ -30,6 +31,7 @@ final class TcpStream {
     private long first = UNKNOWN;
     private long next = UNKNOWN;
     private long highest = UNKNOWN;
+    private @Nullable Integer acknowledged;
     private boolean finished;
 
     TcpStream(TcpConnection connection, int side) {
@@ -76,6 +78,18 @@ final class TcpStream {
 
     boolean hasDelivered(int sequence) {
         return next != UNKNOWN && offsetOf(sequence) <= next + 1;
+    }
+
+    /** Returns the number of delivered bytes from a sequence number on. */
+    long deliveredAfter(int sequence) {
+        return next == UNKNOWN || offsetOf(sequence) < first ? 0 : Math.max(0, next - offsetOf(sequence));
+    }
+
+    /** Returns whether an acknowledgment is greater than the last one, and than all that the capture has of this stream. */
+    boolean advancesUnseen(int sequence) {
+        boolean advances = acknowledged != null && sequence - acknowledged > 0;
+        acknowledged = advances || acknowledged == null ? Integer.valueOf(sequence) : acknowledged;
+        return advances && (highest == UNKNOWN || offsetOf(sequence) > highest + 1);
     }
 
     void release(Piece piece) {
@@ -155,7 +169,7 @@ final class TcpStream {
             int fresh = segment.payload().readableBytes() - repeated;
             if (fresh > 0) {
                 next += fresh;
-                connection.data(side, segment.payload().slice(repeated, fresh), stamp);
+                connection.data(side, segment, segment.payload().slice(repeated, fresh), stamp);
             }
             if (next < piece.end()) {
                 skipTo(piece.end(), true, stamp);

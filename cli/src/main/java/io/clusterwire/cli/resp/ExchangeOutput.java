@@ -10,6 +10,7 @@ import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -18,36 +19,57 @@ import org.jspecify.annotations.Nullable;
 final class ExchangeOutput {
     private static final Pattern PLAIN_WORD = Pattern.compile("[!#-~]+");
 
+    private final RespOutput target;
     private final Output out;
     private final RespCommand.Format format;
-    private final boolean showSecrets;
+    /** Null if secrets are shown. */
+    private final @Nullable Passwords passwords;
+
     private final Redirections redirections = new Redirections();
     private boolean printed;
     private long commands;
     private long unanswered;
 
-    ExchangeOutput(Output out, RespCommand.Format format, boolean showSecrets) {
-        this.out = out;
+    ExchangeOutput(RespOutput target, RespCommand.Format format, @Nullable Passwords passwords) {
+        this.target = target;
+        this.out = target.text();
         this.format = format;
-        this.showSecrets = showSecrets;
+        this.passwords = passwords;
     }
 
-    /** Prints a reply; {@code flow} is from the client, and {@code command} is null if it was not captured. */
-    void reply(Flow flow, @Nullable Message command, Message reply) {
+    /**
+     * Prints a reply.
+     *
+     * @param flow the direction from the client
+     * @param command null or without words if it is unknown
+     * @param uncertain whether the reply can be that of another command
+     * @param queued see {@link Passwords#inReply}
+     */
+    void reply(Flow flow, @Nullable Message command, Message reply, boolean uncertain, Map<Integer, Message> queued) {
         redirections.count(flow.to(), reply);
         Message known = command == null || command.words().isEmpty() ? null : command;
-        print(reply.stamp(), flow, known, showSecrets ? reply : Passwords.inReply(known, reply));
+        Message shown = passwords == null ? reply : passwords.inReply(known, reply, queued);
+        if (passwords != null && uncertain) {
+            shown = passwords.inReply(null, shown, Map.of());
+        }
+        print(reply.stamp(), flow, command, shown, uncertain);
     }
 
     void unanswered(Flow flow, Message command) {
         if (!command.words().isEmpty()) {
             unanswered++;
-            print(command.stamp(), flow, command, null);
+            print(command.stamp(), flow, command, null, false);
         }
     }
 
+    /** Whether the result of a command has to be masked. */
+    boolean hasSecret(Message command) {
+        return passwords != null && passwords.concerns(command);
+    }
+
     /** Prints a message that is not a reply; {@code flow} is from the server. */
-    void push(Flow flow, Message push) {
+    void push(Flow flow, Message clear) {
+        Message push = passwords == null ? clear : passwords.inPush(clear);
         if (format == RespCommand.Format.json) {
             json(push.stamp(), flow, json -> write(json, "push", push));
         } else {
@@ -55,24 +77,33 @@ final class ExchangeOutput {
         }
     }
 
-    private void print(Stamp stamp, Flow flow, @Nullable Message clear, @Nullable Message reply) {
-        commands += clear == null ? 0 : 1;
-        Message command = clear == null || showSecrets ? clear : Passwords.inCommand(clear);
+    private void print(Stamp stamp, Flow flow, @Nullable Message clear, @Nullable Message reply, boolean uncertain) {
+        boolean malformed = clear != null && clear.words().isEmpty() && clear.whole();
+        Message command = clear == null || clear.words().isEmpty()
+                ? null
+                : passwords == null ? clear : passwords.inCommand(clear);
+        commands += command == null ? 0 : 1;
         Long micros = command == null || reply == null ? null : reply.stamp().since(command.stamp()) / 1000;
         if (format != RespCommand.Format.json) {
             line(
                     stamp,
                     flow,
-                    micros == null ? "-" : BigDecimal.valueOf(micros, 3) + " ms",
-                    command == null ? "(command not captured)" : words(command),
+                    micros == null ? "-" : (uncertain ? "? " : "") + BigDecimal.valueOf(micros, 3) + " ms",
+                    command != null ? words(command) : malformed ? "(malformed command)" : "(command not captured)",
                     reply);
             return;
         }
         json(stamp, flow, json -> {
             writeCommand(json, command);
+            if (malformed) {
+                json.writeBooleanField("commandMalformed", true);
+            }
             write(json, "reply", reply);
             if (micros != null) {
                 json.writeNumberField("micros", micros);
+            }
+            if (uncertain) {
+                json.writeBooleanField("uncertain", true);
             }
         });
     }
@@ -101,7 +132,7 @@ final class ExchangeOutput {
     }
 
     private void json(Stamp stamp, Flow flow, Output.JsonWriter members) {
-        out.json(json -> {
+        target.json(json -> {
             json.writeStartObject();
             stamp.write(json);
             flow.write(json);
@@ -139,7 +170,7 @@ final class ExchangeOutput {
 
     void finish() {
         if (format == RespCommand.Format.json) {
-            redirections.printJson(out);
+            redirections.printJson(target);
         } else if (printed) {
             out.line("").text(Counted.of(commands, "command") + ", " + unanswered + " without a reply; ");
             redirections.printText(out);

@@ -17,6 +17,8 @@ import java.util.Locale;
  */
 record Message(RespValue value, boolean whole, Stamp stamp, long memory) {
     private static final int OVERHEAD = 64;
+    /** Less than any message takes. */
+    private static final int PLACEHOLDER_MEMORY = 2 * OVERHEAD;
 
     static Message of(RespValue value, boolean whole, Stamp stamp, int length) {
         List<RespValue> children = value instanceof RespAggregate aggregate ? aggregate.children() : List.of(value);
@@ -47,6 +49,26 @@ record Message(RespValue value, boolean whole, Stamp stamp, long memory) {
         return value.type() == RespType.ARRAY
                 && !words().isEmpty()
                 && words().stream().allMatch(word -> word instanceof RespText && word.type() == RespType.BULK_STRING);
+    }
+
+    /** Returns a command that was not captured, or is {@code malformed}. It keeps the place of its reply. */
+    static Message placeholder(boolean malformed, Stamp stamp) {
+        return new Message(RespAggregate.array(), malformed, stamp, PLACEHOLDER_MEMORY);
+    }
+
+    /** Returns whether this is a {@link #placeholder}, and not an empty request, which gets no reply. */
+    boolean isPlaceholder() {
+        return memory == PLACEHOLDER_MEMORY;
+    }
+
+    /** Returns a small stand-in for a command with secrets, by which its result can be masked later. */
+    Message standIn() {
+
+        return of(
+                is("acl", "genpass") ? RespAggregate.array(words().get(0), words().get(1)) : RespAggregate.array(),
+                false,
+                stamp,
+                0);
     }
 
     Message with(RespValue other) {

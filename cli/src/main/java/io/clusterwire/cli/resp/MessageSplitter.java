@@ -60,6 +60,7 @@ final class MessageSplitter {
     private @Nullable RespValue large;
 
     private boolean aligned;
+    private long fed;
 
     MessageSplitter(RespCapture capture, Listener listener, int side, boolean aligned) {
         this.capture = capture;
@@ -69,21 +70,68 @@ final class MessageSplitter {
     }
 
     void data(ByteBuf bytes, Stamp stamp) {
+        fed += bytes.readableBytes();
         buffer.feed(bytes, in -> {
-            try {
-                boolean more = true;
-                while (more && in.isReadable() && !listener.isIgnored()) {
+            boolean more = true;
+            while (more && in.isReadable() && !listener.isIgnored()) {
+                try {
                     more = next(in, stamp);
+                } catch (RespException e) {
+                    recover(in, e, stamp);
                 }
-            } catch (RespException e) {
-                if (aligned) {
-                    listener.malformed(side, e, stamp);
-                } else {
-                    listener.skipped(side, stamp);
-                }
-                loseAlignment();
             }
         });
+    }
+
+    /** Returns the position in the stream of the first byte that has not been consumed. */
+    long position() {
+        return fed - buffer.bytes().readableBytes();
+    }
+
+    /** Returns the number of bytes in the stream so far, with the missing ones. */
+    long length() {
+        return fed;
+    }
+
+    /** Counts missing bytes. */
+    void advance(long bytes) {
+        fed += bytes;
+    }
+
+    /** Reports a malformed message, and moves to where the next one can start. */
+    private void recover(ByteBuf in, RespException cause, Stamp stamp) {
+        boolean wasAligned = aligned;
+        boolean wasInline = inline != null;
+        in.skipBytes(wasInline || large != null ? 0 : (int) Math.min(cause.offset(), in.readableBytes()));
+        if (wasAligned) {
+            listener.malformed(side, cause, stamp);
+        } else {
+            listener.skipped(side, stamp);
+        }
+        // A command that is too short is followed by the next one, at the position of the error.
+        boolean lineEnded = (!wasInline && cause.offset() > 0 && large == null && in.isReadable() && startsCommand(in))
+                || skipLine(in);
+        startMessage(wasAligned && wasInline && lineEnded);
+        if (listener.isClient(1 - side)) {
+            while (in.isReadable() && (!wasAligned || TYPES.indexOf(in.getByte(in.readerIndex())) < 0)) {
+                skipLine(in);
+            }
+        } else if (!aligned && in.isReadable() && !startsCommand(in)) {
+            skipToCommand(in);
+        }
+    }
+
+    private static boolean skipLine(ByteBuf in) {
+        int end = in.indexOf(in.readerIndex(), in.writerIndex(), (byte) '\n');
+        in.readerIndex(end < 0 ? in.writerIndex() : end + 1);
+        return end >= 0;
+    }
+
+    private static void skipToCommand(ByteBuf in) {
+        do {
+            int star = in.indexOf(in.readerIndex() + 1, in.writerIndex(), (byte) '*');
+            in.readerIndex(star < 0 ? in.writerIndex() : star);
+        } while (in.isReadable() && !startsCommand(in));
     }
 
     private boolean next(ByteBuf in, Stamp stamp) {
@@ -105,10 +153,11 @@ final class MessageSplitter {
         } else {
             aligned = false;
             listener.skipped(side, stamp);
-            do {
-                int star = server ? -1 : in.indexOf(in.readerIndex() + 1, in.writerIndex(), (byte) '*');
-                in.readerIndex(star < 0 ? in.writerIndex() : star);
-            } while (in.isReadable() && !startsCommand(in));
+            if (server) {
+                in.readerIndex(in.writerIndex());
+            } else {
+                skipToCommand(in);
+            }
         }
         return true;
     }

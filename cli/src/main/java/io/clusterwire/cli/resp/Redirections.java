@@ -96,7 +96,7 @@ final class Redirections {
         }
     }
 
-    void printJson(Output out) {
+    void printJson(RespOutput out) {
         for (Map.Entry<Key, Count> row : rows()) {
             Key key = row.getKey();
             out.json(json -> {
@@ -113,7 +113,12 @@ final class Redirections {
             });
         }
         if (unlisted > 0) {
-            out.line("{\"redirection\":\"unlisted\",\"count\":" + unlisted + "}");
+            out.json(json -> {
+                json.writeStartObject();
+                json.writeStringField("redirection", "unlisted");
+                json.writeNumberField("count", unlisted);
+                json.writeEndObject();
+            });
         }
     }
 }

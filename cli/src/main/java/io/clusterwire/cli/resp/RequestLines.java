@@ -13,12 +13,14 @@ import java.util.StringJoiner;
 
 /** Prints requests: {@code ["SET", "k", "v"]}, and {@code noop} for input that gets no reply. */
 final class RequestLines implements RespCommand.Stream {
+    private final RespOutput target;
     private final Output out;
     private final RespCommand.Format format;
     private final RespRequestReader reader;
 
-    RequestLines(Output out, RespCommand.Format format, RespLimits limits, boolean authenticated) {
-        this.out = out;
+    RequestLines(RespOutput target, RespCommand.Format format, RespLimits limits, boolean authenticated) {
+        this.target = target;
+        this.out = target.text();
         this.format = format;
         this.reader = new RespRequestReader(limits).authenticated(authenticated);
     }
@@ -52,7 +54,7 @@ final class RequestLines implements RespCommand.Stream {
     }
 
     private void json(ByteBuf in, int count) {
-        out.json(json -> writeJson(json, in, count));
+        target.json(json -> writeJson(json, in, count));
     }
 
     private void writeJson(JsonGenerator json, ByteBuf in, int count) throws IOException {

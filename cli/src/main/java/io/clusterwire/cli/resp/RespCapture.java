@@ -27,9 +27,9 @@ final class RespCapture implements Protocol {
     private final List<RespValue> pushes = new ArrayList<>();
     private final RespValueReader values;
 
-    RespCapture(RespLimits limits, ExchangeOutput output) {
+    RespCapture(RespLimits limits, RespOutput out, RespCommand.Format format, boolean showSecrets) {
         this.limits = limits;
-        this.output = output;
+        this.output = new ExchangeOutput(out, format, showSecrets ? null : new Passwords(this::isCommand));
         this.values = new RespValueReader(limits, pushes::add);
     }
 

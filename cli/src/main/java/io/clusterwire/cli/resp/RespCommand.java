@@ -1,6 +1,8 @@
 package io.clusterwire.cli.resp;
 
 import io.clusterwire.cli.capture.CaptureInput;
+import io.clusterwire.cli.console.CliException;
+import io.clusterwire.cli.console.EscapedText;
 import io.clusterwire.cli.console.ExitStatus;
 import io.clusterwire.cli.console.Input;
 import io.clusterwire.cli.console.Terminal;
@@ -14,6 +16,7 @@ import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -56,9 +59,10 @@ public final class RespCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "FILE",
-            arity = "0..1",
-            description = "Capture, or file with a RESP stream. - or no FILE: standard input.")
-    private String file = Input.STANDARD_INPUT;
+            arity = "0..*",
+            description =
+                    "Captures, or files with a RESP stream; each is read separately. - or no FILE: standard input.")
+    private List<String> files = List.of(Input.STANDARD_INPUT);
 
     @Option(
             names = "--protocol",
@@ -105,14 +109,32 @@ public final class RespCommand implements Callable<Integer> {
         for (Map.Entry<String, Long> limit : limits.entrySet()) {
             all = limited(all, limit.getKey(), limit.getValue());
         }
-        Stream stream = request ? new RequestLines(terminal.out(), format, all, !unauthenticated) : new Replies(all);
+        int status = ExitStatus.OK;
+        for (int i = 0; i < files.size(); i++) {
+            if (files.size() > 1 && format != Format.json) {
+                terminal.out().line((i == 0 ? "" : "\n") + "==> " + EscapedText.show(files.get(i)) + " <==");
+            }
+            try {
+                status = ExitStatus.gravest(status, read(files.get(i), all));
+            } catch (CliException e) {
+                terminal.out().flush();
+                terminal.complain(e.complaint());
+                status = ExitStatus.gravest(status, e.status());
+            }
+        }
+        return status;
+    }
+
+    private int read(String file, RespLimits all) {
+        RespOutput out = new RespOutput(terminal.out(), files.size() > 1 ? file : null);
         try (InputStream in = Input.open(file, terminal)) {
             CaptureInput input = new CaptureInput(file, in, terminal);
             if (!input.isCapture()) {
-                return decode(input.raw(), stream);
+                Stream stream = request ? new RequestLines(out, format, all, !unauthenticated) : new Replies(out, all);
+                return decode(input.raw(), stream, files.size() > 1 ? EscapedText.show(file) + ": " : "");
             }
             RespLimits shown = limits.containsKey("reply") ? all : all.withReply(RespCapture.DEFAULT_SHOWN_BYTES);
-            return input.decode(new RespCapture(shown, new ExchangeOutput(terminal.out(), format, showSecrets)));
+            return input.decode(new RespCapture(shown, out, format, showSecrets));
         } catch (IOException e) {
             throw Input.unreadable(file, e);
         }
@@ -127,7 +149,7 @@ public final class RespCommand implements Callable<Integer> {
         boolean isBetweenItems();
     }
 
-    private int decode(InputStream in, Stream stream) throws IOException {
+    private int decode(InputStream in, Stream stream, String prefix) throws IOException {
         ByteBuf bytes = Unpooled.buffer(PIECE);
         try {
             while (bytes.writeBytes(in, PIECE) >= 0) {
@@ -137,7 +159,7 @@ public final class RespCommand implements Callable<Integer> {
         } catch (RespException e) {
             terminal.out().flush();
             terminal.err()
-                    .line("error:" + e.kind().code() + " at byte " + e.offset() + ": " + e.detail())
+                    .line(prefix + "error:" + e.kind().code() + " at byte " + e.offset() + ": " + e.detail())
                     .flush();
             return ExitStatus.UNREADABLE;
         }
@@ -145,7 +167,7 @@ public final class RespCommand implements Callable<Integer> {
             return ExitStatus.OK;
         }
         terminal.out().flush();
-        terminal.err().line("incomplete").flush();
+        terminal.err().line(prefix + "incomplete").flush();
         return ExitStatus.ENDS_EARLY;
     }
 
@@ -179,9 +201,11 @@ public final class RespCommand implements Callable<Integer> {
     }
 
     private final class Replies implements Stream {
+        private final RespOutput out;
         private final RespValueReader reader;
 
-        Replies(RespLimits limits) {
+        Replies(RespOutput out, RespLimits limits) {
+            this.out = out;
             reader = new RespValueReader(limits, this::print).protocol(protocol);
         }
 
@@ -201,7 +225,7 @@ public final class RespCommand implements Callable<Integer> {
             switch (format) {
                 case notation -> terminal.out().line(value.toString());
                 case tree -> terminal.out().text(RespTree.of(value));
-                case json -> terminal.out().json(json -> RespJson.write(value, json));
+                case json -> out.json(json -> RespJson.write(value, json));
             }
         }
     }

@@ -31,6 +31,9 @@ final class CaptureFuzz implements FuzzTarget {
                     .send(0, Recording.publish("RCmb").repeat(3).getBytes(ISO_8859_1), 40);
             seeds.add(recording.pcap());
             seeds.add(recording.pcapng(ByteOrder.BIG_ENDIAN, 101));
+            recording.packets.replaceAll(
+                    packet -> TunnelTest.wrap(packet, variant, 17, "c350 17c1 0000 0000 00006558 00000100 MACS TYPE"));
+            seeds.add(recording.pcap());
         }
         Recording.REAL.forEach((name, bytes) -> {
             if (name.matches(".*(any|256|clients)\\.pcap")) {

@@ -119,7 +119,9 @@ class RespCaptureTest {
                 .server(":2\r\n+OK\r\n");
         assertThat(pairs())
                 .hasSize(7)
-                .endsWith("GET 2 = :2", "CLIENT REPLY ON = +\"OK\"", "BLPOP l 0 = (no reply captured)");
+                .contains("GET 2 = :2")
+                .endsWith(
+                        "GET 3 = (no reply captured)", "CLIENT REPLY ON = +\"OK\"", "BLPOP l 0 = (no reply captured)");
     }
 
     @Test
@@ -161,7 +163,20 @@ class RespCaptureTest {
                 "MIGRATE h 1 k 0 5 COPY AUTH2 user s3cret",
                 "CONFIG SET port 1 RequirePass s3cret primaryauth s3cret",
                 "ACL SETUSER u on >s3cret <s3cret #s3cret",
-                "SENTINEL SET m auth-pass s3cret"
+                "SENTINEL SET m auth-pass s3cret",
+                "SENTINEL CONFIG SET sentinel-pass s3cret",
+                "CLUSTER MIGRATESLOTS SLOTSRANGE 0 99 NODE a AUTH mover s3cret",
+                "MIGRATE h 1 k 5 AUTH s3cret",
+                "MIGRATE h 1 k 0 5 AUTH user s3cret",
+                "ACL DRYRUN u AUTH s3cret",
+                "ACL DRYRUN u ACL DRYRUN v CONFIG SET masterauth s3cret",
+                "COMMAND GETKEYSANDFLAGS MIGRATE h 1 k 0 5 AUTH2 user s3cret",
+                "MODULE LOADEX m.so CONFIG m.password s3cret",
+                "FT.CONFIG SET OSS_GLOBAL_PASSWORD s3cret",
+                "PROXY.CONNECT host AUTH s3cret",
+                "EVAL redis.call(unpack(ARGV)) 0 MIGRATE h 1 k 0 5 AUTH s3cret",
+                "EVAL redis.call([[MIGRATE]],1,2,3,4,5,[[AUTH]],ARGV[1]) 1 k s3cret",
+                "SCRIPT LOAD redis.call([[MIGRATE]],1,2,3,4,5,[[AUTH]],[[s3cret]])"
             })
     void shouldMaskPasswords(String line) {
         link.open()
@@ -186,5 +201,31 @@ class RespCaptureTest {
             get(1);
             assertThat(pairs()).endsWith("GET 1 = :1").noneMatch(pair -> pair.contains("cret"));
         }
+    }
+
+    @Test
+    void shouldMaskPasswordsInsideOtherMessages() {
+        link.open().client("*1\r\n$11\r\nAUTH s3cret\r\n").server("-ERR unknown command 'AUTH s3cret'\r\n");
+        link.client(command("SLOWLOG GET"))
+                .server("*1\r\n*4\r\n:1\r\n:2\r\n:3\r\n" + command("MIGRATE h 1 k 0 5 AUTH s3cret"));
+        link.client("MULTI\r\nGET k\r\nACL GENPASS\r\nACL SETUSER u <s3cret\r\nEXEC\r\n")
+                .server("+OK\r\n" + "+QUEUED\r\n".repeat(3)
+                        + "*3\r\n$5\r\nvalue\r\n$6\r\ns3cret\r\n-ERR Error in ACL SETUSER modifier '<s3cret'\r\n");
+        link.client(command("SCRIPT LOAD migrate+auth")).server("+OK\r\n");
+        link.client(command("EVALSHA 2e1da3bca0837a09ef93280937292ca1201fc586 1 k s3cret"))
+                .server("+OK\r\n");
+        link.client(command("MONITOR")).server("+OK\r\n+1700000000.000001 [0 10.0.0.3:1] \"auth\" \"a\\\"s3cret\"\r\n");
+        assertThat(recording.run("resp").out())
+                .contains("$\"value\"", "1 k (masked)", "[0 10.0.0.3:1]")
+                .doesNotContain("s3cret");
+    }
+
+    @Test
+    void shouldNotMaskData() {
+        link.open()
+                .client(command("HSET user password visible") + command("HGETALL user"))
+                .server(":1\r\n" + command("password visible"));
+        link.client(command("MGET auth visible")).server(command("auth visible"));
+        assertThat(recording.run("resp").out()).doesNotContain("masked");
     }
 }
