@@ -31,6 +31,17 @@ class TimeLimitsTest extends TestNode {
         assertThat(at(1).is(NodeFlags.PFAIL)).isEqualTo(suspected);
     }
 
+    @Test
+    void shouldReconnectWithoutBackoffToANodeThatHasConnected() {
+        start(0, OPTIONS.nodeTimeout(1_800_000));
+        core.closed(connect(1).number, now);
+        advanceTo(200);
+        assertThat(at(1).outbound()).isNull();
+        pong(1, pong -> {});
+        advanceTo(300);
+        assertThat(at(1).outbound()).isNotNull();
+    }
+
     @ParameterizedTest
     @CsvSource({"500, false", "501, true"})
     void shouldPingAfterHalfTheNodeTimeout(long age, boolean pinged) {

@@ -75,6 +75,9 @@ public final class Links {
         link.member(member);
         member.inbound(link);
         close(earlier, "the node has opened a newer connection");
+        if (member.outbound() == null) {
+            schedule.check(member.index, clock.now()); // The node is back, so the backoff ends.
+        }
     }
 
     /** The next connection to open or to close, null for none. */
