@@ -1,10 +1,12 @@
 package io.clusterwire.testkit;
 
+import io.clusterwire.testkit.internal.backend.NettyVersions;
+import io.clusterwire.testkit.internal.backend.Ports;
+import io.clusterwire.testkit.internal.backend.ServerChoice;
 import io.clusterwire.testkit.internal.backend.Setup;
 import io.clusterwire.testkit.internal.control.Cluster;
 import io.clusterwire.testkit.internal.control.Formation;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,15 +14,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a {@link TestCluster}. Methods throw {@link IllegalArgumentException} for a value outside its range. Not thread-safe; later changes do not
  * affect a cluster that has been started.
+ *
+ * <p>The system property {@code clusterwire.testkit.servers}, or else the environment variable {@code CLUSTERWIRE_TESTKIT_SERVERS}, chooses the back end
+ * without a change of the test. Its value is {@code java}, or server programs separated by commas: files, or names on the path. A builder that calls
+ * {@link #servers} always gets real servers, and the files that it names take precedence.
  */
 public final class ClusterBuilder {
     private static final int MAX_NODES = 100;
+    private static final int LOWEST_PORT = 1024;
     private static final Duration SHORTEST = Duration.ofMillis(100);
     private static final Duration LONGEST = Duration.ofDays(1);
     private static final String OWN_SETTINGS =
@@ -42,6 +50,8 @@ public final class ClusterBuilder {
     private Duration waitLimit = Duration.ofSeconds(60);
     private String password = "";
     private boolean tls;
+    private int firstPort;
+    private @Nullable Consumer<TestCluster> seed;
 
     ClusterBuilder() {}
 
@@ -81,7 +91,7 @@ public final class ClusterBuilder {
     /**
      * Runs real servers in place of Java nodes: Valkey, or Redis 7.0 or later, on Linux or macOS.
      *
-     * @param programs their files, used in turn; none for {@code valkey-server}, or else {@code redis-server}, from the path
+     * @param programs their files, used in turn; none for those of {@code clusterwire.testkit.servers}, or else {@code valkey-server} or {@code redis-server} from the path
      * @return this builder
      */
     public ClusterBuilder servers(Path... programs) {
@@ -110,7 +120,11 @@ public final class ClusterBuilder {
     }
 
     /**
-     * Sets {@code cluster-node-timeout}, after which a silent node is suspected. A pause of the JVM or the machine that is longer can cause a failover.
+     * Sets {@code cluster-node-timeout}, after which a silent node is suspected. A longer pause of the machine can cause a failover, and
+     * with Java nodes also one of the JVM, such as a breakpoint.
+     *
+     * <p>While an operation waits for the nodes, the kit shortens a timeout above 15 seconds to 2 (4 with TLS). It shortens any other timeout to a tenth of
+     * the wait limit, but not below those values, when half of that limit has passed. {@link TestCluster#await} never changes the timeout.
      *
      * @param timeout 100 milliseconds to one day; the default is 2 seconds
      * @return this builder
@@ -153,41 +167,63 @@ public final class ClusterBuilder {
     }
 
     /**
-     * Starts a cluster on free ports of 127.0.0.1.
+     * Uses fixed ports in place of free ones. Node 0 gets this port, node 1 the next, and so on; added nodes continue the series.
      *
-     * @return the cluster, which the caller closes. All nodes serve, and all replicas follow
-     * @throws UncheckedIOException if a node cannot be started, with the end of its log
-     * @throws IllegalStateException if a server program is missing, Java nodes were given a setting, or the cluster does not form in time
+     * @param port 1024..55535. The bus port of each node is 10000 higher and must be free too
+     * @return this builder
      */
-    public TestCluster start() {
-        int nodes = unformed > 0 ? unformed : checked("nodes", primaries * (1 + replicas), 1);
-        List<Map.Entry<String, String>> lines =
-                Stream.concat(SERVER_DEFAULTS.stream(), settings.stream()).toList();
-        Cluster cluster = new Cluster(new Setup(findPrograms(), lines, nodeTimeout, password, tls, waitLimit));
-        return new TestCluster(cluster, Formation.start(cluster, nodes, unformed > 0 ? 0 : primaries));
+    public ClusterBuilder firstPort(int port) {
+        if (port < LOWEST_PORT || port > Ports.HIGHEST) {
+            throw new IllegalArgumentException(
+                    "first port: " + port + " (expected: " + LOWEST_PORT + ".." + Ports.HIGHEST + ")");
+        }
+        firstPort = port;
+        return this;
     }
 
-    private List<Path> findPrograms() {
-        if (programs == null) {
-            if (!settings.isEmpty()) {
-                throw new IllegalStateException(
-                        "Java nodes have no setting " + settings.get(0).getKey() + ": call servers() on the builder");
-            }
-            return List.of();
+    /**
+     * Sets the code that stores the data which every test needs. It runs after the start and after each {@link TestCluster#reset}. The kit then waits for
+     * the replicas and clears the statistics.
+     *
+     * @param seed gets the empty cluster; its exceptions reach the caller of {@link #start} or {@code reset}
+     * @return this builder
+     */
+    public ClusterBuilder seed(Consumer<TestCluster> seed) {
+        this.seed = Objects.requireNonNull(seed, "seed");
+        return this;
+    }
+
+    /**
+     * Starts a cluster on 127.0.0.1.
+     *
+     * @return the cluster, which the caller closes. All nodes serve, and all replicas follow
+     * @throws UncheckedIOException if a node cannot be started, with the end of its log, or a fixed port is in use
+     * @throws IllegalStateException if a server program is missing, Java nodes were given a setting, the class path mixes Netty 4.1 and 4.2, a node refuses
+     *     the kit's commands, or the cluster does not form in time
+     */
+    public TestCluster start() {
+        return startUnseeded(Formation.Origin.NONE).establish();
+    }
+
+    /** Starts with the ports, if they are free, and the baselines of a closed cluster. */
+    TestCluster startUnseeded(Formation.Origin origin) {
+        int nodes = unformed > 0 ? unformed : checked("nodes", primaries * (1 + replicas), 1);
+        NettyVersions.requireOneLine(ClusterBuilder.class.getClassLoader());
+        List<Path> servers = ServerChoice.programs(programs);
+        if (servers.isEmpty() && !settings.isEmpty()) {
+            throw new IllegalStateException(
+                    "Java nodes have no setting " + settings.get(0).getKey() + ": call servers() on the builder");
         }
-        for (Path program : programs) {
-            if (!Files.isRegularFile(program) || !Files.isExecutable(program)) {
-                throw new IllegalStateException(
-                        "no program at " + program + " (expected: the file valkey-server or redis-server)");
-            }
-        }
-        return !programs.isEmpty()
-                ? programs
-                : List.of(
-                        Setup.installedServer()
-                                .orElseThrow(
-                                        () -> new IllegalStateException(
-                                                "neither valkey-server nor redis-server is on the path: install one, or pass its file to servers()")));
+        List<Map.Entry<String, String>> lines =
+                Stream.concat(SERVER_DEFAULTS.stream(), settings.stream()).toList();
+        Ports ports = hasFixedPorts() ? Ports.from(firstPort) : Ports.free(origin.ports());
+        Cluster cluster = new Cluster(new Setup(servers, lines, nodeTimeout, password, tls, waitLimit), ports);
+        Formation formation = Formation.start(cluster, nodes, unformed > 0 ? 0 : primaries, origin);
+        return new TestCluster(cluster, formation, seed);
+    }
+
+    boolean hasFixedPorts() {
+        return firstPort > 0;
     }
 
     private static int checked(String name, int count, int least) {

@@ -1,11 +1,14 @@
 package io.clusterwire.testkit;
 
+import io.clusterwire.testkit.internal.control.Formation;
 import io.clusterwire.testkit.internal.control.Report;
+import java.lang.reflect.Modifier;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -23,7 +26,15 @@ import org.opentest4j.TestAbortedException;
  * <p>With {@code @ExtendWith} on a class, or {@code @RegisterExtension} on a static field, the tests of the class share a cluster. It is
  * {@linkplain TestCluster#reset reset} before each, and parallel tests take turns. On a method or an instance field, each test has a cluster of its own,
  * unless tests share their instance.
- * The failure of a test gets {@link TestCluster#describe} as a suppressed exception. Thread-safe.
+ *
+ * <p>The cluster of a static field that test classes inherit lives until the test run ends, as does that of {@link #forTestRun}. So a Spring context that is
+ * cached across classes keeps valid addresses. Any other cluster is closed after its class; if another class then uses the same extension, the cluster
+ * returns at the same ports, if they are free, and stays.
+ *
+ * <p>Settings and ACL users that are changed before the first test of a class, for example by an application that starts, are
+ * {@linkplain TestCluster#keepSettings kept} by all later resets. Data is not: use {@link ClusterBuilder#seed}.
+ *
+ * <p>The failure of a test gets {@link TestCluster#describe} as a suppressed exception. Thread-safe.
  */
 @SuppressWarnings("exports") // JUnit is optional, and whoever uses this class reads it.
 public final class ClusterExtension
@@ -39,6 +50,13 @@ public final class ClusterExtension
     private final Set<String> users = new HashSet<>();
 
     private @Nullable TestCluster cluster;
+    private Formation.Origin origin = Formation.Origin.NONE;
+    /** Whether several classes use this extension. */
+    private boolean isShared;
+    /** Whether the end of the test run will close the cluster. */
+    private boolean awaitsEndOfRun;
+    /** Whether a test has run since the last reset. If not, all changes are start-up state. */
+    private volatile boolean isUsed;
 
     /** Creates an extension with the defaults of {@link TestCluster#builder}. */
     public ClusterExtension() {
@@ -54,24 +72,59 @@ public final class ClusterExtension
         this.builder = Objects.requireNonNull(builder, "builder");
     }
 
-    /** {@return the cluster, which this extension closes} Throws as {@link ClusterBuilder#start} does. */
-    public synchronized TestCluster cluster() {
-        if (cluster == null) {
-            cluster = builder.start();
+    /**
+     * Creates an extension whose cluster lives until the test run ends. Keep it in a constant, and register that in each class that needs the cluster.
+     *
+     * @param builder used when the cluster starts
+     * @return the extension
+     */
+    public static ClusterExtension forTestRun(ClusterBuilder builder) {
+        ClusterExtension extension = new ClusterExtension(builder);
+        synchronized (extension) {
+            extension.isShared = true;
         }
-        return cluster;
+        return extension;
+    }
+
+    /**
+     * {@return the cluster, which this extension closes} Between classes, or between tests after a fault, it is reset first, so that an application can start
+     * on it. Throws as {@link ClusterBuilder#start} does.
+     */
+    public TestCluster cluster() {
+        TestCluster current = start();
+        if (!turn.isHeldByCurrentThread() && turn.tryLock()) {
+            try {
+                if (isBetweenClasses() || current.baseline.isDisturbed()) {
+                    resetIfUsed(current);
+                }
+            } finally {
+                turn.unlock();
+            }
+        }
+        return current;
     }
 
     @Override
-    public void beforeAll(ExtensionContext context) {
-        enter(context);
+    public void beforeAll(ExtensionContext context) throws InterruptedException {
+        enter(context, inheritsExtension(context.getRequiredTestClass()));
+        turn.lockInterruptibly();
+        try {
+            started().ifPresent(this::resetIfUsed);
+        } finally {
+            turn.unlock();
+        }
     }
 
     @Override
     public void beforeEach(ExtensionContext context) throws InterruptedException {
-        enter(context);
+        enter(context, false);
         turn.lockInterruptibly();
-        started().ifPresent(TestCluster::reset);
+        started().ifPresent(current -> {
+            if (!isUsed) {
+                current.keepSettings();
+            }
+            current.reset();
+        });
     }
 
     @Override
@@ -86,6 +139,7 @@ public final class ClusterExtension
     @Override
     public void afterEach(ExtensionContext context) {
         if (turn.isHeldByCurrentThread()) {
+            isUsed = started().isPresent();
             turn.unlock();
         }
         leave(context);
@@ -110,16 +164,79 @@ public final class ClusterExtension
         return Optional.ofNullable(cluster);
     }
 
-    private synchronized void enter(ExtensionContext context) {
+    private synchronized TestCluster start() {
+        TestCluster current = cluster;
+        if (current == null) {
+            current = builder.startUnseeded(origin);
+            cluster = current; // The seed may ask for it.
+            try {
+                current.establish();
+            } catch (RuntimeException | Error e) {
+                cluster = null;
+                throw e;
+            }
+        }
+        return current;
+    }
+
+    private void resetIfUsed(TestCluster current) {
+        if (isUsed) {
+            current.reset();
+            isUsed = false;
+        }
+    }
+
+    private synchronized boolean isBetweenClasses() {
+        return users.isEmpty();
+    }
+
+    private static boolean inheritsExtension(Class<?> type) {
+        return Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
+                .anyMatch(parent -> inheritsExtension(parent)
+                        || Stream.of(parent.getDeclaredFields())
+                                .anyMatch(field -> field.getType() == ClusterExtension.class
+                                        && Modifier.isStatic(field.getModifiers())));
+    }
+
+    private synchronized void enter(ExtensionContext context, boolean isInherited) {
         users.add(context.getUniqueId());
+        isShared |= isInherited;
+        if (isShared && !awaitsEndOfRun) {
+            awaitsEndOfRun = true;
+            context.getRoot()
+                    .getStore(ExtensionContext.Namespace.create(ClusterExtension.class))
+                    .put(this, new EndOfRun());
+        }
+        if (builder.hasFixedPorts()) {
+            start(); // Clients know the addresses without asking.
+        }
     }
 
     private synchronized void leave(ExtensionContext context) {
         users.remove(context.getUniqueId());
-        if (users.isEmpty() && cluster != null) {
-            TestCluster used = cluster;
-            cluster = null;
+        if (users.isEmpty() && !awaitsEndOfRun) {
+            end();
+        }
+    }
+
+    private synchronized void end() {
+        TestCluster used = cluster;
+        cluster = null;
+        isUsed = false;
+        awaitsEndOfRun = false;
+        if (used != null) {
+            origin = used.formation.asOrigin();
+            isShared = true; // Any further use is that of another class.
             used.close();
+        }
+    }
+
+    /** JUnit closes an {@link AutoCloseable} from 5.13 on, and only its own type before that. */
+    @SuppressWarnings("deprecation")
+    private final class EndOfRun implements AutoCloseable, ExtensionContext.Store.CloseableResource {
+        @Override
+        public void close() {
+            end();
         }
     }
 

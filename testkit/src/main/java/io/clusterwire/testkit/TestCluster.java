@@ -5,8 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
 import io.clusterwire.testkit.internal.backend.Node;
+import io.clusterwire.testkit.internal.backend.PermanentException;
 import io.clusterwire.testkit.internal.backend.Poll;
 import io.clusterwire.testkit.internal.backend.Setup;
+import io.clusterwire.testkit.internal.control.Baseline;
 import io.clusterwire.testkit.internal.control.Cluster;
 import io.clusterwire.testkit.internal.control.Control;
 import io.clusterwire.testkit.internal.control.Formation;
@@ -26,7 +28,9 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster on 127.0.0.1 for a test: Java nodes in this process, or real servers.
@@ -38,7 +42,7 @@ import javax.net.ssl.SSLContext;
  * }
  * }</pre>
  *
- * <p>A node is <em>reachable</em> unless it is down, frozen or isolated. Methods block until their change has taken effect at all reachable nodes. They throw
+ * <p>A node is <em>reachable</em> unless it is down, frozen, isolated or loading. Methods block until their change has taken effect at all reachable nodes. They throw
  * {@link IllegalStateException} if it is impossible in the current state, after {@link #close}, or with the text of {@link #describe} when the
  * {@linkplain ClusterBuilder#waitLimit time is up}; and {@link UncheckedIOException} if a node does not reply. Keys are UTF-8.
  *
@@ -47,11 +51,25 @@ import javax.net.ssl.SSLContext;
 public final class TestCluster implements AutoCloseable {
     final Cluster cluster;
     final Formation formation;
+    final Baseline baseline;
     private final Map<Node, TestNode> handles = new ConcurrentHashMap<>();
 
-    TestCluster(Cluster cluster, Formation formation) {
+    TestCluster(Cluster cluster, Formation formation, @Nullable Consumer<TestCluster> seed) {
         this.cluster = cluster;
         this.formation = formation;
+        baseline = new Baseline(formation, seed == null ? null : () -> seed.accept(this));
+    }
+
+    /** The last step of the start. After a failure, the cluster is closed. */
+    TestCluster establish() {
+        try {
+            baseline.establish();
+            return this;
+        } catch (RuntimeException | Error e) {
+            try (cluster) {
+                throw e;
+            }
+        }
     }
 
     /** {@return a builder for three primaries with one replica each, as Java nodes} */
@@ -211,7 +229,7 @@ public final class TestCluster implements AutoCloseable {
 
     /** Waits until every slot has a reachable primary, and the reachable members agree, serve, replicate, and know that the others have failed. */
     public void awaitStable() {
-        cluster.run(control -> control.await("a stable cluster", new Goals(control)::stable));
+        cluster.run(control -> control.awaitDetection("a stable cluster", new Goals(control)::stable));
     }
 
     /** Waits until the reachable replicas have all that their reachable primaries have now. Without it, a crash can lose the last writes. */
@@ -226,15 +244,30 @@ public final class TestCluster implements AutoCloseable {
      * @param condition called in this thread. An exception or a failed assertion counts as false, and the last one is the cause of the error
      */
     public void await(String what, Callable<Boolean> condition) {
-        cluster.run(control -> control.await(what, () -> Poll.unless(condition.call(), "the condition is false")));
+        cluster.run(control -> control.await(what, () -> {
+            try {
+                return Poll.unless(condition.call(), "the condition is false");
+            } catch (PermanentException e) {
+                throw new IllegalStateException(e.getMessage(), e); // The test may be waiting for a permission.
+            }
+        }));
     }
 
     /**
      * Restores the state of the start, at the same addresses. If only data has changed, keys, scripts and functions are deleted and clients stay connected.
-     * Otherwise the first nodes start anew with their first ids, and added nodes are removed.
+     * Otherwise the first nodes start anew with their first ids and ports, and added nodes are removed; meanwhile a client gets no connection, an error or
+     * a complete slot table. Then the {@linkplain ClusterBuilder#seed seed} runs, and statistics are cleared.
      */
     public void reset() {
-        formation.reset();
+        baseline.reset();
+    }
+
+    /**
+     * Makes the current settings and ACL users of the reachable first nodes part of the state that {@link #reset} restores. They also survive restarts, and
+     * added nodes get those of node 0. {@link ClusterExtension} calls this before the first test of a class.
+     */
+    public void keepSettings() {
+        baseline.keepSettings();
     }
 
     /** {@return for people: the problems that the nodes' views show, and the state and the last log lines of each node} */

@@ -11,6 +11,7 @@ import io.clusterwire.testkit.internal.backend.Connection;
 import io.clusterwire.testkit.internal.backend.Node;
 import io.clusterwire.testkit.internal.control.Cluster;
 import io.clusterwire.testkit.internal.control.Control;
+import io.clusterwire.testkit.internal.control.EmptyReplacement;
 import io.clusterwire.testkit.internal.control.Failover;
 import io.clusterwire.testkit.internal.control.Membership;
 import io.clusterwire.testkit.internal.control.Status;
@@ -22,7 +23,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node of a {@link TestCluster}. The object and the address stay the same through restarts and changes of role. Errors and thread safety are those of the
+ * A node of a {@link TestCluster}. The object stays the same through restarts and changes of role, and so does the address, except at {@link #restartAtNewPort}. Errors and thread safety are those of the
  * cluster; methods that ask the node throw {@link IllegalStateException} while it is down or frozen.
  */
 public final class TestNode {
@@ -54,7 +55,7 @@ public final class TestNode {
         return node.id();
     }
 
-    /** {@return whether the node exists, also if it is frozen or isolated} */
+    /** {@return whether the node exists, also if it is frozen, isolated or loading} */
     public boolean isRunning() {
         return node.isRunning();
     }
@@ -124,7 +125,7 @@ public final class TestNode {
         }
         node.requireResponsive();
         try (Connection connection = new Connection(node, owner.cluster.backend.setup.waitLimit())) {
-            return connection.send(List.of(List.of(command))).get(0);
+            return connection.sendVerbatim(List.of(command));
         } catch (IOException e) {
             throw new UncheckedIOException("no reply from " + node + " to " + command[0] + ": " + e.getMessage(), e);
         }
@@ -152,7 +153,11 @@ public final class TestNode {
 
     /** Ends the node as SIGTERM does, if it runs: first its replicas get up to 10 seconds to catch up. */
     public void shutDown() {
-        fault(control -> node.shutDown());
+        fault(control -> {
+            if (node.isRunning()) {
+                node.shutDown();
+            }
+        });
     }
 
     /** Starts a node that is down, as {@link #restart} does, but returns as soon as it replies: for a cluster that cannot agree. */
@@ -178,6 +183,45 @@ public final class TestNode {
         fault(control -> Membership.restartWithoutDisk(control, node));
     }
 
+    /**
+     * Kills the node if it runs, and starts it at another port with its id and its data, as a pod returns with another address. Returns when it has its role
+     * again, or follows its successor, and the reachable members know the port. Nothing listens on the former port.
+     */
+    public void restartAtNewPort() {
+        fault(control -> {
+            node.changePort();
+            node.start();
+            control.settle("the return of " + node);
+        });
+    }
+
+    /**
+     * Replaces a primary that has no replicas with an empty node, which has another id and takes its slots. The keys are lost, and the cluster forgets the
+     * old id. The successor is a new node at another port, and this node is killed and removed. After {@link #restartWithoutDisk}, the successor is this node.
+     *
+     * @return the new primary, on which all reachable members agree
+     */
+    public TestNode replaceWithEmptyNode() {
+        owner.baseline.disturbed();
+        return owner.handle(owner.cluster.call(control -> EmptyReplacement.run(control, owner.cluster.own(node))));
+    }
+
+    /**
+     * Makes the node reply LOADING to PING and to commands for data, until {@link #finishLoading} or a restart. It keeps its data and its connections. It still
+     * replies on the bus, so no election replaces it. No effect on a node that is loading. Real servers must allow DEBUG, as they do with the kit's defaults.
+     */
+    public void startLoading() {
+        fault(control -> node.load(true));
+    }
+
+    /** Ends {@link #startLoading}. Returns when the node has its role again, or follows its successor. */
+    public void finishLoading() {
+        fault(control -> {
+            node.load(false);
+            control.settle("the return of " + node);
+        });
+    }
+
     /** Stops the node as SIGSTOP does: connections stay open and new ones are accepted, but nothing is executed. No effect on a frozen node. */
     public void freeze() {
         fault(control -> {
@@ -199,13 +243,13 @@ public final class TestNode {
 
     /**
      * Cuts the bus and the replication between this node and all others, also through restarts. Clients stay connected. A primary confirms writes for about
-     * one more node timeout, and loses them if it is replaced. Not for a frozen node.
+     * one more node timeout, and loses them if it is replaced. Not for a frozen or loading node.
      */
     public void isolate() {
         fault(control -> node.isolate(true));
     }
 
-    /** Ends {@link #isolate}. Returns when the node has its role again, or follows its successor. Not for a frozen node. */
+    /** Ends {@link #isolate}. Returns when the node has its role again, or follows its successor. Not for a frozen or loading node. */
     public void heal() {
         fault(control -> {
             node.isolate(false);
@@ -227,7 +271,7 @@ public final class TestNode {
      * @return the new primary, on which all reachable members agree
      */
     public TestNode failOver() {
-        owner.formation.disturbed();
+        owner.baseline.disturbed();
         return owner.handle(owner.cluster.call(control -> Failover.run(control, owner.cluster.own(node))));
     }
 
@@ -242,7 +286,7 @@ public final class TestNode {
 
     private void fault(Cluster.Action action) {
         owner.cluster.own(node);
-        owner.formation.disturbed();
+        owner.baseline.disturbed();
         owner.cluster.run(action);
     }
 

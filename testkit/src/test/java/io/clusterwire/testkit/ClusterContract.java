@@ -384,6 +384,7 @@ abstract class ClusterContract {
             primary.heal();
             primary.restart();
             assertOwner(cluster, successor);
+            assertThat(SuiteContract.slotsSeenDuringReset(cluster)).containsExactly("cluster_slots_assigned:16384");
         }
     }
 }

@@ -9,8 +9,11 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,34 +42,70 @@ class ServerLifetimeIT {
         }
     }
 
+    /** Runs {@link #main}, where the system property chooses the back end. */
+    private static Process startJvm(Path temporary, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-Djava.io.tmpdir=" + temporary,
+                "-Dclusterwire.testkit.servers=" + Programs.server(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                ServerLifetimeIT.class.getName()));
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+    }
+
+    @Test
+    void theBusWorksWhileTheJvmOfTheTestIsStopped(@TempDir Path folder) throws Exception {
+        Process jvm = startJvm(folder, "formed");
+        try (BufferedReader output = jvm.inputReader();
+                PlainClient client = new PlainClient(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(output.readLine())))) {
+            assertThat(new ProcessBuilder("/bin/sh", "-c", "kill -STOP $0", "" + jvm.pid())
+                            .start()
+                            .waitFor())
+                    .isZero();
+            long before = pongs(client);
+            PlainClient.await(() -> pongs(client) >= before + 3);
+            assertThat(client.call("CLUSTER INFO")).contains("cluster_state:ok");
+        } finally {
+            List<ProcessHandle> processes = jvm.children().toList();
+            jvm.destroyForcibly();
+            awaitEnd(processes);
+        }
+    }
+
+    private static long pongs(PlainClient client) throws IOException {
+        return Long.parseLong(
+                client.call("CLUSTER INFO").replaceAll("(?s).*cluster_stats_messages_pong_received:(\\d+).*", "$1"));
+    }
+
+    /** A process that has ended has no command, even before its parent has collected it. */
+    private static void awaitEnd(List<ProcessHandle> processes) throws Exception {
+        PlainClient.await(() ->
+                processes.stream().allMatch(process -> process.info().command().isEmpty()));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"close", "exit", "SIGTERM", "SIGKILL"})
     void noProcessOrFileRemains(String end, @TempDir Path folder) throws Exception {
         Path temporary = Files.createDirectory(folder.resolve("it's $a folder"));
-        Process jvm = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-Djava.io.tmpdir=" + temporary,
-                        "-D" + Programs.SERVERS + "=" + Programs.server(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        ServerLifetimeIT.class.getName())
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
+        Process jvm = startJvm(temporary);
         try (BufferedReader output = jvm.inputReader();
                 Writer input = jvm.outputWriter()) {
             assertThat(output.readLine()).isEqualTo("started");
             List<ProcessHandle> processes = jvm.children().toList();
-            assertThat(processes).as("two servers and the watchdog").hasSize(3);
+            assertThat(processes).as("two servers, the relay and the watchdog").hasSize(4);
             assertThat(temporary).isNotEmptyDirectory();
             switch (end) {
                 case "SIGTERM" -> jvm.toHandle().destroy();
                 case "SIGKILL" -> jvm.toHandle().destroyForcibly();
                 default -> input.append(end.charAt(0)).flush();
             }
-            // A process that has ended has no command, even before its parent has collected it.
-            PlainClient.await(() -> processes.stream()
-                    .allMatch(process -> process.info().command().isEmpty()));
+            awaitEnd(processes);
             assertThat(temporary).isEmptyDirectory();
         } finally {
             jvm.destroyForcibly();
@@ -74,7 +113,17 @@ class ServerLifetimeIT {
     }
 
     public static void main(String[] arguments) throws IOException {
-        TestCluster cluster = servers().start();
+        if (arguments.length > 0) {
+            System.out.println(TestCluster.builder()
+                    .primaries(2)
+                    .replicas(0)
+                    .start()
+                    .node(0)
+                    .port());
+            System.in.readAllBytes();
+            return;
+        }
+        TestCluster cluster = TestCluster.builder().unformed(2).start();
         cluster.node(0).freeze();
         cluster.node(1).restart();
         System.out.println("started");

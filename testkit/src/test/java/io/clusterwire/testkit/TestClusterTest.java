@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
@@ -82,6 +83,33 @@ class TestClusterTest {
             assertThatThrownBy(() -> new DatagramSocket(address)).isInstanceOf(BindException.class);
         }
         new DatagramSocket(address).close();
+    }
+
+    @Test
+    void aFixedPortIsUsedOrReported() {
+        int port;
+        try (TestCluster other = TestCluster.builder().unformed(1).start()) {
+            port = other.node(0).port();
+            assertThatThrownBy(TestCluster.builder().firstPort(port)::start)
+                    .isInstanceOf(UncheckedIOException.class)
+                    .hasMessageStartingWith("port " + port + " or its bus port");
+        }
+        try (TestCluster cluster =
+                TestCluster.builder().unformed(1).firstPort(port).start()) {
+            assertThat(cluster.addresses()).containsExactly("127.0.0.1:" + port);
+        }
+        assertThatThrownBy(() -> TestCluster.builder().firstPort(55_536)).hasMessageContaining("1024..55535");
+    }
+
+    @Test
+    void aSeedThatFailsEndsTheStartAndTheNodes() {
+        TestCluster[] started = {null};
+        ClusterBuilder builder = TestCluster.builder().unformed(1).seed(cluster -> {
+            started[0] = cluster;
+            throw new AssertionError("on purpose");
+        });
+        assertThatThrownBy(builder::start).hasMessage("on purpose");
+        assertThat(started[0].node(0).isRunning()).isFalse();
     }
 
     @Test

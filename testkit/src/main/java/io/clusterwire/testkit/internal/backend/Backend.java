@@ -10,12 +10,14 @@ import org.jspecify.annotations.Nullable;
 public final class Backend implements AutoCloseable {
     public final Setup setup;
     private final List<Node> nodes = new CopyOnWriteArrayList<>();
+    final Ports ports;
     private @Nullable Workspace workspace;
     private @Nullable Tls tls;
-    private @Nullable BusRelay relay;
+    private @Nullable RelayProcess relay;
     private volatile boolean isClosed;
 
-    public Backend(Setup setup) {
+    public Backend(Setup setup, Ports ports) {
+        this.ports = ports;
         this.setup = setup;
     }
 
@@ -26,11 +28,17 @@ public final class Backend implements AutoCloseable {
         if (!programs.isEmpty() && !Workspace.HAS_SHELL) {
             throw new IOException("servers run on Linux and macOS only: use Java nodes");
         }
-        Node node = programs.isEmpty()
-                ? new InProcessNode(this)
-                : new ServerProcess(this, programs.get(nodes.size() % programs.size()));
-        nodes.add(node);
-        return node;
+        ReservedPort port = ports.take();
+        try {
+            Node node = programs.isEmpty()
+                    ? new InProcessNode(this, port)
+                    : new ServerProcess(this, port, programs.get(nodes.size() % programs.size()));
+            nodes.add(node);
+            return node;
+        } catch (IOException | RuntimeException e) {
+            port.close();
+            throw e;
+        }
     }
 
     /** Frees the data and the ports of all other nodes. */
@@ -68,10 +76,10 @@ public final class Backend implements AutoCloseable {
         return workspace;
     }
 
-    synchronized BusRelay relay() throws IOException {
+    synchronized RelayProcess relay() throws IOException {
         requireOpen();
         if (relay == null) {
-            relay = new BusRelay(nodes, setup.tls() ? tls() : null, setup.nodeTimeout());
+            relay = new RelayProcess(workspace(), setup.tls() ? tls() : null, setup.nodeTimeout());
         }
         return relay;
     }
@@ -94,9 +102,6 @@ public final class Backend implements AutoCloseable {
         }
         nodes.forEach(Node::release); // A node that is starting holds its own lock and needs this one.
         synchronized (this) {
-            if (relay != null) {
-                relay.close();
-            }
             if (workspace != null) {
                 workspace.close();
             }

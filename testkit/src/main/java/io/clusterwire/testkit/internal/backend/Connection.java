@@ -2,6 +2,7 @@ package io.clusterwire.testkit.internal.backend;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespValueReader;
 import io.clusterwire.resp.RespWriter;
@@ -14,11 +15,18 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A blocking, authenticated connection to a node. A command is a list of byte arrays and of objects that are sent as their text. Not thread-safe. */
+/**
+ * A blocking, authenticated connection to a node. A command is a list of byte arrays and of objects that are sent as their text. Commands that a setting
+ * has renamed are sent under their new names. Not thread-safe.
+ */
 public final class Connection implements AutoCloseable {
     private static final int READ_SIZE = 8192;
+    private static final Pattern DENIED = Pattern.compile("NOAUTH|WRONGPASS|NOPERM|DENIED|ERR AUTH");
+    private static final Pattern MISSING =
+            Pattern.compile("ERR ([Uu]nknown (command|subcommand|option)|DEBUG command not allowed)");
 
     private final Node node;
     private final Socket socket;
@@ -50,8 +58,24 @@ public final class Connection implements AutoCloseable {
         return read(commands.size());
     }
 
+    /** Sends a command as a client of the test would: without regard to renamed commands. */
+    public RespValue sendVerbatim(List<?> command) throws IOException {
+        writeVerbatim(List.of(command));
+        return read(1).get(0);
+    }
+
     /** The first half of {@link #send}. */
     public void write(List<? extends List<?>> commands) throws IOException {
+        writeVerbatim(commands.stream().map(this::renamed).toList());
+    }
+
+    private List<Object> renamed(List<?> command) {
+        List<Object> words = new ArrayList<>(command);
+        words.set(0, node.backend.setup.commandName(command.get(0).toString()));
+        return words;
+    }
+
+    private void writeVerbatim(List<? extends List<?>> commands) throws IOException {
         ByteBuf out = Unpooled.buffer();
         RespWriter writer = new RespWriter().wrap(out);
         for (List<?> command : commands) {
@@ -84,13 +108,35 @@ public final class Connection implements AutoCloseable {
         return checked(node, command, send(List.of(command)).get(0));
     }
 
-    /** Returns a reply, unless it is an error. */
+    /** Returns the value of a setting. */
+    String setting(String name) throws IOException {
+        List<RespValue> words = ((RespAggregate) ask("CONFIG", "GET", name)).children();
+        if (words.isEmpty()) {
+            throw new PermanentException(node + " has no setting " + name);
+        }
+        return words.get(1).text();
+    }
+
+    /** Returns a field of INFO, empty if the node has none. */
+    String info(String field) throws IOException {
+        return fields(List.of(ask("INFO"))).getOrDefault(field, "");
+    }
+
+    /** Returns a reply, unless it is an error. An error that no retry can end is a {@link PermanentException}. */
     public static RespValue checked(Node node, List<?> command, RespValue reply) {
         if (reply.isError()) {
             Object name = command.size() > 1 && command.get(0).equals("CLUSTER")
                     ? "CLUSTER " + command.get(1)
                     : command.get(0);
-            throw new IllegalStateException(node + " refused " + name + ": " + reply.text());
+            String message = node + " refused " + name + ": " + reply.text();
+            if (DENIED.matcher(reply.text()).lookingAt()) {
+                throw new PermanentException(
+                        message
+                                + " (the kit logs in as the user default with the builder's password, and needs all permissions)");
+            }
+            throw MISSING.matcher(reply.text()).lookingAt()
+                    ? new PermanentException(message)
+                    : new IllegalStateException(message);
         }
         return reply;
     }

@@ -6,11 +6,18 @@ import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.nodes.text.NodesTextReader;
 import io.clusterwire.testkit.internal.node.JavaCluster;
 import io.clusterwire.testkit.internal.node.JavaNode;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.NetUtil;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,19 +30,19 @@ public final class InProcessNode extends Node {
     /** What {@link #renew} has left for the next start. */
     private @Nullable ClusterView renewed;
 
-    InProcessNode(Backend backend) throws IOException {
-        super(backend);
+    InProcessNode(Backend backend, ReservedPort port) {
+        super(backend, port);
     }
 
-    /** Starts new or renewed nodes as one cluster: the primaries, then one replica of each, and so on. */
-    public static void found(List<InProcessNode> nodes, int primaries) throws IOException {
+    /** Launches new or renewed nodes as one cluster: the primaries, then one replica of each, and so on. */
+    public static void found(List<InProcessNode> nodes, int primaries, Duration nodeTimeout) throws IOException {
         List<JavaNode> runs = new ArrayList<>();
         for (InProcessNode node : nodes) {
             if (node.ids().isEmpty()) {
                 node.identify(JavaCluster.newId());
             }
             synchronized (node) {
-                JavaNode next = node.bind();
+                JavaNode next = node.bind(nodeTimeout);
                 node.replace(next);
                 runs.add(next);
             }
@@ -43,18 +50,37 @@ public final class InProcessNode extends Node {
         JavaCluster.found(runs, nodes.stream().map(Node::id).toList(), primaries);
     }
 
-    private JavaNode bind() throws IOException {
+    @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for an idle thread to end.
+    private JavaNode bind(Duration nodeTimeout) throws IOException {
         requireDown();
         Setup setup = backend.setup;
         Tls tls = setup.tls() ? backend.tls() : null;
         NodeOptions options = NodeOptions.of(ServerVersion.valkey(9, 1, 0))
-                .nodeTimeout(setup.nodeTimeout().toMillis())
+                .nodeTimeout(nodeTimeout.toMillis())
                 .migration(true, Short.MAX_VALUE)
                 .validityFactor(0);
-        return JavaNode.bind(null, builder -> {
-            builder.host(NetUtil.LOCALHOST4).port(port()).options(options).password(setup.password());
-            return tls == null ? builder : builder.clusterTls(tls.server, tls.client);
-        });
+        EventLoopGroup loop = daemonLoop();
+        try {
+            JavaNode node = JavaNode.bind(null, builder -> {
+                builder.host(NetUtil.LOCALHOST4)
+                        .port(port())
+                        .options(options)
+                        .password(setup.password())
+                        .eventLoops(loop, NioServerSocketChannel.class, NioSocketChannel.class);
+                return tls == null ? builder : builder.clusterTls(tls.server, tls.client);
+            });
+            node.host().ended().whenComplete((result, failure) -> loop.shutdownGracefully(0, 0, TimeUnit.SECONDS));
+            return node;
+        } catch (IOException | RuntimeException e) {
+            loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+            throw e;
+        }
+    }
+
+    /** A cluster that nobody closes must not keep the JVM alive. */
+    @SuppressWarnings("deprecation") // The only group that Netty 4.1 and 4.2 have in common.
+    private static EventLoopGroup daemonLoop() {
+        return new NioEventLoopGroup(1, new DefaultThreadFactory("clusterwire-kit-node", true));
     }
 
     private void replace(@Nullable JavaNode next) {
@@ -68,8 +94,8 @@ public final class InProcessNode extends Node {
     }
 
     @Override
-    public synchronized void start() throws IOException {
-        JavaNode next = bind();
+    public synchronized void launch() throws IOException {
+        JavaNode next = bind(backend.setup.nodeTimeout());
         next.host().isolate(isIsolated());
         if (run == null) {
             next.start(renewed);
@@ -78,6 +104,21 @@ public final class InProcessNode extends Node {
         }
         identify(next.host().id());
         replace(next);
+    }
+
+    @Override
+    void awaitReply() {} // A Java node accepts connections when it has been launched.
+
+    @Override
+    public synchronized void load(boolean loading) {
+        requireResponsive();
+        run().load(loading);
+    }
+
+    @Override
+    public boolean isLoading() {
+        JavaNode current = run;
+        return current != null && current.host().isRunning() && current.isLoading();
     }
 
     @Override
@@ -116,7 +157,9 @@ public final class InProcessNode extends Node {
 
     @Override
     void applyIsolation() {
-        run().host().isolate(isIsolated());
+        if (isRunning()) {
+            run().host().isolate(isIsolated());
+        }
     }
 
     @Override

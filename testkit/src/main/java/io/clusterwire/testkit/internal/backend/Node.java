@@ -3,27 +3,82 @@ package io.clusterwire.testkit.internal.backend;
 import io.clusterwire.slot.NodeId;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A node through all its runs, at the same address. No method waits for other nodes. Thread-safe. */
+/** A node through all its runs. No method waits for other nodes. Thread-safe. */
 public abstract sealed class Node permits InProcessNode, ServerProcess {
     /** The address of all nodes. */
     public static final String HOST = "127.0.0.1";
 
     final Backend backend;
-    private final ReservedPort port = ReservedPort.take();
+    /** Oldest first. Former ports stay reserved, so that no other cluster replies to a client that still uses them. */
+    private final List<ReservedPort> ports = new CopyOnWriteArrayList<>();
     /** Oldest first. A node gets another id when it loses its disk, and at CLUSTER RESET HARD. */
     private final CopyOnWriteArrayList<NodeId> ids = new CopyOnWriteArrayList<>();
 
     private volatile boolean isIsolated;
 
-    Node(Backend backend) throws IOException {
+    private volatile List<List<String>> baseline = List.of();
+
+    Node(Backend backend, ReservedPort port) {
         this.backend = backend;
+        ports.add(port);
     }
 
     /** Starts with what the last run has left, and returns when the node replies. */
-    public abstract void start() throws IOException;
+    public final synchronized void start() throws IOException {
+        launch();
+        completeStart();
+    }
+
+    /** The first half of {@link #start}, which does not wait. */
+    public abstract void launch() throws IOException;
+
+    /** The second half of {@link #start}. */
+    public final synchronized void completeStart() throws IOException {
+        awaitReply();
+        if (!baseline.isEmpty()) {
+            try (Connection connection = connect()) {
+                for (List<String> command : baseline) {
+                    connection.ask(command.toArray());
+                }
+            }
+        }
+    }
+
+    abstract void awaitReply() throws IOException;
+
+    final Connection connect() throws IOException {
+        return new Connection(this, backend.setup.waitLimit());
+    }
+
+    /** {@return the commands that restore settings and users after each start} */
+    public final List<List<String>> baseline() {
+        return baseline;
+    }
+
+    /** Replaces {@link #baseline()}. */
+    public final void baseline(List<List<String>> commands) {
+        baseline = List.copyOf(commands);
+    }
+
+    /** Changes the node timeout of this run, and returns the former one. */
+    public final synchronized Duration swapNodeTimeout(Duration timeout) throws IOException {
+        requireResponsive();
+        try (Connection connection = connect()) {
+            String before = connection.setting("cluster-node-timeout");
+            connection.ask("CONFIG", "SET", "cluster-node-timeout", timeout.toMillis());
+            return Duration.ofMillis(Long.parseLong(before));
+        }
+    }
+
+    /** Makes a responsive node reply LOADING, or ends that. The end of the run ends it too. */
+    public abstract void load(boolean loading) throws IOException;
+
+    /** {@return whether {@link #load} is in effect} */
+    public abstract boolean isLoading();
 
     /** Ends the node at once, if it runs. */
     public abstract void kill();
@@ -46,7 +101,7 @@ public abstract sealed class Node permits InProcessNode, ServerProcess {
     /** {@return the log of all runs, oldest line first} */
     public abstract List<String> log();
 
-    /** Makes a running node follow {@link #isIsolated}. */
+    /** Makes the node, running or not, follow {@link #isIsolated}. */
     abstract void applyIsolation() throws IOException;
 
     /** Cuts the bus and the replication of this node, or ends that. It lasts through restarts. */
@@ -58,20 +113,43 @@ public abstract sealed class Node permits InProcessNode, ServerProcess {
             throw new IllegalStateException("cannot isolate " + this
                     + ": remove the settings cluster-announce-bus-port, aclfile, masteruser and masterauth");
         }
-        if (isFrozen()) {
-            requireResponsive();
+        if (isRunning()) {
+            requireLoaded();
         }
         isIsolated = isolated;
-        if (isRunning()) {
+        try {
             applyIsolation();
+        } catch (IOException | RuntimeException e) {
+            isIsolated = !isolated;
+            try {
+                applyIsolation();
+            } catch (IOException | RuntimeException again) {
+                e.addSuppressed(again);
+            }
+            throw e;
         }
     }
 
-    /** Ends the node, and makes its next run that of a new node with its first id. */
+    /** Ends the node, and gives its next run a port that it has not had. */
+    public final synchronized void changePort() throws IOException {
+        ReservedPort next = backend.ports.take();
+        kill();
+        ports.add(next);
+    }
+
+    /** {@return whether the node has left this port} */
+    public final boolean hasLeft(int port) {
+        return port != port() && ports.stream().anyMatch(reserved -> reserved.number == port);
+    }
+
+    /** Ends the node, and makes its next run that of an empty node with its first id and port. */
     public synchronized void renew() throws IOException {
         wipe();
         isIsolated = false;
         ids.retainAll(List.of(ids.get(0)));
+        while (ports.size() > 1) {
+            ports.remove(ports.size() - 1).close();
+        }
     }
 
     /** The nodes.conf of a node with this id that knows no other. */
@@ -79,9 +157,9 @@ public abstract sealed class Node permits InProcessNode, ServerProcess {
         return id() + " :0@0 myself,master - 0 0 0 connected\nvars currentEpoch 0 lastVoteEpoch 0\n";
     }
 
-    final void release() {
+    void release() {
         kill();
-        port.close();
+        ports.forEach(ReservedPort::close);
     }
 
     public final boolean isIsolated() {
@@ -93,9 +171,9 @@ public abstract sealed class Node permits InProcessNode, ServerProcess {
         return isRunning() && !isFrozen();
     }
 
-    /** {@return whether other nodes get replies} */
+    /** {@return whether the node takes its full part in the cluster} */
     public final boolean isReachable() {
-        return isResponsive() && !isIsolated;
+        return isResponsive() && !isIsolated && !isLoading();
     }
 
     /** Throws unless clients get replies. */
@@ -104,6 +182,14 @@ public abstract sealed class Node permits InProcessNode, ServerProcess {
         if (!isResponsive()) {
             throw new IllegalStateException(
                     this + (isRunning() ? " is frozen: resume it first" : " is down: restart it first"));
+        }
+    }
+
+    /** Throws unless the node executes commands. */
+    public final void requireLoaded() {
+        requireResponsive();
+        if (isLoading()) {
+            throw new IllegalStateException(this + " is loading: call finishLoading() first");
         }
     }
 
@@ -131,12 +217,17 @@ public abstract sealed class Node permits InProcessNode, ServerProcess {
     }
 
     public final int port() {
-        return port.number;
+        return ports.stream().reduce((earlier, later) -> later).orElseThrow().number;
+    }
+
+    /** {@return the port of the first run} */
+    public final int firstPort() {
+        return ports.get(0).number;
     }
 
     /** {@return the port at which other nodes reach this one} */
     public int busPort() {
-        return port.number + ReservedPort.BUS_OFFSET;
+        return port() + ReservedPort.BUS_OFFSET;
     }
 
     @SuppressWarnings("AddressSelection") // A literal address.

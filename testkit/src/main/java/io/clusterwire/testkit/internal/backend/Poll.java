@@ -12,7 +12,7 @@ public final class Poll {
 
     /** Looks at the state once. */
     public interface Check {
-        /** {@return what is still missing; empty at the end of the wait} An exception or a failed assertion counts as something missing. */
+        /** {@return what is still missing; empty at the end of the wait} An exception or a failed assertion counts as something missing, except a {@link PermanentException}. */
         Optional<String> problem() throws Exception;
     }
 
@@ -25,7 +25,7 @@ public final class Poll {
                 Throwable cause = null;
                 try {
                     problem = check.problem();
-                } catch (InterruptedException e) {
+                } catch (InterruptedException | PermanentException e) {
                     throw e;
                 } catch (Exception | AssertionError e) {
                     problem = Optional.of(e.toString());

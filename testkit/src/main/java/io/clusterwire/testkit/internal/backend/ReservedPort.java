@@ -20,7 +20,8 @@ final class ReservedPort implements AutoCloseable {
     final int number;
     private final DatagramSocket lock;
 
-    private ReservedPort(int number) throws IOException {
+    /** Throws {@link BindException} if one of the ports is in use. */
+    ReservedPort(int number) throws IOException {
         this.number = number;
         lock = new DatagramSocket(number, NetUtil.LOCALHOST4);
         try {
@@ -42,6 +43,10 @@ final class ReservedPort implements AutoCloseable {
                 }
             }
         }
+    }
+
+    boolean isClosed() {
+        return lock.isClosed();
     }
 
     @Override

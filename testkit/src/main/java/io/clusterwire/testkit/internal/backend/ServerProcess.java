@@ -3,12 +3,11 @@ package io.clusterwire.testkit.internal.backend;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.slot.NodeId;
+import io.clusterwire.testkit.internal.relay.Route;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,37 +18,46 @@ import org.jspecify.annotations.Nullable;
 
 /** A valkey-server or redis-server with a folder of its own. */
 public final class ServerProcess extends Node {
-    /** Replicas log in as this user, so that a node can refuse them and still serve its clients. */
-    private static final String REPLICA_USER = "clusterwire-replica";
-
-    private static final String UNKNOWN_USER = "clusterwire-isolated";
     private static final int SHOWN_LINES = 20;
-
-    /** The pings give a new replica an offset above 0, without which CLUSTER SLOTS does not list it. */
-    private static final String DEFAULTS = """
-            cluster-enabled yes
-            save ""
-            repl-diskless-sync yes
-            repl-diskless-sync-delay 0
-            repl-ping-replica-period 1
-            """;
 
     private final Path program;
     private final Path folder;
-    private final int announcedBusPort;
+    /** Null if the settings rule out isolation: the bus is direct then. */
+    private final @Nullable Relayed relayed;
+
     private volatile @Nullable Process process;
     private volatile boolean isStopped;
+    private volatile @Nullable HeldLoad load;
+    private @Nullable String firstTable;
 
-    ServerProcess(Backend backend, Path program) throws IOException {
-        super(backend);
+    private record Relayed(RelayProcess relay, ReservedPort port) {}
+
+    ServerProcess(Backend backend, ReservedPort port, Path program) throws IOException {
+        super(backend, port);
         this.program = program;
         folder = Files.createDirectories(backend.workspace().folder.resolve("" + port()));
-        announcedBusPort = backend.setup.canIsolate() ? backend.relay().open(this, super.busPort()) : super.busPort();
+        relayed = backend.setup.canIsolate() ? new Relayed(backend.relay(), backend.ports.takeSpare()) : null;
+        updateRoute(false);
     }
 
+    /** The relay listens on the bus port of a reservation, where no client of an earlier cluster can arrive. */
     @Override
     public int busPort() {
-        return announcedBusPort;
+        return relayed == null ? super.busPort() : relayed.port.number + ReservedPort.BUS_OFFSET;
+    }
+
+    private void updateRoute(boolean isRunning) {
+        if (relayed != null) {
+            String id = ids().isEmpty() ? "-" : id().toString();
+            relayed.relay.update(new Route(busPort(), super.busPort(), id, isRunning, isFrozen(), isIsolated()));
+        }
+    }
+
+    private void syncRoute() throws IOException {
+        if (relayed != null) {
+            updateRoute(isRunning());
+            relayed.relay.sync();
+        }
     }
 
     public Path logFile() {
@@ -66,9 +74,11 @@ public final class ServerProcess extends Node {
     }
 
     @Override
-    public synchronized void start() throws IOException {
+    public synchronized void launch() throws IOException {
         requireDown();
-        Path file = Files.writeString(folder.resolve("redis.conf"), configuration());
+        kill(); // Cleans up after a server that has ended by itself.
+        updateRoute(true);
+        Path file = Files.writeString(folder.resolve("redis.conf"), ServerConfig.of(this));
         Process started = backend.workspace()
                 .start(new ProcessBuilder(program.toString(), file.toString())
                         .directory(folder.toFile())
@@ -78,11 +88,17 @@ public final class ServerProcess extends Node {
         isStopped = false;
         process = started;
         started.getOutputStream().close();
+    }
+
+    @Override
+    void awaitReply() throws IOException {
+        Process started = process();
         await("the start", () -> started.isAlive() ? greet(started) : Optional.empty());
         if (!started.isAlive()) {
             throw new IOException(
                     program + " at " + this + " ended with status " + started.exitValue() + ":\n" + endOfLog());
         }
+        syncRoute();
     }
 
     private Optional<String> greet(Process started) throws IOException {
@@ -98,63 +114,50 @@ public final class ServerProcess extends Node {
         }
     }
 
-    private String configuration() throws IOException {
-        Setup setup = backend.setup;
-        List<String> lines = new ArrayList<>(DEFAULTS.lines().toList());
-        lines.add("bind " + HOST);
-        lines.add("port " + (setup.tls() ? 0 : port()));
-        lines.add("cluster-node-timeout " + setup.nodeTimeout().toMillis());
-        if (setup.tls()) {
-            Tls tls = backend.tls();
-            lines.addAll(List.of("tls-port " + port(), "tls-cluster yes", "tls-replication yes"));
-            lines.add("tls-auth-clients no");
-            lines.add("tls-cert-file " + quoted(tls.certificate));
-            lines.add("tls-ca-cert-file " + quoted(tls.certificate));
-            lines.add("tls-key-file " + quoted(tls.privateKey));
+    @Override
+    void applyIsolation() throws IOException {
+        if (isRunning()) {
+            await("the connections", this::switchReplication);
         }
-        String password = setup.password();
-        if (!password.isEmpty()) {
-            lines.addAll(List.of("requirepass " + quoted(password), "masterauth " + quoted(password)));
-        }
-        if (setup.canIsolate()) {
-            String secret = password.isEmpty() ? REPLICA_USER : password;
-            lines.add("cluster-announce-bus-port " + announcedBusPort);
-            lines.add(
-                    "user " + REPLICA_USER + (isIsolated() ? " off " : " on ") + quoted(">" + secret) + " ~* &* +@all");
-            lines.addAll(List.of("masteruser " + ownUser(), "masterauth " + quoted(secret)));
-        }
-        setup.settings().forEach(setting -> lines.add(setting.getKey() + " " + setting.getValue()));
-        return String.join("\n", lines) + "\n";
+        syncRoute();
     }
 
-    private String ownUser() {
-        return isIsolated() ? UNKNOWN_USER : REPLICA_USER;
+    private Optional<String> switchReplication() throws IOException {
+        try (Connection connection = connect()) {
+            connection.ask("ACL", "SETUSER", ServerConfig.REPLICA_USER, isIsolated() ? "off" : "on");
+            connection.ask("CONFIG", "SET", "masteruser", ServerConfig.loginOf(this));
+            if (!isIsolated()) {
+                return Optional.empty();
+            }
+            connection.ask("CLIENT", "KILL", "USER", ServerConfig.REPLICA_USER);
+            return leavePrimary(connection);
+        }
     }
 
-    private static String quoted(Object text) {
-        return "\"" + HexFormat.of().withPrefix("\\x").formatHex(text.toString().getBytes(UTF_8)) + "\"";
+    /** Closes the link to the primary. That is possible only when its snapshot is complete. */
+    static Optional<String> leavePrimary(Connection connection) throws IOException {
+        connection.ask("CLIENT", "KILL", "TYPE", "master");
+        Map<String, String> info = Connection.fields(List.of(connection.ask("INFO", "replication")));
+        return Poll.unless(
+                !"1".equals(info.get("master_sync_in_progress")) && !"up".equals(info.get("master_link_status")),
+                "it still replicates");
     }
 
     @Override
-    void applyIsolation() throws IOException {
-        backend.relay().cutIsolated();
-        await("the connections", () -> {
-            try (Connection connection = new Connection(this, backend.setup.waitLimit())) {
-                connection.ask("ACL", "SETUSER", REPLICA_USER, isIsolated() ? "off" : "on");
-                connection.ask("CONFIG", "SET", "masteruser", ownUser());
-                if (!isIsolated()) {
-                    return Optional.empty();
-                }
-                connection.ask("CLIENT", "KILL", "USER", REPLICA_USER);
-                connection.ask("CLIENT", "KILL", "TYPE", "master");
-                // A link can be closed only when its snapshot is complete.
-                Map<String, String> info = Connection.fields(List.of(connection.ask("INFO", "replication")));
-                return Poll.unless(
-                        !"1".equals(info.get("master_sync_in_progress"))
-                                && !"up".equals(info.get("master_link_status")),
-                        "it still replicates");
-            }
-        });
+    public synchronized void load(boolean loading) throws IOException {
+        requireResponsive();
+        HeldLoad held = load;
+        if (loading && held == null) {
+            load = HeldLoad.start(this, folder);
+        } else if (!loading && held != null) {
+            held.finish();
+            load = null;
+        }
+    }
+
+    @Override
+    public boolean isLoading() {
+        return load != null && isRunning();
     }
 
     @Override
@@ -162,15 +165,34 @@ public final class ServerProcess extends Node {
         if (process != null) {
             Workspace.kill(process());
         }
+        HeldLoad held = load;
+        if (held != null) {
+            held.abandon();
+            load = null;
+        }
+        updateRoute(false);
+    }
+
+    @Override
+    void release() {
+        super.release();
+        if (relayed != null) {
+            if (!backend.isClosed()) {
+                relayed.relay.close(busPort());
+            }
+            relayed.port.close();
+        }
     }
 
     @Override
     public synchronized void shutDown() throws IOException {
         freeze(false);
+        load(false);
         await("the end", () -> {
             process().destroy(); // Repeated: a server refuses while it writes its first append-only file.
             return Poll.unless(process().waitFor(1, TimeUnit.SECONDS), "it still runs");
         });
+        updateRoute(false);
     }
 
     @Override
@@ -183,10 +205,15 @@ public final class ServerProcess extends Node {
         }
     }
 
+    /** Makes {@link #renew} restore the nodes.conf of now, so that clients never see a cluster that is half formed. */
+    public synchronized void keepTable() throws IOException {
+        firstTable = Files.readString(nodesConf());
+    }
+
     @Override
     public synchronized void renew() throws IOException {
         super.renew();
-        Files.writeString(nodesConf(), emptyNodesConf());
+        Files.writeString(nodesConf(), firstTable == null ? emptyNodesConf() : firstTable);
     }
 
     @Override
@@ -200,6 +227,7 @@ public final class ServerProcess extends Node {
                 throw new IOException("cannot send a signal to " + this);
             }
             isStopped = frozen;
+            updateRoute(true);
         }
     }
 
@@ -222,7 +250,7 @@ public final class ServerProcess extends Node {
         }
     }
 
-    private void await(String what, Poll.Check check) {
+    void await(String what, Poll.Check check) {
         Poll.until(what + " of " + this, backend.setup.waitLimit(), check, this::endOfLog);
     }
 

@@ -3,6 +3,7 @@ package io.clusterwire.testkit.internal.control;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.testkit.internal.backend.Backend;
 import io.clusterwire.testkit.internal.backend.Node;
+import io.clusterwire.testkit.internal.backend.Ports;
 import io.clusterwire.testkit.internal.backend.Setup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,7 +30,11 @@ public final class Cluster implements AutoCloseable {
     private final List<Node> nodes = new CopyOnWriteArrayList<>();
 
     public Cluster(Setup setup) {
-        backend = new Backend(setup);
+        this(setup, Ports.free(List.of()));
+    }
+
+    public Cluster(Setup setup, Ports ports) {
+        backend = new Backend(setup, ports);
     }
 
     /** Work with the nodes. */
@@ -65,10 +70,16 @@ public final class Cluster implements AutoCloseable {
         return List.copyOf(nodes);
     }
 
-    /** Starts one more node, which knows no other. */
+    /** Starts one more node, which knows no other. It gets the baseline of the first node. */
     public Node add() throws IOException {
         Node node = backend.create();
-        node.start();
+        nodes.stream().findFirst().ifPresent(first -> node.baseline(first.baseline()));
+        try {
+            node.start();
+        } catch (IOException | RuntimeException e) {
+            node.kill();
+            throw e;
+        }
         nodes.add(node);
         return node;
     }

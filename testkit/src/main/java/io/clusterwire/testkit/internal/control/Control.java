@@ -29,12 +29,7 @@ public final class Control implements AutoCloseable {
 
     /** Sends commands that may be repeated: another thread of the test can be closing client connections. Throws if a reply is an error. */
     public List<RespValue> askAll(Node node, List<? extends List<?>> commands) throws IOException {
-        return askAll(node, commands, commands.size());
-    }
-
-    /** The same in any order, with at most this many commands on one connection. */
-    List<RespValue> askAll(Node node, List<? extends List<?>> commands, int depth) throws IOException {
-        List<RespValue> replies = send(node, commands, depth);
+        List<RespValue> replies = send(node, commands);
         for (int i = 0; i < replies.size(); i++) {
             Connection.checked(node, commands.get(i), replies.get(i));
         }
@@ -51,7 +46,8 @@ public final class Control implements AutoCloseable {
         return send(node, commands, commands.size());
     }
 
-    private List<RespValue> send(Node node, List<? extends List<?>> commands, int depth) throws IOException {
+    /** The same in any order, with at most this many commands on one connection. */
+    List<RespValue> send(Node node, List<? extends List<?>> commands, int depth) throws IOException {
         List<Connection> open = connections.computeIfAbsent(node, key -> new ArrayList<>());
         for (int tries = 1; ; tries++) {
             node.requireResponsive();
@@ -115,10 +111,28 @@ public final class Control implements AutoCloseable {
         cluster.backend.requireOpen();
     }
 
+    /** Waits for news to spread on the bus. A long node timeout, which would delay that, is shortened as far as it causes no failover. */
+    public void awaitGossip(String what, Poll.Check check) {
+        awaitWith(new ShortTimeouts(this, false), what, check);
+    }
+
+    /** Waits for nodes to notice failures. A long node timeout is shortened at all of them. */
+    public void awaitDetection(String what, Poll.Check check) {
+        awaitWith(new ShortTimeouts(this, true), what, check);
+    }
+
+    private void awaitWith(ShortTimeouts timeouts, String what, Poll.Check check) {
+        try (timeouts) {
+            await(what, () -> {
+                timeouts.applyIfDue();
+                return check.problem();
+            });
+        }
+    }
+
     /** Waits until the members agree, and serve and replicate as far as they can without an election. */
     public void settle(String what) {
-        Goals goals = new Goals(this);
-        await(what, goals::settled);
+        awaitGossip(what, new Goals(this)::settled);
     }
 
     @Override

@@ -27,7 +27,7 @@ public final class Failover {
         Node successor = successor(control, node);
         Failover failover = new Failover(control, successor);
         Goals goals = new Goals(control);
-        control.await("the failover to " + successor, () -> failover.step(goals));
+        control.awaitGossip("the failover to " + successor, () -> failover.step(goals));
         return successor;
     }
 
@@ -71,10 +71,8 @@ public final class Failover {
             control.ask(successor, "CLUSTER", "FAILOVER", canElect ? "FORCE" : "TAKEOVER");
         } else if (canElect) {
             control.ask(successor, "CLUSTER", "FAILOVER");
-        } else if (survey.hasMajority()) {
+        } else if (survey.hasMajority() || primary.isServing()) {
             handOver(primary.node());
-        } else if (primary.isServing()) {
-            throw new IllegalStateException(primary.node() + " has no majority, and still accepts writes");
         } else {
             takeOver();
         }
@@ -95,7 +93,7 @@ public final class Failover {
         control.ask(primary, "CLIENT", "PAUSE", 2 * limit, "WRITE");
         try {
             takeOver();
-            control.await(
+            control.awaitGossip(
                     primary + " to step down",
                     () -> Poll.unless(!control.status(primary).isPrimary(), "it is still a primary"));
         } finally {

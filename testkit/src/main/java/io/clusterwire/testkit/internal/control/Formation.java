@@ -1,32 +1,41 @@
 package io.clusterwire.testkit.internal.control;
 
-import io.clusterwire.resp.RespAggregate;
-import io.clusterwire.resp.RespValue;
+import io.clusterwire.slot.SlotSet;
 import io.clusterwire.testkit.internal.backend.InProcessNode;
 import io.clusterwire.testkit.internal.backend.Node;
+import io.clusterwire.testkit.internal.backend.ServerProcess;
+import io.clusterwire.testkit.internal.backend.Setup;
 import io.clusterwire.testkit.internal.node.JavaCluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Brings a cluster into its first state, and back to it. Thread-safe. */
+/** Starts the first nodes of a cluster, and starts them anew. Not thread-safe. */
 public final class Formation {
-    /** A node that takes longer, for example in an endless script, is replaced. */
-    private static final Duration QUICK_LIMIT = Duration.ofSeconds(5);
+    /** Java nodes open all links at once, and would give up TLS handshakes that take longer than the node timeout. */
+    private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(30);
 
-    private final Cluster cluster;
-    private final int primaries;
-    private final List<Node> founders = new ArrayList<>();
-    private List<Object> firstState = List.of();
-    private volatile boolean isDisturbed;
+    private static final int TRIES = 3;
+
+    final Cluster cluster;
+    final int primaries;
+    final List<Node> founders = new ArrayList<>();
+
+    /** What a cluster takes from an earlier one, whose clients may still exist: the port and the {@link Node#baseline} of each node. */
+    public record Origin(List<Integer> ports, List<List<List<String>>> baselines) {
+        public static final Origin NONE = new Origin(List.of(), List.of());
+    }
 
     private Formation(Cluster cluster, int primaries) {
         this.cluster = cluster;
         this.primaries = primaries;
+    }
+
+    /** Starts a cluster without an origin. */
+    public static Formation start(Cluster cluster, int nodes, int primaries) {
+        return start(cluster, nodes, primaries, Origin.NONE);
     }
 
     /**
@@ -34,12 +43,14 @@ public final class Formation {
      *
      * @param primaries 0 for nodes that know no other
      */
-    public static Formation start(Cluster cluster, int nodes, int primaries) {
+    public static Formation start(Cluster cluster, int nodes, int primaries, Origin origin) {
         Formation formation = new Formation(cluster, primaries);
         try {
             cluster.run(control -> {
-                while (formation.founders.size() < nodes) {
-                    formation.founders.add(cluster.backend.create());
+                for (int i = 0; i < nodes; i++) {
+                    Node node = cluster.backend.create();
+                    node.baseline(i < origin.baselines.size() ? origin.baselines.get(i) : List.of());
+                    formation.founders.add(node);
                 }
                 formation.form(control);
             });
@@ -52,22 +63,91 @@ public final class Formation {
     }
 
     private void form(Control control) throws IOException {
-        // Nodes that know each other from the start open all links at once: see Membership.meet.
-        if (primaries > 0 && founders.get(0) instanceof InProcessNode && !cluster.backend.setup.tls()) {
-            InProcessNode.found(founders.stream().map(InProcessNode.class::cast).toList(), primaries);
-            cluster.replaceAll(founders);
-        } else {
-            for (Node node : founders) {
-                node.start();
-            }
-            cluster.replaceAll(founders);
-            if (primaries > 0) {
-                connect(control);
-            }
+        launch(control);
+        if (primaries > 0 && !isInProcess()) {
+            connect(control);
         }
         control.settle("the start of the cluster");
-        firstState = state(control);
-        isDisturbed = false;
+    }
+
+    private boolean isInProcess() {
+        return founders.get(0) instanceof InProcessNode;
+    }
+
+    /** Saves the tables of servers that have just started, for {@link #restart}. */
+    void keepTables(Control control) throws IOException {
+        for (Node node : founders) {
+            if (node instanceof ServerProcess server) {
+                control.send(node, List.of(List.of("CLUSTER", "SAVECONFIG")));
+                server.keepTable();
+            }
+        }
+    }
+
+    /** Replaces all nodes with the first ones, empty. Each has the whole table from its start: clients are still connecting. */
+    void restart(Control control) throws IOException {
+        for (int tries = 1; ; tries++) {
+            cluster.nodes().forEach(Node::kill);
+            cluster.backend.releaseExcept(founders);
+            for (Node node : founders) {
+                node.renew();
+            }
+            if (primaries > 0 && !isInProcess() && (tries > 1 || cluster.backend.setup.tls())) {
+                launchInTurn(control);
+            } else {
+                launch(control);
+            }
+            control.settle("the start of the cluster");
+            // A primary that takes longer than the node timeout to start is replaced.
+            Survey survey = control.survey();
+            if (survey.withRole(true).equals(founders.subList(0, primaries))) {
+                return;
+            }
+            if (tries == TRIES) {
+                throw survey.refusal("the nodes fail over while they start: raise nodeTimeout()");
+            }
+        }
+    }
+
+    private void launch(Control control) throws IOException {
+        if (primaries > 0 && isInProcess()) {
+            found(control);
+        } else {
+            for (Node node : founders) {
+                node.launch();
+            }
+        }
+        for (Node node : founders) {
+            node.completeStart();
+        }
+        cluster.replaceAll(founders);
+    }
+
+    /** Slower, but no replica runs while a primary is suspected, and few TLS handshakes coincide. */
+    private void launchInTurn(Control control) throws IOException {
+        cluster.replaceAll(founders);
+        for (int i = 0; i < founders.size(); i++) {
+            if (i >= primaries) {
+                control.awaitGossip("the nodes that have started", new Goals(control)::agreed);
+            }
+            founders.get(i).start();
+        }
+    }
+
+    private void found(Control control) throws IOException {
+        Setup setup = cluster.backend.setup;
+        boolean needsTime = setup.tls() && setup.nodeTimeout().compareTo(HANDSHAKE_TIMEOUT) < 0;
+        InProcessNode.found(
+                founders.stream().map(InProcessNode.class::cast).toList(),
+                primaries,
+                needsTime ? HANDSHAKE_TIMEOUT : setup.nodeTimeout());
+        if (setup.tls()) {
+            cluster.replaceAll(founders);
+            control.await("the TLS handshakes", new Goals(control)::informed);
+            for (Node node : founders) {
+                node.swapNodeTimeout(setup.nodeTimeout());
+            }
+        }
     }
 
     private void connect(Control control) throws IOException {
@@ -78,86 +158,27 @@ public final class Formation {
                     founders.get(i), "CLUSTER", "SET-CONFIG-EPOCH", Math.floorMod(i - primaries, founders.size()) + 1);
         }
         for (int i = 0; i < primaries; i++) {
-            control.ask(
-                    founders.get(i),
-                    Stream.concat(
-                                    Stream.of("CLUSTER", "ADDSLOTS"),
-                                    SlotMover.list(JavaCluster.share(i, primaries)).stream())
-                            .toArray());
+            addSlots(control, founders.get(i), JavaCluster.share(i, primaries));
         }
         Membership.meet(control, founders);
         // A Valkey replica that does not know the slots and the epoch of its primary yet can leave its shard.
-        control.await("the nodes to know the primaries", new Goals(control)::informed);
+        control.awaitGossip("the nodes to know the primaries", new Goals(control)::informed);
         for (int i = primaries; i < founders.size(); i++) {
             Membership.follow(control, founders.get(i), founders.get(i % primaries));
         }
     }
 
-    /** Notes a fault whose consequences, such as an election, may still be to come. */
-    public void disturbed() {
-        isDisturbed = true;
+    static void addSlots(Control control, Node node, SlotSet slots) throws IOException {
+        control.ask(
+                node,
+                Stream.concat(Stream.of("CLUSTER", "ADDSLOTS"), SlotMover.list(slots).stream())
+                        .toArray());
     }
 
-    /** Deletes the data. If more than that has changed, starts the first nodes anew, with their ports and ids. */
-    public synchronized void reset() {
-        cluster.heldMoves.clear();
-        cluster.run(control -> {
-            if (!isDisturbed && flush()) {
-                control.await("empty replicas", new Goals(control)::replicated);
-                return;
-            }
-            isDisturbed = true;
-            cluster.nodes().forEach(Node::kill);
-            cluster.backend.releaseExcept(founders);
-            for (Node node : founders) {
-                node.renew();
-            }
-            form(control);
-        });
-    }
-
-    /** Returns false if that is not enough. */
-    private boolean flush() {
-        try (Control control = new Control(cluster, QUICK_LIMIT)) {
-            if (!cluster.nodes().equals(founders) || !state(control).equals(firstState)) {
-                return false;
-            }
-            for (Node node : founders) {
-                // A node that lacks one of these commands has nothing to undo.
-                control.send(
-                        node,
-                        List.of(
-                                List.of("CLIENT", "UNPAUSE"),
-                                List.of("SCRIPT", "FLUSH"),
-                                List.of("FUNCTION", "FLUSH")));
-            }
-            for (Node node : founders.subList(0, primaries)) {
-                control.ask(node, "FLUSHALL");
-            }
-            return true;
-        } catch (IOException | IllegalStateException e) {
-            return false; // The test has ended or blocked a node, or has changed its password.
-        }
-    }
-
-    /** Returns what a test can change beside the data: members, roles, slots, settings and users. */
-    private List<Object> state(Control control) throws IOException {
-        List<Object> state = new ArrayList<>();
-        for (Node node : founders) {
-            Status status = control.status(node);
-            state.add(status.isServing());
-            state.add(status.view().nodes().stream()
-                    .map(line -> List.of(line.id(), line.flags(), Goals.role(line), line.migrating(), line.importing()))
-                    .collect(Collectors.toSet()));
-            state.add(control.send(node, List.of(List.of("ACL", "LIST"))));
-            // The order of the settings varies.
-            if (control.send(node, List.of(List.of("CONFIG", "GET", "*"))).get(0) instanceof RespAggregate settings) {
-                List<RespValue> words = settings.children();
-                state.add(IntStream.range(0, words.size() / 2)
-                        .mapToObj(i -> List.of(words.get(2 * i), words.get(2 * i + 1)))
-                        .collect(Collectors.toSet()));
-            }
-        }
-        return state;
+    /** {@return what a later cluster needs to look like this one} */
+    public Origin asOrigin() {
+        return new Origin(
+                founders.stream().map(Node::firstPort).toList(),
+                founders.stream().map(Node::baseline).toList());
     }
 }

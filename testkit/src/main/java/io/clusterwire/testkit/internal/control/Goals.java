@@ -3,8 +3,10 @@ package io.clusterwire.testkit.internal.control;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.SlotEntry;
 import io.clusterwire.nodes.reply.ReplyReader;
+import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import io.clusterwire.testkit.internal.backend.Node;
+import io.clusterwire.testkit.internal.backend.PermanentException;
 import io.clusterwire.testkit.internal.backend.Poll;
 import java.io.IOException;
 import java.util.HashMap;
@@ -48,8 +50,21 @@ public final class Goals {
     /** Settled, and every absent node is known to have failed and has been replaced. */
     public Optional<String> stable() throws IOException {
         Survey survey = control.survey();
+        for (NodeId id : survey.voters()) {
+            if (survey.isAbsent(id)
+                    && survey.repliesOnBus(id)
+                    && survey.lines().filter(line -> line.id().equals(id)).allMatch(Goals::isHealthyOwner)) {
+                throw new PermanentException(
+                        control.cluster.find(id).orElseThrow()
+                                + " is loading, and no election replaces a node that replies: call finishLoading() or failOver()");
+            }
+        }
         Optional<String> problem = unserved(survey).or(() -> unnoticed(survey));
         return problem.isPresent() ? problem : unsettled(survey);
+    }
+
+    private static boolean isHealthyOwner(ClusterNode line) {
+        return line.slotCount() > 0 && !line.hasFlag(ClusterNode.FAIL);
     }
 
     /** Every absent node is known to have failed, and one of them has been replaced if an election can do that. */
@@ -69,6 +84,7 @@ public final class Goals {
 
     private Optional<String> unsettled(Survey survey) throws IOException {
         RedisRepairs.updateOwners(control, survey);
+        Membership.reunite(control, survey);
         Optional<String> problem = disagreement(survey);
         if (problem.isPresent()) {
             return problem;
@@ -88,15 +104,23 @@ public final class Goals {
             if (subject.view().nodes().stream().anyMatch(line -> line.hasFlag(ClusterNode.HANDSHAKE))) {
                 return Optional.of(subject.node() + " is meeting a node");
             }
+            // A member that has missed a move learns of it from the new owner alone.
+            SlotSet untold = subject.view().nodes().stream()
+                    .filter(line -> survey.isAbsent(line.id()))
+                    .map(ClusterNode::slots)
+                    .reduce(SlotSet.EMPTY, SlotSet::union);
             for (Status observer : survey.members) {
                 ClusterNode seen = observer.view().node(own.id()).orElse(null);
                 if (seen == null) {
                     return Optional.of(observer.node() + " does not know " + subject.node());
                 }
+                if (subject.node().hasLeft(seen.port())) {
+                    return Optional.of(observer.node() + " has the former port of " + subject.node());
+                }
                 if (!seen.isMyself() && !isHealthy(seen)) {
                     return Optional.of(observer.node() + " has no healthy link to " + subject.node());
                 }
-                if (!role(seen).equals(role(own))) {
+                if (!role(seen, seen.slots().minus(untold)).equals(role(own))) {
                     return Optional.of(observer.node() + " reports " + subject.node() + " as " + role(seen)
                             + " (expected: " + role(own) + ")");
                 }
@@ -113,12 +137,14 @@ public final class Goals {
     }
 
     static String role(ClusterNode line) {
+        return role(line, line.slots());
+    }
+
+    private static String role(ClusterNode line, SlotSet slots) {
         if (!line.hasFlag(ClusterNode.MASTER)) {
             return "replica of " + line.primaryId();
         }
-        return line.slotCount() == 0
-                ? "primary without slots"
-                : "primary of " + line.slots() + " in epoch " + line.configEpoch();
+        return slots.isEmpty() ? "primary without slots" : "primary of " + slots + " in epoch " + line.configEpoch();
     }
 
     private static Optional<String> unserved(Survey survey) {
@@ -142,7 +168,7 @@ public final class Goals {
         // A suspicion becomes a failure through the reports of other primaries.
         boolean canAgree = survey.hasMajority() && survey.voters().size() > 1;
         return survey.lines()
-                .filter(line -> survey.isAbsent(line.id()))
+                .filter(line -> survey.isAbsent(line.id()) && !survey.repliesOnBus(line.id()))
                 .filter(line -> TROUBLE.stream().noneMatch(line::hasFlag)
                         || (canAgree && line.hasFlag(ClusterNode.SUSPECTED) && !line.hasFlag(ClusterNode.NOADDR)))
                 .findFirst()
@@ -154,10 +180,9 @@ public final class Goals {
             Status primary = survey.member(replica.self().primaryId()).orElse(null);
             if (primary != null) {
                 long wanted = offsets.computeIfAbsent(primary.field("master_replid"), history -> primary.offset());
-                boolean isSending = primary.fields().values().stream()
-                        .anyMatch(value ->
-                                value.contains(",port=" + replica.node().port() + ",state=")
-                                        && !value.contains("=online"));
+                boolean isSending = primary.linkOf(replica.node())
+                        .filter(link -> !link.contains("=online"))
+                        .isPresent();
                 if (!primary.isPrimary() || !replica.follows(primary) || replica.offset() < wanted || isSending) {
                     return Optional.of(replica.node() + " has not caught up with " + primary.node());
                 }
@@ -166,12 +191,19 @@ public final class Goals {
         return Optional.empty();
     }
 
-    /** Clients learn of a replica only when gossip has reported that it has data. */
+    /** Clients learn of a replica only when gossip has reported that it has data. Without writes, that takes a ping of its primary. */
     private Optional<String> unlisted(Survey survey) throws IOException {
+        boolean pingsOften = control.cluster
+                .backend
+                .setup
+                .value("repl-ping-(replica|slave)-period")
+                .orElse("1")
+                .equals("1");
         List<Status> replicas = survey.members.stream()
                 .filter(status -> status.self().slotCount() > 0)
                 .flatMap(primary -> survey.replicasOf(primary.node()).stream())
                 .filter(replica -> survey.member(replica.self().primaryId()).isPresent())
+                .filter(replica -> pingsOften || replica.offset() > 0)
                 .toList();
         for (Status observer : survey.members) {
             List<SlotEntry> entries = ReplyReader.SLOTS.read(control.ask(observer.node(), "CLUSTER", "SLOTS"));

@@ -35,7 +35,7 @@ public final class Membership {
 
     /** Introduces nodes to each other directly, because gossip takes seconds; and again if a handshake times out. */
     private static void introduce(Control control, List<Node> nodes) {
-        control.await("the nodes to meet", () -> {
+        control.awaitGossip("the nodes to meet", () -> {
             Optional<String> problem = Optional.empty();
             for (Node node : nodes) {
                 ClusterView view = control.status(node).view();
@@ -53,8 +53,27 @@ public final class Membership {
         });
     }
 
+    /** Introduces members that have both changed their ports without the other noticing. */
+    static void reunite(Control control, Survey survey) throws IOException {
+        for (Status one : survey.members) {
+            for (Status other : survey.members) {
+                if (hasFormerPort(one, other) && hasFormerPort(other, one)) {
+                    Node node = other.node();
+                    control.ask(one.node(), "CLUSTER", "MEET", Node.HOST, node.port(), node.busPort());
+                }
+            }
+        }
+    }
+
+    private static boolean hasFormerPort(Status observer, Status subject) {
+        return observer.view()
+                .node(subject.self().id())
+                .filter(line -> subject.node().hasLeft(line.port()))
+                .isPresent();
+    }
+
     static void follow(Control control, Node node, Node primary) throws IOException {
-        control.await(
+        control.awaitGossip(
                 node + " to know " + primary,
                 () -> Poll.unless(
                         control.status(node)
@@ -72,7 +91,12 @@ public final class Membership {
             control.survey().requirePrimary(primary);
         }
         Node node = control.cluster.add();
-        join(control, node, primary);
+        try {
+            join(control, node, primary);
+        } catch (IOException | RuntimeException e) {
+            Undo.after(e, () -> discard(control, node));
+            throw e;
+        }
         return node;
     }
 
@@ -83,7 +107,11 @@ public final class Membership {
             survey.requirePrimary(primary);
         }
         if (!node.isReachable()) {
-            throw survey.refusal(node + " cannot reach the cluster: restart, resume or heal it first");
+            throw survey.refusal(node + " cannot reach the cluster: restart, resume or heal it, or finish its loading");
+        }
+        if (node == primary || (primary != null && control.status(node).self().slotCount() > 0)) {
+            throw survey.refusal(
+                    node + (node == primary ? " cannot replicate itself" : " owns slots: move them first"));
         }
         requireReplaced(survey, node);
         forget(control, node.ids().stream().filter(id -> !id.equals(node.id())).toList());
@@ -120,23 +148,27 @@ public final class Membership {
                 follow(control, replica.node(), heir);
             }
         }
+        discard(control, node);
+        control.settle("the removal of " + node);
+    }
+
+    static void discard(Control control, Node node) {
         node.kill();
         control.cluster.remove(node);
         forget(control, node.ids());
-        control.settle("the removal of " + node);
     }
 
     private static void requireReplaced(Survey survey, Node node) {
         if (survey.voters().stream()
                 .anyMatch(id -> survey.isAbsent(id) && node.ids().contains(id))) {
             String advice = survey.replicasOf(node).isEmpty()
-                    ? "bring back a node that has their data, or call reset()"
+                    ? "bring back a node that has their data, or call replaceWithEmptyNode()"
                     : "call failOver() first";
             throw survey.refusal("no replica has taken the slots of " + node + ": " + advice);
         }
     }
 
-    private static void forget(Control control, List<NodeId> ids) {
+    static void forget(Control control, List<NodeId> ids) {
         // Repeated, because gossip can make a node forget between the question and the command.
         control.await("the nodes to forget " + ids, () -> {
             for (Status member : control.survey().members) {
@@ -154,7 +186,7 @@ public final class Membership {
     public static void restartWithoutDisk(Control control, Node node) throws IOException {
         node.wipe();
         Goals goals = new Goals(control);
-        control.await("the cluster to give up " + node, () -> goals.givenUp(node));
+        control.awaitDetection("the cluster to give up " + node, () -> goals.givenUp(node));
         control.settle("agreement without " + node);
         node.start();
         control.cluster.strays.add(node.id());

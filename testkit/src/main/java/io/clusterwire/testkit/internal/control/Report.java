@@ -41,6 +41,9 @@ public final class Report {
         if (!node.isResponsive()) {
             return node.isRunning() ? "frozen" : "down";
         }
+        if (node.isLoading()) {
+            return "loading";
+        }
         try {
             Status status = control.status(node);
             views.put(node.toString(), status.view());

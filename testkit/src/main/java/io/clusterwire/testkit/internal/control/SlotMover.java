@@ -1,32 +1,29 @@
 package io.clusterwire.testkit.internal.control;
 
 import io.clusterwire.nodes.ClusterNode;
-import io.clusterwire.resp.RespAggregate;
-import io.clusterwire.resp.RespText;
-import io.clusterwire.resp.RespValue;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
 import io.clusterwire.testkit.internal.backend.Node;
-import io.clusterwire.testkit.internal.backend.Setup;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /** Moves slots to one primary, key by key, as {@code redis-cli --cluster reshard} does. Every step can be repeated. */
 public final class SlotMover {
-    /** Slots that are open together, so that their commands share round trips; and keys in one MIGRATE. */
-    private static final int BATCH = 128;
-
-    private static final int CONNECTIONS = 32;
+    /** Slots that are open together, so that their commands share round trips. */
+    static final int BATCH = 128;
 
     private final Control control;
     private final Node target;
+    private final SetSlots commands;
+    private final KeyMover keys;
 
     public SlotMover(Control control, Node target) {
         this.control = control;
         this.target = target;
+        commands = new SetSlots(control);
+        keys = new KeyMover(control, target, true);
     }
 
     /** {@return a mover to the target of a held slot, or to its successor} */
@@ -52,36 +49,83 @@ public final class SlotMover {
                 .toList();
     }
 
-    /** Moves slots from whoever owns them, and waits until all members know. */
+    /** Moves slots from whoever owns them, and waits until all members know. If a node refuses a step, the slots and keys return to their owners. */
     public void move(SlotSet slots) throws IOException {
         List<Status> sources = sources(slots);
         requireNoAbsentImporter(slots);
-        for (Status source : sources) {
-            List<Integer> all = list(source.self().slots().intersect(slots));
-            for (int from = 0; from < all.size(); from += BATCH) {
-                List<Integer> batch = all.subList(from, Math.min(all.size(), from + BATCH));
-                open(source.node(), batch);
-                drain(source.node(), batch);
-                setSlots(target, batch, "NODE", target);
-                release(source.node(), batch);
+        try {
+            for (Status source : sources) {
+                transfer(source.node(), source.self().slots().intersect(slots));
             }
+        } catch (IOException | RuntimeException e) {
+            Undo.after(e, () -> moveBack(sources, slots));
+            throw e;
         }
         control.cluster.heldMoves.keySet().removeIf(slots::contains);
         control.settle("the move of slots to " + target);
     }
 
-    /** Opens a slot unless it is open, moves some keys, and returns the owner. */
-    public Node hold(int slot, List<byte[]> keys) throws IOException {
+    private void transfer(Node source, SlotSet slots) throws IOException {
+        List<Integer> all = list(slots);
+        for (int from = 0; from < all.size(); from += BATCH) {
+            List<Integer> batch = all.subList(from, Math.min(all.size(), from + BATCH));
+            open(source, batch);
+            keys.drain(source, batch);
+            commands.set(target, batch, "NODE", target);
+            release(source, batch);
+        }
+    }
+
+    /** Held slots stay as they are. */
+    private void moveBack(List<Status> sources, SlotSet slots) throws IOException {
+        SlotSet unheld =
+                control.cluster.heldMoves.keySet().stream().map(SlotSet::of).reduce(slots, SlotSet::minus);
+        // A target that had no slots would become a replica when it loses the last one again.
+        String migration = "cluster-allow-replica-migration";
+        control.send(target, List.of(List.of("CONFIG", "SET", migration, "no")));
+        try {
+            for (Status source : sources) {
+                SlotSet its = source.self().slots().intersect(unheld);
+                SlotSet arrived = its.intersect(control.status(target).self().slots());
+                close(source.node(), its.minus(arrived));
+                new SlotMover(control, source.node()).transfer(target, arrived);
+            }
+            control.settle("the return of the slots");
+        } finally {
+            String value = control.cluster.backend.setup.value(migration).orElse("yes");
+            control.send(target, List.of(List.of("CONFIG", "SET", migration, value)));
+        }
+    }
+
+    /** Ends the IMPORTING and MIGRATING states of slots, and returns the keys that have left. */
+    private void close(Node source, SlotSet slots) throws IOException {
+        List<Integer> open = list(slots.intersect(importing(control.status(target))));
+        if (!open.isEmpty()) {
+            commands.set(source, open, "STABLE", null);
+            new KeyMover(control, source, false).drain(target, open);
+            commands.set(target, open, "STABLE", null);
+        }
+    }
+
+    /** Opens a slot unless it is open, moves some keys, and returns the owner. After a failure, a slot that was closed is closed again. */
+    public Node hold(int slot, List<byte[]> moved) throws IOException {
         Node source = sources(SlotSet.of(slot)).stream()
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(target + " already owns slot " + slot))
                 .node();
-        open(source, List.of(slot));
-        control.cluster.heldMoves.put(slot, control.survey().shardNow(List.of(target.id())));
-        if (!keys.isEmpty()) {
-            control.askAll(source, List.of(migrate(0, keys)));
+        boolean wasHeld = control.cluster.heldMoves.containsKey(slot);
+        try {
+            open(source, List.of(slot));
+            control.cluster.heldMoves.put(slot, control.survey().shardNow(List.of(target.id())));
+            keys.move(source, moved);
+            control.await("the replicas", new Goals(control)::replicated);
+        } catch (IOException | RuntimeException e) {
+            if (!wasHeld) {
+                control.cluster.heldMoves.remove(slot);
+                Undo.after(e, () -> close(source, SlotSet.of(slot)));
+            }
+            throw e;
         }
-        control.await("the replicas", new Goals(control)::replicated);
         return source;
     }
 
@@ -111,9 +155,7 @@ public final class SlotMover {
 
     /** Throws if one of some slots is half moved to a primary. */
     static void requireNoImport(Cluster cluster, Status primary, SlotSet slots) {
-        SlotSet marked = SlotSet.ofRanges(primary.self().importing().stream()
-                .map(ClusterNode.OpenSlot::slots)
-                .toList());
+        SlotSet marked = importing(primary);
         for (int slot : list(slots.minus(primary.self().slots()))) {
             if (marked.contains(slot)
                     || cluster.heldMoves
@@ -123,6 +165,12 @@ public final class SlotMover {
                         "slot " + slot + " is half moved to " + primary.node() + ": finish that move first");
             }
         }
+    }
+
+    private static SlotSet importing(Status primary) {
+        return SlotSet.ofRanges(primary.self().importing().stream()
+                .map(ClusterNode.OpenSlot::slots)
+                .toList());
     }
 
     /** When Valkey returns and finds that its import has ended, it takes a new epoch, and with it all its old slots and their old data. */
@@ -144,77 +192,18 @@ public final class SlotMover {
     }
 
     private void open(Node source, List<Integer> slots) throws IOException {
-        setSlots(target, slots, "IMPORTING", source);
-        setSlots(source, slots, "MIGRATING", target);
+        commands.set(target, slots, "IMPORTING", source);
+        commands.set(source, slots, "MIGRATING", target);
     }
 
     private void release(Node source, List<Integer> slots) throws IOException {
         try {
-            setSlots(source, slots, "NODE", target);
+            commands.set(source, slots, "NODE", target);
         } catch (IllegalStateException e) {
             // A node becomes a replica when gossip takes its last slot.
             if (control.status(source).isPrimary()) {
                 throw e;
             }
         }
-    }
-
-    /** Valkey blocks the connection of each SETSLOT until its replicas have saved it; on several connections, they save once for all. */
-    private void setSlots(Node node, List<Integer> slots, String state, Node peer) throws IOException {
-        control.askAll(
-                node,
-                slots.stream()
-                        .map(slot -> List.<Object>of("CLUSTER", "SETSLOT", slot, state, peer.id()))
-                        .toList(),
-                BATCH / CONNECTIONS);
-    }
-
-    /** Moves all keys of open slots. From 9.0 on, Valkey can have several databases in a cluster. */
-    private void drain(Node source, List<Integer> slots) throws IOException {
-        for (String field : control.status(source).fields().keySet()) {
-            if (field.matches("db[0-9]+")) {
-                int database = Integer.parseInt(field.substring(2));
-                List<List<Object>> listings = slots.stream()
-                        .map(slot -> List.<Object>of("CLUSTER", "GETKEYSINSLOT", slot, BATCH))
-                        .toList();
-                List<List<Object>> moves;
-                do {
-                    moves = askIn(source, database, listings).stream()
-                            .map(reply -> ((RespAggregate) reply)
-                                    .children().stream()
-                                            .map(key -> ((RespText) key).toByteArray())
-                                            .toList())
-                            .filter(keys -> !keys.isEmpty())
-                            .map(keys -> migrate(database, keys))
-                            .toList();
-                    askIn(source, database, moves);
-                } while (!moves.isEmpty());
-            }
-        }
-    }
-
-    private List<RespValue> askIn(Node node, int database, List<List<Object>> commands) throws IOException {
-        List<List<Object>> all = new ArrayList<>(commands);
-        all.add(0, List.of("SELECT", database));
-        return control.askAll(node, all).subList(1, all.size());
-    }
-
-    /** The source serves a key as long as it has it, so its value replaces that of an interrupted attempt. */
-    private List<Object> migrate(int database, List<byte[]> keys) {
-        Setup setup = control.cluster.backend.setup;
-        List<Object> words = new ArrayList<>(List.of(
-                "MIGRATE",
-                Node.HOST,
-                target.port(),
-                "",
-                database,
-                setup.waitLimit().toMillis(),
-                "REPLACE"));
-        if (!setup.password().isEmpty()) {
-            words.addAll(List.of("AUTH", setup.password()));
-        }
-        words.add("KEYS");
-        words.addAll(keys);
-        return words;
     }
 }

@@ -6,6 +6,7 @@ import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.testkit.internal.backend.Node;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What a node has reported.
@@ -38,6 +39,13 @@ public record Status(Node node, ClusterView view, Map<String, String> fields) {
     boolean follows(Status primary) {
         return field("master_link_status").equals("up")
                 && field("master_replid").equals(primary.field("master_replid"));
+    }
+
+    /** Returns the line of INFO about the replication link of a replica. */
+    Optional<String> linkOf(Node replica) {
+        return fields.values().stream()
+                .filter(value -> value.contains(",port=" + replica.port() + ",state="))
+                .findFirst();
     }
 
     public ServerVersion version() {

@@ -42,10 +42,17 @@ public final class Survey {
                 .findFirst();
     }
 
-    /** Whether an id is that of a node that is down, frozen or isolated, or has lost its disk. */
+    /** Whether an id is that of a node that is down, frozen, isolated or loading, or has lost its disk. */
     boolean isAbsent(NodeId id) {
         return reachable.stream().noneMatch(status -> status.self().id().equals(id))
                 && cluster.find(id).isPresent();
+    }
+
+    /** Whether an absent node still replies on the bus, so that the others never take it for failed. */
+    boolean repliesOnBus(NodeId id) {
+        return cluster.find(id)
+                .filter(node -> node.id().equals(id) && node.isResponsive() && !node.isIsolated())
+                .isPresent();
     }
 
     /** Each member as it reports itself, and the other nodes as the members report them. */

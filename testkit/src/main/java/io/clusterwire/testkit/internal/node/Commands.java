@@ -11,6 +11,7 @@ import io.clusterwire.testkit.internal.data.DataCommands;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -67,6 +68,7 @@ final class Commands {
             setrange * write,denyoom 1 1 1
             substr * readonly 1 1 1
             migrate -6 write,movablekeys,no_multi 3 3 1
+            config|resetstat 2 admin,noscript,loading,stale
             role 1 noscript,loading,stale,fast
             wait 3 blocking
             debug -2 admin,noscript,loading,stale
@@ -83,9 +85,13 @@ final class Commands {
             client|tracking client|trackinginfo client|unblock
             cluster|cancelslotmigrations cluster|flushslot cluster|getslotmigrations cluster|migrateslots
             cluster|migration cluster|slot-stats cluster|syncslots
-            command|getkeysandflags command|help command|list config|help config|resetstat pubsub|help
+            command|getkeysandflags command|help command|list config|help pubsub|help
             function|delete function|flush function|help function|kill function|load function|stats
             """.strip().split("\\s+", -1));
+
+    /** The node knows these commands, but executes them for some arguments only, or for none. */
+    private static final List<String> PARTIAL =
+            List.of("config|set", "config|rewrite", "function|dump", "function|restore");
 
     /** Those of CLUSTER are declared too, because the host would refuse them without the explanation. */
     static final List<CommandDescription> DECLARED = CommandDescription.parse(Stream.concat(
@@ -97,11 +103,24 @@ final class Commands {
                             .map(name -> name + " -2"))
             .collect(Collectors.joining("\n")));
 
+    private static final Map<String, CommandDescription> BY_NAME =
+            DECLARED.stream().collect(Collectors.toMap(CommandDescription::name, command -> command));
+
     private Commands() {}
+
+    /** Returns the keys that a request reads without writing. */
+    static List<byte[]> readKeys(Request request) {
+        CommandDescription command = BY_NAME.get(request.name());
+        if (command == null || command.firstKey() == 0 || !command.flags().contains("readonly")) {
+            return List.of();
+        }
+        return Arrays.asList(request.arguments()).subList(1, command.lastKey() < 0 ? request.size() : 2);
+    }
 
     /** Whether servers have a command that the node does not know. */
     static boolean isReal(String name) {
         return LACKING_SUBCOMMANDS.contains(name)
+                || PARTIAL.contains(name)
                 || new CommandCursor(CommandTable.builtIn())
                                 .read(name.getBytes(UTF_8))
                                 .info()

@@ -91,6 +91,20 @@ public final class JavaNode implements AutoCloseable {
         }
     }
 
+    /** Makes the node reply LOADING, or ends that. Like a server that loads, it takes no part in elections as a candidate. */
+    public void load(boolean loading) {
+        host.call(core -> {
+            store.load(loading);
+            core.reconfigure(core.options().noFailover(loading), System.currentTimeMillis());
+            return true;
+        });
+    }
+
+    /** {@return whether the node replies LOADING} */
+    public boolean isLoading() {
+        return store.isLoading();
+    }
+
     /** {@return whether the node is frozen} */
     public boolean isFrozen() {
         return !thaw.isDone();

@@ -39,6 +39,8 @@ final class StringStore implements ReplicatingStore, TransactionalStore {
     private final Logger log;
     private final long replicationTimeout;
     private final ReplicationStream stream = new ReplicationStream();
+    private final Statistics statistics = new Statistics();
+    private volatile boolean isLoading;
     private boolean isFounding;
     private @Nullable StringStore predecessor;
     private NettyNode node;
@@ -59,6 +61,15 @@ final class StringStore implements ReplicatingStore, TransactionalStore {
     /** Declares that all nodes start empty, so that a replica has the data of its primary from the start. */
     void foundCluster() {
         isFounding = true;
+    }
+
+    void load(boolean loading) {
+        isLoading = loading;
+    }
+
+    @Override
+    public boolean isLoading() {
+        return isLoading;
     }
 
     /** Takes the data of a store that has stopped, and returns the last view of its node. */
@@ -124,6 +135,16 @@ final class StringStore implements ReplicatingStore, TransactionalStore {
 
     @Override
     public void execute(Request request) {
+        Commands.readKeys(request).forEach(key -> statistics.read(exists(key)));
+        long start = System.nanoTime();
+        try {
+            run(request);
+        } finally {
+            statistics.executed(request.name(), System.nanoTime() - start);
+        }
+    }
+
+    private void run(Request request) {
         if (DataCommands.arity(request.name()) != 0) {
             data.replica(!mayChange());
             data.execute(request.name(), request.arguments(), System.currentTimeMillis(), request.reply());
@@ -134,6 +155,10 @@ final class StringStore implements ReplicatingStore, TransactionalStore {
             case "replconf" -> replicas.configure(request);
             case "wait" -> replicas.await(request);
             case "shutdown" -> shutdown.execute(request);
+            case "config|resetstat" -> {
+                statistics.reset();
+                request.reply().simpleString("OK");
+            }
             case "debug" -> sleep(request);
             case "sync", "psync" -> {
                 Commands.require(
@@ -240,6 +265,7 @@ final class StringStore implements ReplicatingStore, TransactionalStore {
         Map<String, Object> replication = Objects.requireNonNull(sections.get("Replication"));
         follower.info(replication);
         replicas.info(replication);
+        statistics.info(sections);
         if (keys.size() > 0) {
             sections.put(
                     "Keyspace", Map.of("db0", "keys=" + keys.size() + ",expires=" + keys.expiring() + ",avg_ttl=0"));

@@ -62,7 +62,8 @@ final class ServerCommands {
             case "dbsize" -> reply.integer(info.keys());
             case "config|get" -> settings.get(request);
             case "config|set" -> settings.set(request, explanation(request));
-            case "config|rewrite" -> reply.error("ERR The server is running without a config file");
+            case "config|rewrite" ->
+                reply.error("ERR The server is running without a config file" + explanation(request));
             case "command", "command|info" -> describe(request, reply);
             case "command|count" -> reply.integer(catalog.list().size());
             case "command|docs" -> reply.map(0);

@@ -1,4 +1,4 @@
-package io.clusterwire.testkit.internal.backend;
+package io.clusterwire.testkit.internal.relay;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
@@ -16,21 +16,32 @@ import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import java.net.InetSocketAddress;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStreamReader;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Carries the bus connections of servers, except those from and to isolated ones. Servers have no command for that, and a firewall needs root. Each server
- * announces a port of the relay in place of its own. Thread-safe.
+ * announces a port of the relay in place of its own. The relay is a process of its own, so that a breakpoint in a test does not stop the bus.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A connection that fails is closed, and its server opens another.
-final class BusRelay implements AutoCloseable {
+public final class BusRelay {
+    /** The relay prints this line of its input when it has applied all lines before it. */
+    public static final String SYNC = "sync";
+
+    private static final String HOST = "127.0.0.1";
+
     /** The sender's id in the first frame of a connection. A light frame has none: that connection may be anybody's. */
     private static final int SENDER_OFFSET = 40;
 
@@ -40,25 +51,83 @@ final class BusRelay implements AutoCloseable {
     private final EventLoopGroup loop = new NioEventLoopGroup(1, new DefaultThreadFactory("clusterwire-relay", true));
 
     private final Set<Link> links = new HashSet<>();
-    private final List<Node> nodes;
+    /** By the port of the relay. */
+    private final Map<Integer, Route> routes = new ConcurrentHashMap<>();
+
+    private final Map<Integer, Channel> listeners = new ConcurrentHashMap<>();
     private final @Nullable Tls tls;
     private final HandshakeQueue handshakes;
 
-    BusRelay(List<Node> nodes, @Nullable Tls tls, Duration nodeTimeout) {
-        this.nodes = nodes;
+    private record Tls(SslContext server, SslContext client) {
+        static Tls of(File certificate, File key) throws IOException {
+            return new Tls(
+                    SslContextBuilder.forServer(certificate, key)
+                            .trustManager(certificate)
+                            .build(),
+                    SslContextBuilder.forClient()
+                            .keyManager(certificate, key)
+                            .trustManager(certificate)
+                            .build());
+        }
+    }
+
+    private BusRelay(@Nullable Tls tls, Duration nodeTimeout) {
         this.tls = tls;
         handshakes = new HandshakeQueue(nodeTimeout);
     }
 
-    /** Returns a new port that leads to the port on which a server listens. */
-    int open(Node target, int port) {
-        Channel listener = new ServerBootstrap()
+    /**
+     * Runs until the input ends. Each line is a {@link Route}, a port of the relay alone to close it, or {@link #SYNC}.
+     *
+     * @param arguments the node timeout in milliseconds; with TLS, also the PEM files of the certificate and its key
+     */
+    public static void main(String[] arguments) throws IOException {
+        BusRelay relay = new BusRelay(
+                arguments.length > 1 ? Tls.of(new File(arguments[1]), new File(arguments[2])) : null,
+                Duration.ofMillis(Long.parseLong(arguments[0])));
+        BufferedReader input = new BufferedReader(new InputStreamReader(System.in, US_ASCII));
+        for (String line = input.readLine(); line != null; line = input.readLine()) {
+            if (line.equals(SYNC)) {
+                System.out.println(SYNC);
+            } else if (line.contains(" ")) {
+                relay.update(Route.parse(line));
+            } else {
+                relay.close(Integer.parseInt(line));
+            }
+        }
+    }
+
+    private void update(Route route) {
+        routes.put(route.relayPort(), route);
+        listeners.computeIfAbsent(route.relayPort(), this::listen);
+        if (route.isIsolated()) {
+            loop.submit(() -> links.stream().filter(Link::isCut).toList().forEach(link -> link.in.close()))
+                    .syncUninterruptibly();
+        }
+    }
+
+    private void close(int port) {
+        Channel listener = listeners.remove(port);
+        if (listener != null) {
+            listener.close().syncUninterruptibly();
+            routes.put(port, new Route(port, 0, "-", false, false, false));
+            // NIO frees the port of a closed channel at its next selection.
+            loop.schedule(() -> {}, 1, TimeUnit.MILLISECONDS).syncUninterruptibly();
+        }
+    }
+
+    private Route route(int port) {
+        return Objects.requireNonNull(routes.get(port));
+    }
+
+    private Channel listen(int port) {
+        return new ServerBootstrap()
                 .group(loop)
                 .channel(NioServerSocketChannel.class)
                 .childHandler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        if (target.isIsolated() || !target.isRunning()) {
+                        if (route(port).isIsolated() || !route(port).isRunning()) {
                             channel.close();
                             return;
                         }
@@ -67,46 +136,32 @@ final class BusRelay implements AutoCloseable {
                             handshakes.add(
                                     channel, () -> channel.pipeline().addFirst(server.newHandler(channel.alloc())));
                         }
-                        channel.pipeline().addLast(new Link(channel, target, port));
+                        channel.pipeline().addLast(new Link(channel, port));
                     }
                 })
-                .bind(Node.HOST, 0)
+                .bind(HOST, port)
                 .syncUninterruptibly()
                 .channel();
-        return ((InetSocketAddress) listener.localAddress()).getPort();
-    }
-
-    /** Closes the connections of the nodes that are isolated now. */
-    void cutIsolated() {
-        loop.submit(() -> links.stream().filter(Link::isCut).toList().forEach(link -> link.in.close()))
-                .syncUninterruptibly();
-    }
-
-    @Override
-    public void close() {
-        loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
     }
 
     /** An accepted connection. It is continued when its sender is known. */
     private final class Link extends ChannelInboundHandlerAdapter {
         private final ByteBuf start = Unpooled.buffer();
         private final Channel in;
-        private final Node target;
-        private final int port;
+        private final int relayPort;
         private String sender = "";
         private @Nullable ChannelFuture out;
 
-        Link(Channel in, Node target, int port) {
+        Link(Channel in, int relayPort) {
             this.in = in;
-            this.target = target;
-            this.port = port;
+            this.relayPort = relayPort;
         }
 
         boolean isCut() {
-            return target.isIsolated()
-                    || nodes.stream()
-                            .anyMatch(node -> node.isIsolated()
-                                    && (node.id().toString().equals(sender) || !sender.matches("[0-9a-f]+")));
+            return route(relayPort).isIsolated()
+                    || routes.values().stream()
+                            .anyMatch(route ->
+                                    route.isIsolated() && (route.id().equals(sender) || !sender.matches("[0-9a-f]+")));
         }
 
         @Override
@@ -125,7 +180,7 @@ final class BusRelay implements AutoCloseable {
                 } else {
                     out = connect();
                     forward(out, start);
-                    if (target.isFrozen()) {
+                    if (route(relayPort).isFrozen()) {
                         handshakes.done(in);
                     }
                 }
@@ -145,6 +200,7 @@ final class BusRelay implements AutoCloseable {
         }
 
         private ChannelFuture connect() {
+            int port = route(relayPort).busPort();
             ChannelFuture attempt = new Bootstrap()
                     .group(loop)
                     .channel(NioSocketChannel.class)
@@ -152,12 +208,12 @@ final class BusRelay implements AutoCloseable {
                         @Override
                         protected void initChannel(Channel channel) {
                             if (tls != null) {
-                                channel.pipeline().addLast(tls.client.newHandler(channel.alloc(), Node.HOST, port));
+                                channel.pipeline().addLast(tls.client.newHandler(channel.alloc(), HOST, port));
                             }
                             channel.pipeline().addLast(new Replies(in));
                         }
                     })
-                    .connect(Node.HOST, port);
+                    .connect(HOST, port);
             links.add(this);
             attempt.channel().closeFuture().addListener(closed -> in.close());
             in.closeFuture().addListener(closed -> {

@@ -1,4 +1,4 @@
-package io.clusterwire.testkit.internal.backend;
+package io.clusterwire.testkit.internal.relay;
 
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.Future;

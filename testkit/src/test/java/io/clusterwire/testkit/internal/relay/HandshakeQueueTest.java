@@ -1,4 +1,4 @@
-package io.clusterwire.testkit.internal.backend;
+package io.clusterwire.testkit.internal.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

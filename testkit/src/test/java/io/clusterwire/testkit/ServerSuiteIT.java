@@ -1,0 +1,115 @@
+package io.clusterwire.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.clusterwire.slot.SlotHash;
+import io.clusterwire.slot.SlotSet;
+import io.clusterwire.testing.Programs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ServerSuiteIT extends SuiteContract {
+    @BeforeAll
+    static void requireServer() {
+        Programs.server();
+    }
+
+    @Override
+    ClusterBuilder builder() {
+        return TestCluster.builder().servers(Programs.server());
+    }
+
+    @Test
+    void operationsWorkWithCommandsThatClientsLack() {
+        try (TestCluster cluster = builder()
+                .primaries(1)
+                .setting("rename-command", "CONFIG \"\"")
+                .setting("rename-command", "FLUSHALL wipe")
+                .setting("repl-ping-replica-period", "3600")
+                .start()) {
+            assertThat(cluster.node(0).call("CONFIG", "GET", "port").text()).startsWith("ERR unknown command");
+            String run = write(cluster).info("run_id");
+            cluster.reset();
+            assertThat(cluster.node(0).info("run_id")).as("no restart").isEqualTo(run);
+            cluster.node(1).isolate();
+            write(cluster);
+            assertThat(cluster.node(1).text("DBSIZE")).isEqualTo("0");
+        }
+    }
+
+    @Test
+    void aPermanentErrorEndsAnOperationAtOnceAndWithoutAChange(@TempDir Path folder) throws IOException {
+        Path file =
+                Files.writeString(folder.resolve("more.conf"), "rename-command CONFIG \"\"\nenable-debug-command no\n");
+        try (TestCluster cluster =
+                builder().unformed(1).setting("include", "'" + file + "'").start()) {
+            TestNode node = cluster.node(0);
+            String users = node.call("ACL", "LIST").toString();
+            assertThatThrownBy(node::isolate).hasMessageStartingWith(node + " refused CONFIG");
+            assertThatThrownBy(node::startLoading).hasMessageStartingWith(node + " refused DEBUG");
+            assertThat(node.call("ACL", "LIST")).hasToString(users);
+            assertThat(cluster.describe()).doesNotContain(": isolated", ": loading");
+
+            node.text("ACL", "SETUSER", "default", "off");
+            assertThatThrownBy(cluster::awaitStable)
+                    .hasMessageStartingWith(node + " refused")
+                    .hasMessageContaining("user default");
+        }
+        assertThatThrownBy(builder().unformed(1).setting("user", "default off")::start)
+                .hasMessageContaining("NOAUTH")
+                .hasMessageNotContaining("waited");
+    }
+
+    @Test
+    void keptUsersSurviveResetsAndReachAddedNodes() {
+        try (TestCluster cluster =
+                builder().primaries(1).replicas(0).setting("user", "old on >x").start()) {
+            TestNode node = cluster.node(0);
+            node.text("ACL", "SETUSER", "app", "on", ">secret", "~app:*", "+get", "(~other:* +set)");
+            node.text("ACL", "DELUSER", "old");
+            node.text("CONFIG", "SET", "notify-keyspace-events", "Ex", "save", "900 1 300 10");
+            cluster.keepSettings();
+            node.text("ACL", "DELUSER", "app");
+            cluster.reset();
+            for (TestNode any : List.of(node, cluster.addPrimary())) {
+                assertThat(any.text("AUTH", "app", "secret")).isEqualTo("OK");
+                assertThat(any.text("ACL", "DRYRUN", "app", "SET", "other:1", "x"))
+                        .isEqualTo("OK");
+                assertThat(any.call("ACL", "USERS").toString()).doesNotContain("old");
+                assertThat(any.call("CONFIG", "GET", "notify-keyspace-events", "save")
+                                .toString())
+                        .contains("xE", "900 1 300 10");
+            }
+        }
+    }
+
+    @Test
+    void aMoveThatTheTargetRefusesIsUndone() {
+        try (TestCluster cluster = builder().primaries(1).replicas(0).start()) {
+            TestNode source = write(cluster);
+            TestNode target = cluster.addPrimary();
+            target.text("CONFIG", "SET", "maxmemory", "1");
+            int slot = SlotHash.slot(KEY);
+            // The first batch of slots has no keys, and arrives.
+            assertThatThrownBy(() -> cluster.moveSlots(SlotSet.ofRange(slot - 130, slot), target))
+                    .hasMessageContaining("OOM")
+                    .hasNoSuppressedExceptions();
+            assertThatThrownBy(() -> cluster.holdMove(KEY))
+                    .hasMessageContaining("OOM")
+                    .hasNoSuppressedExceptions();
+
+            assertThat(cluster.primaries())
+                    .containsExactly(source, target)
+                    .allSatisfy(
+                            node -> assertThat(node.text("CLUSTER", "NODES")).doesNotContain("["));
+            assertThat(source.slots()).isEqualTo(SlotSet.ALL);
+            assertThat(source.text("GET", KEY)).isEqualTo("kept");
+        }
+    }
+}
