@@ -34,8 +34,8 @@ import java.util.stream.Collectors;
  *   Primary 192.0.2.11:6379 (dd40a5e9) has failed and owns slots 0-5460 (5461), which are not served.
  *   Start it, or promote a healthy replica.
  *
- *     # If this is 0, stop: …
- *     redis-cli -h 192.0.2.14 -p 6379 DBSIZE
+ *     # If this lists no keys, stop: …
+ *     redis-cli -h 192.0.2.14 -p 6379 INFO keyspace
  *     # data-loss. Only if …
  *     redis-cli -h 192.0.2.14 -p 6379 CLUSTER FAILOVER FORCE
  * </pre>
@@ -114,8 +114,14 @@ final class CheckText {
         return List.of(finding.severity(), finding.code(), finding.slots(), finding.message());
     }
 
-    /** The slots of a suspected primary are not known to be down, nor to be served. */
+    /** The slots of a primary that does not reply are not known to be down, nor to be served. */
     static String degraded(CheckReport report) {
+        if (report.findings()
+                .anyMatch(finding -> finding.code().equals(Finding.REPORTED_TROUBLE)
+                        && !finding.nodes().isEmpty()
+                        && !finding.slots().isEmpty())) {
+            return "a primary with slots did not reply to the client, although no node reports it as failed";
+        }
         return report.findings()
                         .anyMatch(finding -> finding.code().equals(Finding.SUSPECTED)
                                 && finding.severity() == Finding.Severity.ERROR)
@@ -132,6 +138,18 @@ final class CheckText {
                 >= Math.max(1, report.views());
     }
 
+    private String refusal() {
+        long refusing = report.findings()
+                .filter(finding -> finding.code().equals(Finding.KEYS_REFUSED))
+                .count();
+        if (refusing == 0) {
+            return "";
+        }
+        return refusing >= report.views() - strays.size()
+                ? ", and all keys are refused"
+                : ", and all keys are refused at " + Counted.of(refusing, "node");
+    }
+
     /** The first line. */
     private String state() {
         int lost = report.slotsNotServed().orElse(0);
@@ -140,7 +158,7 @@ final class CheckText {
                 lost == 0
                         ? "the cluster does not accept commands with keys"
                         : (lacksSlots(report) ? "at least " : "") + lost + " of " + SlotHash.SLOT_COUNT
-                                + " slots are not served";
+                                + " slots are not served" + refusal();
             case DEGRADED -> degraded(report);
             case OK -> "all slots are served";
             case UNKNOWN -> "the input does not show whether all slots are served";
@@ -166,6 +184,7 @@ final class CheckText {
             Set<String> names = views.getOrDefault(key(finding), Set.of());
             boolean everywhere = names.isEmpty()
                     || names.size() == report.views() - strays.size()
+                    || Set.of(Finding.NOT_SERVING, Finding.STRANDED_KEYS).contains(finding.code())
                     || finding.details().containsKey(Finding.DETAIL_PLACE);
             paragraph.print(2, finding.message() + (everywhere ? "" : " [" + someOf(names) + "]"));
         }

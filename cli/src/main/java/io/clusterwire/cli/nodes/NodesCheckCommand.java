@@ -77,7 +77,7 @@ final class NodesCheckCommand implements Callable<Integer> {
     @Option(
             names = "--repair",
             description =
-                    "Print the repairs as a shell script. Run as it is, it only asks; with --allow outage or --allow data-loss it repairs.")
+                    "Print the repairs as a shell script. Without arguments it is a dry run; with --allow outage or --allow data-loss it repairs.")
     private boolean repair;
 
     NodesCheckCommand(Terminal terminal) {

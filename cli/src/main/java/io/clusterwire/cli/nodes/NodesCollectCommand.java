@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
         name = "collect",
         description = {
             "Prints a read-only shell script that collects the state of all nodes.",
-            "From the given nodes on, it gathers CLUSTER NODES, CLUSTER INFO, INFO replication, DBSIZE and the zone of every member, and records who did not answer. This command opens no connection."
+            "From the given nodes on, it gathers CLUSTER NODES, CLUSTER INFO, INFO replication, the number of keys in each database, stranded keys, memory and the zone of every member, and records who did not answer. This command opens no connection."
         },
         footer = {
             "",

@@ -131,6 +131,15 @@ final class NodesPlanCommand implements Callable<Integer> {
         }
         print(plan, view, diagnosis.cli());
         warn(check.check(plan.applyTo(view)), diagnosis.report());
+        diagnosis
+                .report()
+                .findings()
+                .filter(finding -> finding.code().equals(Finding.STRANDED_KEYS))
+                .forEach(finding -> terminal.complain("warning: " + finding.code() + ": "
+                        + EscapedText.harmless(finding.message()) + " See clusterwire nodes check"));
+        new MemoryForecast(dumps.observations().values())
+                .warnings(plan, view)
+                .forEach(warning -> terminal.complain("warning: " + warning));
         return dumps.isFlawed() ? ExitStatus.FINDINGS : ExitStatus.OK;
     }
 

@@ -12,13 +12,20 @@ final class RepairScript {
     private static final String USAGE = """
         Repairs a cluster. The steps are at the end of this file.
 
-          sh repair.sh                    only asks the nodes, and says what it would do
+          sh repair.sh                    dry run: says what each step would do and discard
           sh repair.sh --allow outage     runs steps that can interrupt service for a moment
           sh repair.sh --allow data-loss  also runs steps that can lose keys or writes
           --gone                          confirms that the nodes that do not reply will never return
 
+        No step discards the larger or newer copy of a shard unless you name a node:
+
+          --keep HOST:PORT                the copy of this node wins
+          --merge HOST:PORT               copies the keys that only this stray node has into the cluster
+          --discard HOST:PORT             the copy of this node may be lost
+
         Each step checks the ids of its nodes, its conditions and every reply. The script stops at the first refusal.
         It can be interrupted and run again. REPLY_SECONDS (15) limits each reply, WAIT_SECONDS (600) each wait.
+        ALLOW_EVICTION=1 moves keys that do not fit. KEEP_OWNER_COPY=1 resolves BUSYKEY with the values that clients read.
         """;
 
     private RepairScript() {}
@@ -44,9 +51,12 @@ final class RepairScript {
         switch (function) {
             case "finish_move" -> script.withKeyMoves();
             case "meet", "meet_if_there" -> include(script, "introduce", "meet");
-            case "rejoin" -> include(script, "introduce", "rejoin");
-            case "restore" -> include(script, "introduce", "add-slots", "restore");
-            case "assign", "claim" -> include(script, "add-slots", "owners");
+            case "rejoin" -> include(script, "introduce", "copies", "merge", "rejoin");
+            case "promote", "restore" -> include(script, "introduce", "copies", "add-slots", "promote", "restore");
+            case "assign", "claim" -> include(script, "copies", "add-slots", "owners");
+            case "replace_shard" -> include(script, "copies", "add-slots", "owners", "replace-shard");
+            case "replicate" -> include(script, "copies", "replicate");
+            case "gather" -> include(script.withKeyMoves(), "gather");
             default -> include(script, function.replace('_', '-'));
         }
     }

@@ -36,7 +36,7 @@ class ReportsTest {
 
     @Test
     void shouldFindTheReports() throws IOException {
-        assertThat(reports()).hasSize(46);
+        assertThat(reports()).hasSize(47);
     }
 
     @ParameterizedTest

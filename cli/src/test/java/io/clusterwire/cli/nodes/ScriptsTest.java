@@ -35,6 +35,7 @@ class ScriptsTest {
     private static final String FAILED = HEALTHY.replace("@12 master", "@12 master,fail");
     private static final String OPEN = HEALTHY.replace("0-9", "0-9 [0->-<b>]");
     private static final String STRAY = "\n<e> 127.0.0.5:5@15 myself,master - 0 0 0 connected 12\n";
+    private static final String SECOND_REPLICA = "<f> 127.0.0.6:6@16 slave <b> 0 0 2 connected\n";
     private static final String DOWN = "2*) echo refused >&2; exit 1;;";
 
     @TempDir
@@ -44,6 +45,11 @@ class ScriptsTest {
         return Pattern.compile("<([a-f])>")
                 .matcher(text)
                 .replaceAll(id -> id.group(1).repeat(40));
+    }
+
+    /** The case for a node's INFO with these fields. */
+    private static String info(int port, String fields) {
+        return port + "\\ INFO) printf '%s\\n' used_memory:1000 " + fields + ";;";
     }
 
     private static CliRun nodes(String dump, String arguments, String cli) {
@@ -74,9 +80,11 @@ class ScriptsTest {
             5*NODES) echo '%s';;
             *NODES) sed "/@1$1 /!s/ \\[.*//; s/@1$1 /&myself,/" view;;
             *keyspace) printf '# Keyspace\\r\\ndb0:keys=5,expires=0\\r\\n';;
+            ?\\ INFO) printf 'redis_version:7.2.0\\r\\nused_memory:1000\\r\\ndb0:keys=5,expires=0\\r\\n';;
+            *CLUSTER\\ INFO) printf 'cluster_state:ok\\r\\ncluster_current_epoch:3\\r\\n';;
             *replication) echo slave_repl_offset:7;;
             *visible) echo 0,0;;
-            *SETSLOT*) echo OK;;
+            *SETSLOT* | *SELECT\\ ?) echo OK;;
             *EVAL*) echo 0;;
             *) echo ERR unknown subcommand;;
             esac
@@ -109,12 +117,32 @@ class ScriptsTest {
                 Arguments.of("bbbb replies", FAILED, FAILED, ""),
                 Arguments.of("still reaches", FAILED, HEALTHY, DOWN),
                 Arguments.of("runs, but replies: LOADING", FAILED, FAILED, "2*) echo LOADING;;"),
-                Arguments.of("has no keys", FAILED, FAILED, DOWN + "4*keyspace) echo '# Keyspace';;"),
                 Arguments.of("only 1 of 3 voters", FAILED, FAILED, DOWN + "3*) exit 1;;"),
                 Arguments.of("set REDISCLI_AUTH", FAILED, FAILED, "*) echo NOAUTH;;"),
                 Arguments.of("a third node", OPEN, OPEN.replace("16383", "16383 [0-<-<a>]"), ""),
                 Arguments.of("to another node", OPEN, OPEN.replace("->-<b>", "->-<c>"), ""),
-                Arguments.of("the only keys", HEALTHY + STRAY, HEALTHY, "2*keyspace) echo '# Keyspace';;"),
+                Arguments.of("larger copy, with 5 keys", HEALTHY + STRAY, HEALTHY, info(2, "db0:keys=4")),
+                Arguments.of("by database: 0=5 against 1=9", HEALTHY + STRAY, HEALTHY, info(2, "db1:keys=9")),
+                Arguments.of(
+                        "has the newer copy",
+                        HEALTHY + STRAY,
+                        HEALTHY,
+                        info(2, "db0:keys=9 master_replid2:f1 second_repl_offset:501")
+                                + info(5, "db0:keys=5 master_replid2:f1 second_repl_offset:601")),
+                Arguments.of("larger copy, with 5 keys", FAILED + STRAY, FAILED, DOWN + info(4, "db0:keys=4")),
+                Arguments.of(
+                        "add --keep 127.0.0.6:6",
+                        FAILED + SECOND_REPLICA,
+                        FAILED + SECOND_REPLICA,
+                        DOWN + info(6, "db0:keys=6")),
+                Arguments.of(
+                        "Raise maxmemory at 127.0.0.4:4",
+                        spare,
+                        spare,
+                        info(4, "maxmemory:900") + "4*keyspace) echo '# Keyspace';;"),
+                Arguments.of("replica 127.0.0.4:4 is running", alone, FAILED, DOWN),
+                Arguments.of(
+                        "bbbb replies", alone, alone, "2*NODES) echo '<b> :2@12 myself,master - 0 0 2 connected';;"),
                 Arguments.of(
                         "with epoch 9",
                         HEALTHY + STRAY,
@@ -125,7 +153,7 @@ class ScriptsTest {
                         HEALTHY + STRAY,
                         HEALTHY,
                         "5*NODES) echo '<f> :6@16 master - 0 0 1 connected" + STRAY + "';;"),
-                Arguments.of("has 5 keys. Collect", alone + STRAY, FAILED, DOWN),
+                Arguments.of("4:4 has the larger copy", alone + STRAY, FAILED, DOWN + info(4, "db0:keys=6")),
                 Arguments.of(
                         "another owner now",
                         alone + STRAY,
@@ -149,6 +177,50 @@ class ScriptsTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        4*keyspace) echo '# Keyspace';;                          | has no keys
+        4*replication) echo master_link_down_since_seconds:-1;;  | has not been synchronised
+        4*replication) echo master_link_down_since_seconds:100;; | lost its link 90 s before
+        """)
+    void shouldPromoteAnOutdatedReplicaOnlyIfItsPrimaryIsGone(String reply, String reason) throws Exception {
+        String view = FAILED.replace("fail - 0 0", "fail - 0 1700000000000");
+        String replies = DOWN + reply + "*TIME) printf '1700000010\\n5\\n';;";
+
+        assertThat(run(repair(view), view, replies, "--allow=data-loss").out()).contains(reason, "--gone");
+        assertThat(changes()).isEmpty();
+        run(repair(view), view, replies, "--allow=data-loss", "--gone");
+        assertThat(changes()).containsExactly("4 CLUSTER FAILOVER FORCE");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--discard=127.0.0.6:6, 4", "--keep=127.0.0.4:4, 4", "--keep=127.0.0.6:6, 6"})
+    void shouldPromoteTheReplicaThatTheOperatorChooses(String choice, int port) throws Exception {
+        String view = FAILED + SECOND_REPLICA;
+
+        run(repair(view), view, DOWN + info(6, "db0:keys=6"), "--allow=data-loss", choice);
+
+        assertThat(changes()).containsExactly(port + " CLUSTER FAILOVER FORCE");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        redis_version:8.4.0  | redis_version:8.8.0  | ERR |
+        valkey_version:9.0.0 | valkey_version:10.0  | ERR |
+        redis_version:8.2.9  | redis_version:8.8.0  | ERR | 127.0.0.1:1 runs Redis 8.2.9
+        valkey_version:9.1.0 | valkey_version:8.1.0 | ERR | 127.0.0.2:2 runs Valkey 8.1.0
+        valkey_version:9.1.0 | redis_version:8.8.0  | ERR | different kinds
+        valkey_version:9.1.0 | valkey_version:9.1.0 | OK  | several databases
+        """)
+    void shouldSayWhyItDoesNotMigrateAtomically(String source, String target, String select, String reason)
+            throws Exception {
+        String replies = info(1, source) + info(2, target) + "*SELECT\\ 1) echo " + select
+                + ";; *visible) echo 0,;; *MIGRATESLOTS*) echo ERR atomic;; *SETSLOT*) echo ERR each key;;";
+
+        assertThat(run(plan(HEALTHY), HEALTHY, replies).out())
+                .contains(reason == null ? List.of("ERR atomic") : List.of("key by key: ", reason, "ERR each key"));
+    }
+
+    @ParameterizedTest
     @CsvSource({"--gone, 0, Nothing was changed", "--allow=outage, 1, needs --allow data-loss", "--allow, 64, usage"})
     void shouldTakeNoRiskThatIsNotAllowed(String argument, int status, String text) throws Exception {
         CliRun run = run(repair(FAILED), FAILED, DOWN, argument);
@@ -166,9 +238,10 @@ class ScriptsTest {
         1*SETSLOT*NODE*) echo ERR I still hold keys;;         | slot 0: 127.0.0.1:1 refused
         """)
     void shouldNotGiveTheTargetASlotWhoseKeysDidNotMove(String reply, String reason) throws Exception {
+        String replies = "*visible) echo 0,;; *\\ -n\\ 0) printf 'OK\\nERR\\n';;" + reply;
         for (boolean planned : new boolean[] {true, false}) {
             CliRun run =
-                    planned ? run(plan(HEALTHY), HEALTHY, reply) : run(repair(OPEN), OPEN, reply, "--allow=outage");
+                    planned ? run(plan(HEALTHY), HEALTHY, replies) : run(repair(OPEN), OPEN, replies, "--allow=outage");
 
             assertThat(run.out()).contains("stopped at " + reason);
             assertThat(run.status()).isEqualTo(1);
@@ -240,6 +313,10 @@ class ScriptsTest {
                 repair(crowded),
                 repair(FAILED + STRAY),
                 repair(FAILED.replace("slave <b>", "slave <a>") + STRAY),
+                repair(FAILED.replace("slave <b>", "slave <a>")),
+                repair(HEALTHY + "stranded_keys:3\n"),
+                repair(HEALTHY + STRAY),
+                repair(FAILED),
                 repair(HEALTHY + "\n" + unknown),
                 repair(HEALTHY.replace("0-9", "1-9 [1-<-<b>]").replace("slave <b> 0 0 2", "master - 0 0 4")))) {
             assertThat(script).startsWith("#!/bin/sh\n").doesNotContain("echo ");
@@ -275,6 +352,18 @@ class ScriptsTest {
                 assertThat(run.out()).contains(" " + printed + " ");
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "3145728, true", "4194304, false"})
+    void shouldWarnOfAPlanThatDoesNotFitIntoMemory(int limit, boolean warns) {
+        String usage = "db0:keys=9\nused_memory:2097152\nused_memory_startup:1048576\nmaxmemory:" + limit + "\n";
+        String dump = "127.0.0.1:1> CLUSTER NODES\n" + HEALTHY + usage + "127.0.0.2:2> CLUSTER NODES\n"
+                + HEALTHY.replace("myself,", "").replace("@12 ", "@12 myself,") + usage;
+
+        assertThat(nodes(dump, "plan --from aa --to bb --slots 5", "cli").err()).doesNotContain("memory");
+        assertThat(nodes(dump, "plan --from aa --to bb --slots 10", "cli").err().contains("1.1 MB of memory"))
+                .isEqualTo(warns);
     }
 
     @Test

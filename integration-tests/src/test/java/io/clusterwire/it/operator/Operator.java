@@ -40,9 +40,11 @@ final class Operator implements AutoCloseable {
 
     /** Wraps the command line: records changes, and hangs after each new one, so that the script can be killed there. */
     private static final String WRAPPER = """
-        "$@" || exit
-        words=$*
+        input=$(cat)
+        printf %s "$input" | "$@" || exit
+        words="$*$input"
         case $words in
+            *EVAL_RO* | *' SELECT '* | *' TIME' | *'local bytes'*) exit ;;
             *'CLUSTER NODES' | *' INFO'* | *DBSIZE | *'CONFIG GET'* | *MYID | *' COUNTKEYS'* | *GETSLOTMIG* | *' STATUS '* | *'local filled'*) exit ;;
         esac
         change=$(printf %s "${words#* -p * }" | cksum)
@@ -234,6 +236,7 @@ final class Operator implements AutoCloseable {
         builder.environment().compute("REDISCLI_AUTH", (name, old) -> secure ? PASSWORD : null);
         Path hanging = folder.resolve("hanging");
         Process shell = builder.start();
+        shell.getOutputStream().close();
         try {
             Await.until(
                     "the end of the script", LIMIT.multipliedBy(2), () -> !shell.isAlive() || Files.exists(hanging));

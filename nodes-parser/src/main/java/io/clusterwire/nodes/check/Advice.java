@@ -16,8 +16,21 @@ final class Advice {
                 "If no tool is moving slots now, the migration was interrupted: see the finding open-slot for these slots.";
             case Finding.STRAY_NODE ->
                 "Clients that connect to it get errors or old data. This input does not show a safe way to bring it back: collect from its address and from all other nodes (see clusterwire nodes collect). Never give it all slots: that makes a second cluster.";
+            case Finding.STRANDED_KEYS ->
+                "A repair needs the complete CLUSTER NODES of this node: see clusterwire nodes collect.";
             default -> of(code);
         };
+    }
+
+    /** The advice for primaries that are down and have no healthy replica. */
+    static String withoutReplica(String code, boolean replaceable) {
+        return (code.equals(Finding.QUORUM_LOST)
+                        ? "Commands with keys are rejected. Query a second node first: an isolated node reports the same. "
+                        : "")
+                + "No healthy replica has these keys: start the primary again, with its data files and its nodes.conf."
+                + (replaceable
+                        ? " If it is lost for good, its slots can be served again without their keys. For a replacement node to get them, let that node meet the cluster, and collect again."
+                        : "");
     }
 
     /** The advice for a code; empty if there is nothing to do, or for an unknown code. */
@@ -33,6 +46,9 @@ final class Advice {
                         + " that these still have. If no node owns any slot, create the cluster: redis-cli --cluster"
                         + " create.";
             case Finding.FAILED_PRIMARY -> "Start it, or promote a healthy replica.";
+            case Finding.NOT_SERVING -> "The node still replies on the cluster bus, so no replica is elected.";
+            case Finding.STRANDED_KEYS ->
+                "A cancelled slot migration leaves such keys, and Valkey deletes them at a restart or a failover. If no tool is moving slots now, the script of --repair moves them to the owners of their slots.";
             case Finding.FAILED_MEMBER ->
                 "Start it. Remove it from the cluster only if it is gone permanently. A replica whose primary is down"
                         + " too can have the last copy of the keys.";

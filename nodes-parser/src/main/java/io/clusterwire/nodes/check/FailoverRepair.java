@@ -18,10 +18,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class FailoverRepair {
     private static final String EMPTY =
-            "If this is 0, stop: the replica has no data, and the old primary would delete its keys. Start the old"
+            "If this lists no keys, stop: the replica has no data, and the old primary would delete its keys. Start the old"
                     + " primary instead.";
     private static final String WIPED =
-            "If this is 0, the replica has copied its empty primary, and the keys are gone: restore a backup, or go on with empty slots.";
+            "If this lists no keys, the replica has copied its empty primary, and the keys are gone: restore a backup, or go on with empty slots.";
+    private static final String COMPARE =
+            "Compare the keys of the stray node and of the replica. If the stray node has more, stop, and use the script of --repair.";
     private static final String FORCE =
             "Only if no replica was promoted within a few node timeouts. Loses the writes that this replica has not"
                     + " received.";
@@ -102,7 +104,8 @@ final class FailoverRepair {
         return promote(orphans, true, null);
     }
 
-    private List<NodeCli> replicas(NodeId primary) {
+    /** The replicas of a primary that can be sent commands, best candidate first. */
+    List<NodeCli> replicas(NodeId primary) {
         return reachable(facts.replicasOf(primary));
     }
 
@@ -135,7 +138,10 @@ final class FailoverRepair {
         String stale = replication.isUnsynced(best.id()) ? " This replica is not synchronised." : "";
         String warning = replication.isEmpty(best.id()) ? " This replica had no keys." : stale;
         boolean wiped = stray != null && stray.node.slotRangeCount() == 0;
-        steps.add(best.step(Risk.NONE, wiped ? WIPED : EMPTY, "DBSIZE"));
+        if (stray != null && !wiped) {
+            steps.add(stray.listKeys(COMPARE));
+        }
+        steps.add(best.listKeys(stray == null ? EMPTY : wiped ? WIPED : COMPARE));
         steps.add(best.step(Risk.DATA_LOSS, (takeover ? TAKEOVER : FORCE) + warning, "CLUSTER FAILOVER " + how));
         NodeId old = best.node.primaryId();
         List<Object> arguments = new ArrayList<>(List.of(old == null ? "-" : old, how, stray == null ? "-" : stray));

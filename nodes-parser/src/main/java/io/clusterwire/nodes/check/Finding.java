@@ -127,6 +127,15 @@ public record Finding(
     /** As {@link #QUORUM_ON_ONE_HOST}, for a zone. */
     public static final String QUORUM_IN_ONE_ZONE = "quorum-in-one-zone";
 
+    /** A node runs, but replies BUSY, LOADING or "max number of clients". An error, unless it is known to own no slots. */
+    public static final String NOT_SERVING = "not-serving";
+    /** A member reports {@code cluster_state:fail}, and refuses commands with keys in every slot. */
+    public static final String KEYS_REFUSED = "keys-refused";
+    /** A primary has keys in slots that it neither owns nor imports, which no client can read. */
+    public static final String STRANDED_KEYS = "stranded-keys";
+
+    /** The {@code Integer} 0, if no replica can replace the primaries of a {@link #FAILED_PRIMARY} or {@link #QUORUM_LOST}; otherwise absent. */
+    public static final String DETAIL_HEALTHY_REPLICAS = "healthyReplicas";
     /** The {@code NodeId} that a stray node probably had; absent if the cluster has forgotten it. */
     public static final String DETAIL_FORMER_ID = "formerId";
     /** The host or zone whose loss the cluster would not survive, a {@code String}. */
@@ -194,6 +203,9 @@ public record Finding(
 
     /** {@return what to do about findings of this code, in one or a few sentences; empty for nothing} */
     public String advice() {
+        if (details.containsKey(DETAIL_HEALTHY_REPLICAS)) {
+            return Advice.withoutReplica(code, !repair.isEmpty());
+        }
         return details.containsKey(SlotCheck.AT_REPLICA)
                 ? Advice.MARK_AT_REPLICA
                 : repair.isEmpty() ? Advice.withoutRepair(code) : Advice.of(code);

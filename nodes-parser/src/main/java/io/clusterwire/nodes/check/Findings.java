@@ -31,7 +31,8 @@ final class Findings {
             Finding.UNCOVERED_SLOTS,
             Finding.FAILED_PRIMARY,
             Finding.SUSPECTED,
-            Finding.NO_ADDRESS);
+            Finding.NO_ADDRESS,
+            Finding.NOT_SERVING);
 
     static final Comparator<Finding> MOST_SEVERE_FIRST = Comparator.comparing(Finding::severity)
             .thenComparing(finding -> FIRST.indexOf(finding.code()) & Integer.MAX_VALUE) // -1, no index, is last

@@ -45,7 +45,16 @@ final class GroupCheck {
             stray.report(between);
         }
         group.views.forEach(facts -> found.put(facts, detached.contains(facts) ? new Findings() : checkOne(facts)));
-        disowned = compare(group.current);
+        ServiceCheck service = new ServiceCheck(group.current);
+        for (ViewFacts facts : group.views) {
+            if (!facts.observation.isOutdated()) {
+                service.checkReplies(facts, findings(facts));
+            }
+        }
+        group.current.stream()
+                .filter(facts -> !detached.contains(facts))
+                .forEach(facts -> ServiceCheck.checkOwnState(facts, findings(facts)));
+        disowned = compare(group.current).union(service.refusedSlots());
         ReplicationCheck replication = new ReplicationCheck(group.current);
         group.current.forEach(facts -> replication.run(facts, findings(facts)));
         PlacementCheck placement = PlacementCheck.of(group.current, zones, replication);

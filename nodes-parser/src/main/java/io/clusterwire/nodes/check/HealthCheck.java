@@ -109,6 +109,9 @@ final class HealthCheck {
             String message = "Only " + quorum.reachable.size() + " of " + quorum.voters()
                     + " primaries with slots can be reached, and " + quorum.needed() + " are needed. Unreachable: "
                     + Findings.names(facts, quorum.unreachable) + ".";
+            if (showsAllReplicas && quorum.unreachable.stream().noneMatch(replicated::contains)) {
+                details.put(Finding.DETAIL_HEALTHY_REPLICAS, 0);
+            }
             findings.add(ERROR, Finding.QUORUM_LOST, quorum.unreachable, quorum.slots, message, details);
         } else if (quorum.isAtRisk()) {
             boolean complete = quorum.unreachable.isEmpty();
@@ -130,7 +133,12 @@ final class HealthCheck {
         if (node.hasFlag(ClusterNode.FAIL) && owner && node.role() != NodeRole.REPLICA) {
             Supplier<String> message = () -> subject(node) + " has failed and owns " + Findings.slots(node.slots())
                     + ", which are not served." + hostRemark(node);
-            findings.add(ERROR, Finding.FAILED_PRIMARY, node, true, message);
+            if (showsAllReplicas && !replicated.contains(node.id()) && !findings.isFull(Finding.FAILED_PRIMARY)) {
+                Map<String, @Nullable Object> details = Map.of(Finding.DETAIL_HEALTHY_REPLICAS, 0);
+                findings.add(ERROR, Finding.FAILED_PRIMARY, List.of(node.id()), node.slots(), message.get(), details);
+            } else {
+                findings.add(ERROR, Finding.FAILED_PRIMARY, node, true, message);
+            }
         } else if (node.hasFlag(ClusterNode.FAIL) && !owner && !node.hasFlag(ClusterNode.NOADDR)) {
             Supplier<String> message = () -> subject(node) + " has failed. It owns no slots." + hostRemark(node);
             findings.add(WARNING, Finding.FAILED_MEMBER, node, false, message);

@@ -6,6 +6,7 @@ import io.clusterwire.nodes.check.Finding.RepairStep;
 import io.clusterwire.nodes.check.Finding.RepairStep.Risk;
 import io.clusterwire.nodes.internal.ShellWords;
 import io.clusterwire.slot.NodeId;
+import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -24,12 +25,14 @@ final class MemberRepair {
     private static final int MOST_CALLS = 20;
 
     private final ViewFacts facts;
+    private final SlotSet open;
     private final List<NodeCli> healthy = new ArrayList<>();
     /** An empty primary for each primary without a replica, as far as there are any. */
     private final Map<NodeId, NodeCli> spares = new HashMap<>();
 
-    /** Repairs that send nothing to the members that are {@code gone}, whatever their flags. */
-    MemberRepair(ViewFacts facts, Set<NodeId> gone) {
+    /** Repairs that send nothing to the members that are {@code gone}, whatever their flags. The {@code open} slots are being moved. */
+    MemberRepair(ViewFacts facts, Set<NodeId> gone, SlotSet open) {
+        this.open = open;
         this.facts = facts;
         for (ClusterNode node : facts.view.nodes()) {
             NodeCli cli = NodeCli.of(facts, node);
@@ -45,6 +48,12 @@ final class MemberRepair {
     @Nullable
     NodeCli any() {
         return healthy.isEmpty() ? null : healthy.get(0);
+    }
+
+    /** A slot by which a script finds the shard of a primary. An earlier step can give an open slot to another shard. */
+    int lastingSlot(ClusterNode primary) {
+        SlotSet closed = open.isEmpty() ? SlotSet.EMPTY : primary.slots().minus(open);
+        return closed.isEmpty() ? primary.firstSlot(0) : closed.nextSet(0);
     }
 
     private void assignSpares() {
@@ -85,11 +94,11 @@ final class MemberRepair {
                 : replicate(cli, top, Risk.OUTAGE, "The replica may have to copy all data again.");
     }
 
-    private static List<Repair> replicate(NodeCli node, ClusterNode primary, Risk risk, String note) {
+    private List<Repair> replicate(NodeCli node, ClusterNode primary, Risk risk, String note) {
         RepairStep step = node.step(
                 risk, note, "CLUSTER REPLICATE " + ShellWords.quote(primary.id().toString()));
         String summary = "Make " + node.address() + " a replica of " + Findings.name(primary) + ".";
-        String slot = String.valueOf(primary.firstSlot(0));
+        String slot = String.valueOf(lastingSlot(primary));
         List<Object> arguments = List.of(node, slot, node.node.role() == NodeRole.PRIMARY ? "-" : slot);
         return List.of(Repair.of(Repair.Kind.REPLICATE, node.id(), risk, summary, arguments, List.of(step)));
     }
@@ -114,6 +123,11 @@ final class MemberRepair {
                                 .node(primaryId)
                                 .filter(ViewFacts::isHealthy)
                                 .isPresent());
+        // The replica of a forgotten primary matters only while slots are not served.
+        spareable |= node.role() == NodeRole.REPLICA
+                && primaryId == null
+                && ViewFacts.hasLines(facts.format())
+                && facts.slotsNotServed().isEmpty();
         // A replica refuses to forget its own primary, and would tell the others about it again.
         if (!spareable || healthy.isEmpty() || facts.replicasOf(id).stream().anyMatch(ViewFacts::isHealthy)) {
             return List.of();

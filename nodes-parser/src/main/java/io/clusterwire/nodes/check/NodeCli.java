@@ -125,29 +125,46 @@ final class NodeCli {
                 : "for slot in " + shellWords(slots) + "; do " + commands.apply("$slot") + "; done";
     }
 
-    /** Counts the keys in these slots, and adds how many the node hides in any slot: only INFO counts those. */
+    /** Counts the keys in these slots in all databases, and adds how many the node hides in any slot: only INFO counts those. */
     RepairStep countKeys(SlotSet slots, String note) {
-        String end = "local h = redis.call('INFO', 'keyspace'):match('db0:keys=(%d+)') or 0"
-                + " for s = 0, 16383 do h = h - redis.call('CLUSTER', 'COUNTKEYSINSLOT', s) end"
-                + " return h > 0 and n .. ', and ' .. h .. ' hidden' or n";
-        return count(slots, note + " Keys that it reports as hidden can be in these slots too.", end);
+        String script =
+                "local n, h = 0, 0 for d, k in redis.call('INFO', 'keyspace'):gmatch('db(%d+):keys=(%d+)') do redis.call('SELECT', d) "
+                        + sum(slots)
+                        + " h = h + k for s = 0, 16383 do h = h - redis.call('CLUSTER', 'COUNTKEYSINSLOT', s) end end"
+                        + " return h > 0 and n .. ', and ' .. h .. ' hidden' or n";
+        return step(
+                RepairStep.Risk.NONE,
+                note + " Keys that it reports as hidden can be in these slots too.",
+                "EVAL \"" + script + "\" 0");
     }
 
-    /** Counts the keys in these slots; Redis leaves out the slots that the node neither owns nor imports. */
+    /** Counts the keys in these slots in all databases; Redis leaves out the slots that the node neither owns nor imports. */
     RepairStep countVisibleKeys(SlotSet slots, String note) {
-        if (slots.size() == 1) {
-            return step(RepairStep.Risk.NONE, note, "CLUSTER COUNTKEYSINSLOT " + slots);
-        }
-        return count(slots, note, "return n");
+        String command = slots.size() == 1 ? countInSlot(slots.toString()) : inAllDatabases(sum(slots));
+        return step(RepairStep.Risk.NONE, note, command);
     }
 
-    private RepairStep count(SlotSet slots, String note, String end) {
+    /** The same command for the shell word of one slot. A plain COUNTKEYSINSLOT sees only database 0. */
+    static String countInSlot(String slot) {
+        return inAllDatabases("n = n + redis.call('CLUSTER', 'COUNTKEYSINSLOT', " + slot + ")");
+    }
+
+    private static String inAllDatabases(String add) {
+        return "EVAL \"local n = 0 for d in redis.call('INFO', 'keyspace'):gmatch('db(%d+):') do redis.call('SELECT', d) "
+                + add + " end return n\" 0";
+    }
+
+    private static String sum(SlotSet slots) {
         String ranges = slots.ranges().stream()
                 .map(range -> "{" + range.first() + "," + range.last() + "}")
                 .collect(Collectors.joining(","));
-        String script = "local n = 0 for _, r in ipairs({" + ranges
-                + "}) do for s = r[1], r[2] do n = n + redis.call('CLUSTER', 'COUNTKEYSINSLOT', s) end end " + end;
-        return step(RepairStep.Risk.NONE, note, "EVAL \"" + script + "\" 0");
+        return "for _, r in ipairs({" + ranges
+                + "}) do for s = r[1], r[2] do n = n + redis.call('CLUSTER', 'COUNTKEYSINSLOT', s) end end";
+    }
+
+    /** Lists the number of keys in each database. DBSIZE counts one database, and at a Redis replica no hidden keys. */
+    RepairStep listKeys(String note) {
+        return step(RepairStep.Risk.NONE, note, "INFO keyspace");
     }
 
     /** The slots as words of a shell command, such as {@code 5 $(seq 100 200)}. */

@@ -21,11 +21,13 @@ record Repair(Kind kind, Object subject, Diagnosis.Action action, List<RepairSte
         MEET_IF_THERE,
         RESTORE,
         PROMOTE,
+        REPLACE_SHARD,
         UNMARK,
         FINISH_MOVE,
         CLAIM,
         ASSIGN,
         REJOIN,
+        GATHER,
         REPLICATE,
         FAIL_OVER,
         FORGET

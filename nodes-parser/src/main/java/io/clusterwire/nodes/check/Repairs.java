@@ -2,6 +2,7 @@ package io.clusterwire.nodes.check;
 
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.TopologyFormat;
+import io.clusterwire.nodes.dump.Trouble;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,8 +43,13 @@ final class Repairs {
     private final Map<Integer, Optional<NodeId>> namedOwners = new HashMap<>();
     private final Map<NodeId, List<Repair>> strays;
     private final List<Repair> spreading;
+    private final LostShards lost;
+    /** Whether the text shows that nodes did not reply to a client either, so that a minority is more than one isolated view. */
+    private final boolean confirmed;
     /** The slots that nodes claim in their own views. */
     private final SlotSet claimed;
+    /** The slots that nodes migrate or import in their own views. */
+    private final SlotSet open;
     /** Nodes that have printed a view themselves. */
     private final Set<NodeId> alive = new HashSet<>();
     /** Nodes that some view shows as healthy or as owners of slots: they are never forgotten. */
@@ -53,12 +60,16 @@ final class Repairs {
         this.replication = replication;
         this.spreading = spreading;
         SlotSet.Builder own = SlotSet.builder();
+        SlotSet.Builder moving = SlotSet.builder();
         for (ViewFacts facts : group.current) {
             if (facts.format() == TopologyFormat.NODES) {
                 facts.view.myself().ifPresent(node -> {
                     alive.add(node.id());
                     own.addAll(node.slots());
-                    node.migrating().forEach(open -> targets.add(open.node()));
+                    node.migrating().forEach(mark -> targets.add(mark.node()));
+                    Stream.concat(node.migrating().stream(), node.importing().stream())
+                            .forEach(mark -> moving.addRange(
+                                    mark.slots().first(), mark.slots().last()));
                     if (!node.importing().isEmpty()) {
                         targets.add(node.id());
                     }
@@ -81,12 +92,22 @@ final class Repairs {
             }
         }
         claimed = own.build();
+        open = moving.build();
         group.strays.stream()
                 .map(Strays.Stray::former)
                 .filter(Objects::nonNull)
                 .forEach(former -> replaced.add(former.id()));
         reachable.keySet().removeAll(replaced);
-        strays = StrayRepair.of(group.strays, alive, replication);
+        strays = StrayRepair.of(group.strays, alive, replication, open);
+        Set<NodeId> returning = new HashSet<>(replaced);
+        group.strays.stream()
+                .map(Strays.Stray::shard)
+                .filter(Objects::nonNull)
+                .forEach(shard -> returning.add(shard.id()));
+        lost = new LostShards(views, reachable.keySet(), claimed, returning);
+        confirmed = group.views.stream()
+                .flatMap(facts -> facts.dump.context().troubles().stream())
+                .anyMatch(trouble -> trouble.kind() == Trouble.Kind.UNREACHABLE);
     }
 
     /** The repairs that findings have got, in the order to run them. */
@@ -115,7 +136,7 @@ final class Repairs {
         }
         ViewRepairs view = new ViewRepairs(
                 new FailoverRepair(facts, alive, replication),
-                new MemberRepair(facts, replaced),
+                new MemberRepair(facts, replaced, open),
                 new SlotRepair(facts));
         Finding placement =
                 findings.stream().filter(PlacementRepair::repairs).findFirst().orElse(null);
@@ -143,8 +164,8 @@ final class Repairs {
         MemberRepair members = view.members;
         SlotRepair slots = view.slots;
         return switch (finding.code()) {
-            case Finding.QUORUM_LOST -> failover.ofQuorum();
-            case Finding.FAILED_PRIMARY -> promote(finding.nodes().get(0), failover);
+            case Finding.QUORUM_LOST -> ofQuorum(finding, failover);
+            case Finding.FAILED_PRIMARY -> promote(facts, finding.nodes().get(0), failover);
             case Finding.NO_ADDRESS -> ofNoAddress(facts, finding, failover, members);
             case Finding.UNCOVERED_SLOTS -> {
                 List<Repair> promotion = failover.ofUnlistedPrimaries();
@@ -153,8 +174,9 @@ final class Repairs {
             case Finding.OPEN_SLOT -> slots.ofOpen(finding);
             case Finding.NO_REPLICA ->
                 members.ofMissingReplica(finding.nodes().get(0)).stream()
-                        .filter(repair -> !targets.contains(repair.subject()))
+                        .filter(repair -> lost.isEmpty() && !targets.contains(repair.subject()))
                         .toList();
+            case Finding.STRANDED_KEYS -> slots.ofStranded(finding.nodes().get(0));
             case Finding.REPLICA_OF_REPLICA -> members.ofChain(finding.nodes().get(0));
             case Finding.FAILED_MEMBER -> forget(finding.nodes().get(0), members);
             default -> List.of();
@@ -175,10 +197,21 @@ final class Repairs {
         if (elsewhere != null && asked != null) {
             return MemberRepair.meet(elsewhere, asked);
         }
-        return finding.slots().isEmpty() ? forget(id, members) : promote(id, failover);
+        return finding.slots().isEmpty() ? forget(id, members) : promote(facts, id, failover);
     }
 
-    private List<Repair> promote(NodeId primary, FailoverRepair failover) {
+    /** Failovers if they can restore the majority; otherwise lost shards must give up their votes. */
+    private List<Repair> ofQuorum(Finding finding, FailoverRepair failover) {
+        List<Repair> takeovers = failover.ofQuorum();
+        return takeovers.isEmpty() && confirmed
+                ? finding.nodes().stream().flatMap(id -> lost.of(id).stream()).toList()
+                : takeovers;
+    }
+
+    private List<Repair> promote(ViewFacts facts, NodeId primary, FailoverRepair failover) {
+        if (!lost.of(primary).isEmpty() && !facts.quorum.isLost()) {
+            return lost.of(primary);
+        }
         Repair ofStray = chosen.get(List.<Object>of(Repair.Kind.PROMOTE, primary));
         if (ofStray != null && replaced.contains(primary)) {
             return List.of(ofStray);

@@ -5,6 +5,7 @@ import io.clusterwire.nodes.Endpoint;
 import io.clusterwire.nodes.NodeRole;
 import io.clusterwire.nodes.check.Finding.Severity;
 import io.clusterwire.nodes.dump.Dump;
+import io.clusterwire.nodes.dump.Observation;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import java.util.HashMap;
@@ -24,6 +25,7 @@ final class ReplicationCheck {
     private final Map<String, ClusterNode> byAddress = new HashMap<>();
     private final Map<NodeId, Long> keys = new HashMap<>();
     private final Map<NodeId, Map<String, String>> replies = new HashMap<>();
+    private final Map<NodeId, Observation> observations = new HashMap<>();
     private final Set<NodeId> unsynced = new HashSet<>();
 
     ReplicationCheck(List<ViewFacts> views) {
@@ -40,7 +42,10 @@ final class ReplicationCheck {
         for (ViewFacts facts : views) {
             ClusterNode node = queried(facts);
             if (node != null) {
-                facts.observation.keys().ifPresent(count -> keys.put(node.id(), count));
+                facts.observation.keys().ifPresent(count -> {
+                    keys.put(node.id(), count);
+                    observations.put(node.id(), facts.observation);
+                });
                 if (!facts.observation.replication().isEmpty()) {
                     replies.put(node.id(), facts.observation.replication());
                 }
@@ -125,6 +130,12 @@ final class ReplicationCheck {
     /** Whether the text shows that the node has no keys. */
     boolean isEmpty(NodeId id) {
         return keys.getOrDefault(id, -1L) == 0;
+    }
+
+    /** What the text shows about the keys of a node; null if it does not count them. */
+    @Nullable
+    Observation copyAt(NodeId id) {
+        return observations.get(id);
     }
 
     /** The replication offset, as far as the text shows it. */

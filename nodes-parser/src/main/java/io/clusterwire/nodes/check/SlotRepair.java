@@ -59,6 +59,18 @@ final class SlotRepair {
         return List.of(Repair.of(Repair.Kind.ASSIGN, slots, Risk.DATA_LOSS, summary, List.of(primary, slots), steps));
     }
 
+    /** Moves the keys that a primary has in foreign slots to their owners. Only the script can find those slots. */
+    List<Repair> ofStranded(NodeId id) {
+        NodeCli holder = NodeCli.of(facts, id);
+        if (holder == null) {
+            return List.of();
+        }
+        String summary = "Move the stranded keys of " + holder.address()
+                + " to the owners of their slots; keys that clients have deleted since reappear.";
+        RepairStep count = holder.listKeys("All its keys, the stranded ones included.");
+        return List.of(Repair.of(Repair.Kind.GATHER, id, Risk.OUTAGE, summary, List.of(holder), List.of(count)));
+    }
+
     /** Finishes or cancels the move of an open slot. */
     List<Repair> ofOpen(Finding finding) {
         if (finding.details().containsKey(SlotCheck.AT_REPLICA)
@@ -111,7 +123,7 @@ final class SlotRepair {
         String cancel = NodeCli.forEach(
                 slots,
                 slot -> setSlot(target, slot, "IMPORTING " + source.idWord()) + " | grep -q ^OK && "
-                        + target.call("CLUSTER COUNTKEYSINSLOT " + slot) + " | grep -qx 0 && "
+                        + target.call(NodeCli.countInSlot(slot)) + " | grep -qx 0 && "
                         + setSlot(source, slot, "STABLE") + " && " + setSlot(target, slot, "STABLE"));
         String atSource = "The keys at the source. Do nothing while a tool is still moving the slot.";
         List<RepairStep> steps = List.of(

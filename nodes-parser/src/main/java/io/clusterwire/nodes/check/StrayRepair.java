@@ -4,6 +4,7 @@ import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.NodeRole;
 import io.clusterwire.nodes.check.Finding.RepairStep;
 import io.clusterwire.nodes.check.Finding.RepairStep.Risk;
+import io.clusterwire.nodes.dump.Observation;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
@@ -16,9 +17,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Brings nodes that lost their nodes.conf back: first their shard gets an owner, then they join, then their former ids are forgotten. */
 final class StrayRepair {
+    private static final String FOREIGN =
+            "It also has keys of other shards, perhaps the only ones. Do not let it meet the cluster: that deletes them. The script of --repair can copy them into the cluster first.";
+
     private final ViewFacts cluster;
     private final FailoverRepair failover;
     private final MemberRepair members;
+    private final ReplicationCheck replication;
     /** The former ids of the stray nodes, and whether each is certain. */
     private final Map<NodeId, Boolean> formers = new HashMap<>();
     /** For owners that are down, the nodes that get their slots. */
@@ -26,8 +31,9 @@ final class StrayRepair {
     /** The number of stray nodes that each shard has got. */
     private final Map<NodeId, Integer> joined = new HashMap<>();
 
-    private StrayRepair(List<Strays.Stray> strays, Set<NodeId> alive, ReplicationCheck replication) {
+    private StrayRepair(List<Strays.Stray> strays, Set<NodeId> alive, ReplicationCheck replication, SlotSet open) {
         cluster = strays.get(0).cluster();
+        this.replication = replication;
         failover = new FailoverRepair(cluster, alive, replication);
         for (Strays.Stray stray : strays) {
             ClusterNode former = stray.former();
@@ -35,14 +41,15 @@ final class StrayRepair {
                 formers.put(former.id(), stray.certain());
             }
         }
-        members = new MemberRepair(cluster, formers.keySet());
+        members = new MemberRepair(cluster, formers.keySet(), open);
     }
 
     /** The repairs of the stray nodes of one cluster, by their new ids. */
-    static Map<NodeId, List<Repair>> of(List<Strays.Stray> strays, Set<NodeId> alive, ReplicationCheck replication) {
+    static Map<NodeId, List<Repair>> of(
+            List<Strays.Stray> strays, Set<NodeId> alive, ReplicationCheck replication, SlotSet open) {
         Map<NodeId, List<Repair>> repairs = new HashMap<>();
         if (!strays.isEmpty() && Repairs.allowsRepair(strays.get(0).cluster())) {
-            StrayRepair repair = new StrayRepair(strays, alive, replication);
+            StrayRepair repair = new StrayRepair(strays, alive, replication, open);
             strays.stream() // Of several nodes of one shard, the one with the most keys becomes its primary.
                     .sorted(Comparator.comparingInt(
                                     (Strays.Stray stray) -> -stray.node().slotCount())
@@ -78,11 +85,13 @@ final class StrayRepair {
             if (alive.contains(shard.id())) {
                 return List.of();
             }
-            primary = failover.successor(shard.id(), hasKeys);
+            boolean fits = !hasKeys || shard.slots().intersects(node.node.slots());
+            primary =
+                    hasKeys && fits && outranksReplicas(stray, shard) ? null : failover.successor(shard.id(), hasKeys);
             if (primary != null) {
                 repairs.addAll(
                         failover.ofLostPrimary(shard.id(), formers.getOrDefault(shard.id(), false) ? node : null));
-            } else if (shard.slots().containsAll(node.node.slots())) {
+            } else if (fits) {
                 primary = node;
                 repairs.add(restore(node, member, shard));
             } else {
@@ -92,7 +101,7 @@ final class StrayRepair {
         }
         if (!primary.id().equals(node.id())) {
             joined.merge(shard.id(), 1, Integer::sum);
-            repairs.add(rejoin(node, member, primary, shard.firstSlot(0)));
+            repairs.add(rejoin(stray, node, member, primary, shard));
         }
         ClusterNode former = stray.former();
         if (former != null) {
@@ -101,6 +110,12 @@ final class StrayRepair {
                     .onlyIfGone(unsure));
         }
         return repairs;
+    }
+
+    private boolean outranksReplicas(Strays.Stray stray, ClusterNode shard) {
+        return failover.replicas(shard.id()).stream()
+                .map(replica -> replication.copyAt(replica.id()))
+                .allMatch(copy -> copy != null && Copies.outranks(stray.facts().observation, copy));
     }
 
     private @Nullable ClusterNode leastProtected() {
@@ -113,7 +128,29 @@ final class StrayRepair {
                 .orElse(null);
     }
 
-    private Repair rejoin(NodeCli node, NodeCli member, NodeCli primary, int slot) {
+    private Repair rejoin(Strays.Stray stray, NodeCli node, NodeCli member, NodeCli primary, ClusterNode shard) {
+        Observation own = stray.facts().observation;
+        Observation kept = replication.copyAt(primary.id());
+        boolean foreign = !shard.slots().containsAll(node.node.slots());
+        List<RepairStep> steps = kept != null && (Copies.isLarger(own, kept) || Copies.isNewer(own, kept))
+                ? List.of(
+                        node.listKeys("It has the " + (Copies.isLarger(own, kept) ? "larger" : "newer") + " copy, with "
+                                + own.keys().orElse(0) + " keys; " + primary.address() + " has "
+                                + kept.keys().orElse(0) + ". Do not let it meet the cluster: that deletes its keys."
+                                + " The script of --repair can copy them into the cluster first."))
+                : foreign ? List.of(node.listKeys(FOREIGN)) : stepsToRejoin(node, primary);
+        String summary = "Bring " + node.address() + " back as a replica in the shard of " + primary.address()
+                + "; its own keys are deleted.";
+        return Repair.of(
+                Repair.Kind.REJOIN,
+                node.id(),
+                Risk.DATA_LOSS,
+                summary,
+                List.of(node, member, members.lastingSlot(shard)),
+                steps);
+    }
+
+    private List<RepairStep> stepsToRejoin(NodeCli node, NodeCli primary) {
         List<RepairStep> steps = new ArrayList<>(List.of(MemberRepair.askForId(node)));
         for (ClusterNode other : node.node.slotRangeCount() == 0 ? List.<ClusterNode>of() : cluster.view.nodes()) {
             NodeCli rival =
@@ -136,14 +173,18 @@ final class StrayRepair {
                 Risk.OUTAGE,
                 "When it lists the other nodes, after a few seconds.",
                 "CLUSTER REPLICATE " + primary.idWord()));
-        String summary = "Bring " + node.address() + " back as a replica in the shard of " + primary.address()
-                + "; its own keys are deleted.";
-        return Repair.of(Repair.Kind.REJOIN, node.id(), Risk.DATA_LOSS, summary, List.of(node, member, slot), steps);
+        return steps;
     }
 
     private Repair restore(NodeCli node, NodeCli member, ClusterNode owner) {
-        String note = "Only if no other node has the keys of this shard: keys that the stray node lacks are lost.";
+        String note =
+                "Only if no other node has more or newer keys of this shard: keys that the stray node lacks are lost.";
         List<RepairStep> steps = new ArrayList<>(List.of(MemberRepair.askForId(node)));
+        SlotSet foreign = node.node.slots().minus(owner.slots());
+        if (!foreign.isEmpty()) {
+            String why = "First: these slots belong to other shards, which would lose them. Its keys in them stay.";
+            steps.add(node.step(Risk.DATA_LOSS, why, "CLUSTER DELSLOTS " + NodeCli.shellWords(foreign)));
+        }
         SlotSet missing = owner.slots().minus(node.node.slots());
         if (!missing.isEmpty()) {
             steps.add(node.step(Risk.DATA_LOSS, note, "CLUSTER ADDSLOTS " + NodeCli.shellWords(missing)));
@@ -161,7 +202,12 @@ final class StrayRepair {
                 && cluster.replicasOf(owner.id()).stream()
                         .allMatch(replica -> ViewFacts.isHealthy(replica) || formers.containsKey(replica.id()));
         String summary = "Bring " + node.address() + " back as the owner of " + Findings.slots(owner.slots())
-                + ", with the keys that it has.";
+                + (node.node.slotRangeCount() == 0
+                        ? ". It has no keys: all keys of these slots are lost."
+                        : ", with the keys that it has.")
+                + (failover.replicas(owner.id()).isEmpty()
+                        ? ""
+                        : " Its replicas have older or fewer keys, and will copy it.");
         return Repair.of(
                         Repair.Kind.RESTORE,
                         owner.id(),

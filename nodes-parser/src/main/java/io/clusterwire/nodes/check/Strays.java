@@ -167,8 +167,16 @@ final class Strays {
         return alone.view.myself().orElseThrow();
     }
 
+    /** The owner of most of the slots that a stray node claims: an interrupted move can have left it keys of another shard. */
     private static @Nullable ClusterNode ownerOfKeys(ViewFacts cluster, ClusterNode stray) {
-        return stray.slotRangeCount() == 0 ? null : cluster.owner(stray.firstSlot(0));
+        ClusterNode first = stray.slotRangeCount() == 0 ? null : cluster.owner(stray.firstSlot(0));
+        if (first == null || first.slots().containsAll(stray.slots())) {
+            return first;
+        }
+        return cluster.voters().stream()
+                .min(Comparator.comparingInt(
+                        voter -> stray.slots().minus(voter.slots()).size()))
+                .orElse(first);
     }
 
     /** The member or its primary, whichever owns slots. */

@@ -132,6 +132,9 @@ final class TroubleCheck {
     }
 
     private boolean isExplained(Trouble trouble) {
+        if (codes.contains(Finding.NOT_SERVING) && ServiceCheck.isRefusal(trouble)) {
+            return true;
+        }
         return switch (trouble.kind()) {
             case DISAGREEMENT -> codes.contains(Finding.SLOT_OWNER_DIFFERS);
             case CLUSTER_DOWN, UNCOVERED_SLOTS ->

@@ -25,9 +25,9 @@ public final class ShellScript {
         include(ShellScript.class, "call.sh");
     }
 
-    /** Adds the functions that check nodes and replies. */
+    /** Adds the functions that check nodes and replies, and the preflight of steps that move or discard keys. */
     public ShellScript withGuards() {
-        return include(ShellScript.class, "guards.sh");
+        return include(ShellScript.class, "guards.sh").include(ShellScript.class, "preflight.sh");
     }
 
     /** Adds the functions that move a slot key by key. */
@@ -39,8 +39,9 @@ public final class ShellScript {
                     .map(last -> last.group(1))
                     .orElse("''");
             line("\nuser=" + user);
+            line("# shellcheck disable=SC2016,SC2088,SC2089 # printed, not run\ncli_text=" + ShellWords.quote(cli));
         }
-        return include(ShellScript.class, "move-keys.sh");
+        return include(ShellScript.class, "duplicates.sh").include(ShellScript.class, "move-keys.sh");
     }
 
     /** Adds a resource of a class, once. */

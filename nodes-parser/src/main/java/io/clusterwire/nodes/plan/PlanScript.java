@@ -10,8 +10,10 @@ import io.clusterwire.slot.SlotRange;
 /** Writes a plan as a shell script: functions that move slots, and a call of them for each move. */
 final class PlanScript {
     private static final String USAGE = """
+        Before each move, a preflight reads the keys, the memory and the version of both nodes.
         The script stops at the first refusal and says where. It can be interrupted and run again.
         REPLY_SECONDS (15) limits each reply, WAIT_SECONDS (600) each wait. KEY_BY_KEY=1 avoids atomic migration.
+        ALLOW_EVICTION=1 moves keys that do not fit. KEEP_OWNER_COPY=1 resolves BUSYKEY with the values that clients read.
         """;
 
     private PlanScript() {}

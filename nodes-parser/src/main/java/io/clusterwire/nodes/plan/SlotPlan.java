@@ -165,8 +165,9 @@ public final class SlotPlan {
     }
 
     /**
-     * Returns a POSIX shell script that carries out the plan with redis-cli. It migrates whole slots on servers that can (Valkey 9.0, Redis 8.4), and key
-     * by key on others, whatever bytes the keys contain. It stops at the first refusal, names the slot and the reason, and can be interrupted and run again.
+     * Returns a POSIX shell script that carries out the plan with redis-cli. Before each move it reads the keys, the memory and the version of both
+     * nodes. It migrates whole slots where that is known to be safe (from Valkey 9.0 and Redis 8.4 on), and otherwise key by key, whatever bytes the
+     * keys contain. It refuses keys that do not fit. It stops at the first refusal, names the slot and the reason, and can be interrupted and run again.
      *
      * @param view the view that the plan was made from
      * @return the lines of the script, each with its line end; words from the view are quoted

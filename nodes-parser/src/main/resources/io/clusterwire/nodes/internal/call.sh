@@ -24,11 +24,14 @@ limited() {
 }
 
 # call [ID@]HOST:PORT WORD...: sets $reply to the reply. Without one it fails, and $reply is the reason.
+# With the words - DATABASE LINES, it sends several commands on one connection.
 call() {
     called=${1#*@}
     shift
     if [ "$1" = -x ]; then # The last word is the password, which stays out of the process list.
         reply=$(printf %s "${REDISCLI_AUTH-${VALKEYCLI_AUTH-}}" | cli -h "${called%:*}" -p "${called##*:}" "$@" 2>"$errors")
+    elif [ "$1" = - ]; then
+        reply=$(say "$3" | cli -h "${called%:*}" -p "${called##*:}" -n "$2" 2>"$errors")
     else
         reply=$(cli -h "${called%:*}" -p "${called##*:}" "$@" 2>"$errors" </dev/null)
     fi

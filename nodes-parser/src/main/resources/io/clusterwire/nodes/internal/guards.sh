@@ -3,6 +3,7 @@ reply_limit=${REPLY_SECONDS:-15}
 wait_limit=${WAIT_SECONDS:-600}
 place=start
 allowed=yes
+can_skip=no
 
 stop() {
     if [ "$allowed" = yes ]; then
@@ -11,6 +12,13 @@ stop() {
         say "  not possible now: $*"
     fi
     exit 1
+}
+
+# postpone TEXT: skips a repair, because a later one can make it possible. A plan stops.
+postpone() {
+    [ "$can_skip" = yes ] || stop "$*"
+    say "  skipped: $*"
+    exit 4
 }
 
 for seconds in "$reply_limit" "$wait_limit"; do
@@ -24,7 +32,7 @@ ask() {
     call "$@" || stop "$called: $reply"
 }
 
-# permit TEXT: ends a step that may only ask.
+# permit TEXT: ends the step of a dry run before its first change.
 permit() {
     [ "$allowed" = yes ] && return
     say "  its conditions hold; next it would $*"
@@ -115,74 +123,6 @@ slots_of() {
 
 each_slot() {
     say "$1" | tr , '\n' | awk -F- 'NF { for (s = $1 + 0; s <= $NF + 0; s++) print s }'
-}
-
-# keyspace NODE: sets $keys to the number of its keys in all databases.
-keyspace() {
-    ask "$1" INFO keyspace
-    case $reply in
-        '# Keyspace'*) ;;
-        *) stop "$called: $reply" ;;
-    esac
-    keys=$(say "$reply" | awk -F '[=,]' '/^db/ { n += $2 } END { printf "%.0f", n }')
-}
-
-# databases: after keyspace, those that have keys.
-databases() {
-    [ "$keys" = 0 ] || say "$reply" | sed -n 's/^db\([0-9]*\):.*/\1/p'
-}
-
-# filled_slots NODE SLOTS: sets $filled to those of the slots in which the node has keys. Redis hides the keys of slots that a node
-# neither owns nor imports, except from INFO. A replica cannot tell their slots: $hidden is their number there, and otherwise 0.
-filled_slots() {
-    filled='' hidden=0
-    [ -n "$2" ] || return 0
-    keyspace "$1"
-    for database in $(databases); do
-        list_filled "$1" "$database" visible
-    done
-    if [ "$hidden" != 0 ] && look "$1" && flagged master "$me"; then
-        permit "find the slots of $hidden hidden keys at $called, with marks that it removes at once"
-        list_filled "$1" 0 all
-    fi
-    filled=$(slots_of "$2" in "$filled")
-}
-
-# list_filled NODE DATABASE visible|all: adds to $filled, and sets $hidden. No client sees the marks, and no interruption leaves one.
-# A slot that cannot be marked counts as filled while keys are missing. Valkey hides nothing, and can crash on SETSLOT in a script.
-list_filled() {
-    ask "$1" -n "$2" EVAL "local filled, shown, unsure = {}, {}, {}
-        local hidden = tonumber(redis.call('INFO', 'keyspace'):match('db$2:keys=(%d+)') or 0)
-        local function count(slot)
-            local n = redis.call('CLUSTER', 'COUNTKEYSINSLOT', slot)
-            if n > 0 then filled[#filled + 1], shown[slot], hidden = slot, true, hidden - n end
-        end
-        for slot = 0, 16383 do count(slot) end
-        if redis.call('INFO', 'server'):find('valkey_version:') then hidden = 0 end
-        if hidden > 0 and ARGV[1] == 'all' then
-            local id, marks = redis.call('CLUSTER', 'MYID'), {}
-            local slots = redis.call('CLUSTER', 'NODES'):match(' myself,%C* connected(%C*)')
-            for slot, way in slots:gmatch('(%d+)%-([<>])') do marks[tonumber(slot)] = way end
-            for first, last in slots:gmatch(' (%d+)%-?(%d*)') do
-                for slot = tonumber(first), tonumber(last) or tonumber(first) do shown[slot] = true end
-            end
-            for slot = 0, 16383 do
-                if hidden > 0 and not shown[slot] and marks[slot] ~= '<' then
-                    if marks[slot] or redis.pcall('CLUSTER', 'SETSLOT', slot, 'IMPORTING', id).err then
-                        unsure[#unsure + 1] = slot
-                    else
-                        count(slot)
-                        redis.call('CLUSTER', 'SETSLOT', slot, 'STABLE')
-                    end
-                end
-            end
-            if hidden > 0 then filled[#filled + 1], hidden = table.concat(unsure, ','), 0 end
-        end
-        return hidden .. ',' .. table.concat(filled, ',')" 0 "$3"
-    case $reply in
-        '' | *[!0-9,]*) stop "$called: $reply" ;;
-    esac
-    hidden=${reply%%,*} filled=$filled,${reply#*,}
 }
 
 # survey NODE ID [FLAGS]: looks at a node and asks the members that it lists, except those with the flags. Sets $live to those that

@@ -1,19 +1,62 @@
-# is_idle SOURCE TARGET: whether no atomic migration runs. Sets $migrations to what the servers report.
-is_idle() {
-    ask "$1" CLUSTER GETSLOTMIGRATIONS
-    case $reply in
-        ERR*) ask "$2" CLUSTER MIGRATION STATUS ALL ;;
-    esac
-    migrations=$reply
-    say "$migrations" | awk '$0 == "state" { getline; if ($0 !~ /^(success|completed|failed|cancell?ed)$/) exit 1 }'
-}
-
 owns() {
     look "$1"
     [ -z "$(slots_of "$2" outside "$(owned "$me")")" ]
 }
 
-# move_atomically SLOTS: moves whole slots, as Valkey 9.0 and Redis 8.4 can; fails on other servers.
+# has_atomic_migration: after inspecting a node, whether it is Valkey 9.0, Redis 8.4 or later.
+has_atomic_migration() {
+    say "$version" | awk -F . -v server="$server" '{ exit $1 * 100 + $2 < (server == "Valkey" ? 900 : 804) }'
+}
+
+# judge_atomic_migration: sets $why to the reason for moving key by key; empty if atomic migration is known to be safe.
+judge_atomic_migration() {
+    why=
+    inspect "$target"
+    has_atomic_migration || why="${target#*@} runs $server $version, which has no atomic migration"
+    target_server=$server evicted_before=$evicted
+    inspect "$source"
+    has_atomic_migration || why="${source#*@} runs $server $version, which has no atomic migration"
+    if [ "${KEY_BY_KEY-}" = 1 ]; then
+        why="KEY_BY_KEY=1"
+    elif [ -n "$why" ]; then
+        return
+    elif [ "$server" != "$target_server" ]; then
+        why="$server and $target_server have different kinds of atomic migration"
+    elif [ "$tight" = yes ]; then
+        why="${target#*@} has little free memory, which is checked before each batch"
+    elif ask "$source" SELECT 1 && [ "$reply" = OK ]; then
+        why="${source#*@} has several databases, and atomic migration can put writes into the wrong one (Valkey 9.1.0)"
+    fi
+}
+
+move_each_slot() {
+    for slot in $(each_slot "$1"); do
+        move_slot "$source" "$target" "$slot"
+    done
+    place="slots $planned"
+}
+
+# move_rest SLOTS: moves slots that the source owns, in the way that the preflight allows.
+move_rest() {
+    prepare_move "$source" "$target" "$1"
+    judge_atomic_migration
+    # Atomic migration deletes keys that the target already has (Redis 8.8), or crashes the target (Valkey 9.1.0).
+    filled_slots "$target" "$1"
+    occupied=$filled vacant=$(slots_of "$1" outside "$filled")
+    if [ -n "$occupied" ]; then
+        say "  key by key for slots $occupied: ${target#*@} has stranded keys there, which become readable again"
+        move_each_slot "$occupied"
+        [ -z "$vacant" ] || await_known "$target" "$occupied"
+    fi
+    if [ -n "$vacant" ] && { [ -n "$why" ] || ! move_atomically "$vacant"; }; then
+        say "  key by key: ${why:-the server has no command for atomic migration}"
+        move_each_slot "$vacant"
+    fi
+    inspect "$target"
+    [ "$evicted" -le "$evicted_before" ] || no_room "$target" "${target#*@} has evicted $((evicted - evicted_before)) keys for lack of memory during this move"
+}
+
+# move_atomically SLOTS: moves whole slots; fails if the server lacks the command.
 move_atomically() {
     moving=$1
     set --
@@ -47,6 +90,7 @@ move() {
     say "${source#*@} -> ${target#*@}: $place"
     look "$source"
     look "$target"
+    flagged master "$me" || stop "${target#*@} is a replica now. Collect and plan again"
     await "an earlier migration ends" is_idle "$source" "$target"
     finish_move "$source" "$target" "$planned"
     place="slots $planned"
@@ -55,11 +99,7 @@ move() {
     if [ -n "$rest" ]; then
         owns "$source" "$rest" || stop "${source#*@} does not own all of $rest. Collect and plan again"
         no_third_party "$rest" "$target" "$source"
-        if [ "${KEY_BY_KEY-}" = 1 ] || ! move_atomically "$rest"; then
-            for slot in $(each_slot "$rest"); do
-                move_slot "$source" "$target" "$slot"
-            done
-        fi
+        move_rest "$rest"
     fi
     settle "$source" "$target" "$planned"
     say "  done"

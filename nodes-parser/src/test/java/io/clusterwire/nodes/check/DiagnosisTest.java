@@ -17,27 +17,27 @@ import org.junit.jupiter.api.Test;
 
 /** Incidents that only several replies show, and the sequence of their repairs. Node 1 has the id b… and is at 10.0.0.1:7001. */
 class DiagnosisTest {
-    private static final String OTHERS = line(1, "myself,master", 0, "0-5460")
+    static final String OTHERS = line(1, "myself,master", 0, "0-5460")
             + line(3, "master", 0, "10923-16383")
             + line(4, "slave", 1, "")
             + line(6, "slave", 3, "");
-    private static final String SLOTS = "5461-10922";
-    private static final String HEALTHY = OTHERS + line(2, "master", 0, SLOTS) + line(5, "slave", 2, "");
+    static final String SLOTS = "5461-10922";
+    static final String HEALTHY = OTHERS + line(2, "master", 0, SLOTS) + line(5, "slave", 2, "");
 
-    private static String lost(int node, String role, int primary, String slots) {
+    static String lost(int node, String role, int primary, String slots) {
         return line(node, role + ",noaddr", primary, slots).replaceFirst(" \\S+", " :0@0");
     }
 
-    private static String alone(int node, String slots) {
+    static String alone(int node, String slots) {
         return line(node, "myself,master", 0, slots).replace(node + " connected", "0 connected");
     }
 
-    private static String at(int node, String view) {
+    static String at(int node, String view) {
         return "10.0.0." + node + ":700" + node + "> CLUSTER NODES\n"
                 + view.replace("myself,", "").replace("@1700" + node + " ", "@1700" + node + " myself,");
     }
 
-    private static Diagnosis diagnose(String... texts) throws IOException {
+    static Diagnosis diagnose(String... texts) throws IOException {
         Map<String, Observation> all = new LinkedHashMap<>();
         for (String text : texts) {
             byte[] bytes = text.replace(" \n", "\n").getBytes(StandardCharsets.UTF_8);
@@ -48,7 +48,7 @@ class DiagnosisTest {
     }
 
     /** The actions, with nodes by number and ids by letter. */
-    private static List<String> actions(Diagnosis diagnosis) {
+    static List<String> actions(Diagnosis diagnosis) {
         return diagnosis.actions().stream()
                 .map(action -> (action.onlyIfGone() ? "if gone: " : "") + action.name() + " "
                         + String.join(" ", action.arguments()))
@@ -69,8 +69,9 @@ class DiagnosisTest {
         for (String former : List.of(lost(2, "master", 0, SLOTS), line(2, "master,fail", 0, SLOTS))) {
             assertThat(actions(diagnose(OTHERS + former, alone(7, "5500"))))
                     .containsExactly("restore 7 1 c " + SLOTS, "forget 1 c");
-            assertThat(actions(diagnose(OTHERS + former, alone(7, "5500 16000"))))
-                    .isEmpty();
+            assertThat(actions(diagnose(OTHERS + former, alone(7, "17 5500-5501"))))
+                    .as("with the keys of an interrupted move")
+                    .containsExactly("restore 7 1 c " + SLOTS, "forget 1 c");
         }
     }
 

@@ -52,7 +52,7 @@ class RepairsTest {
                 + REPLICAS);
 
         assertThat(repair(report, Finding.FAILED_PRIMARY))
-                .containsExactly("5 -p 7005 DBSIZE # none", "5 -p 7005 CLUSTER FAILOVER FORCE # data-loss");
+                .containsExactly("5 -p 7005 INFO keyspace # none", "5 -p 7005 CLUSTER FAILOVER FORCE # data-loss");
     }
 
     @Test
@@ -68,7 +68,7 @@ class RepairsTest {
                 .containsExactly(
                         "4 -p 7004 INFO replication # none",
                         "5 -p 7005 INFO replication # none",
-                        "4 -p 7004 DBSIZE # none",
+                        "4 -p 7004 INFO keyspace # none",
                         "4 -p 7004 CLUSTER FAILOVER FORCE # data-loss");
     }
 
@@ -80,7 +80,7 @@ class RepairsTest {
                 + REPLICAS);
 
         assertThat(repair(report, Finding.QUORUM_LOST))
-                .containsExactly("5 -p 7005 DBSIZE # none", "5 -p 7005 CLUSTER FAILOVER TAKEOVER # data-loss");
+                .containsExactly("5 -p 7005 INFO keyspace # none", "5 -p 7005 CLUSTER FAILOVER TAKEOVER # data-loss");
         assertThat(repair(report, Finding.FAILED_PRIMARY))
                 .as("FORCE has no effect without a majority")
                 .isEmpty();
@@ -132,11 +132,16 @@ class RepairsTest {
     }
 
     private static String countWithHidden(int slot) {
-        return "EVAL \"local n = 0 for _, r in ipairs({{" + slot + "," + slot
+        return "EVAL \"local n, h = 0, 0 for d, k in redis.call('INFO', 'keyspace'):gmatch('db(%d+):keys=(%d+)') do redis.call('SELECT', d)"
+                + " for _, r in ipairs({{" + slot + "," + slot
                 + "}}) do for s = r[1], r[2] do n = n + redis.call('CLUSTER', 'COUNTKEYSINSLOT', s) end end"
-                + " local h = redis.call('INFO', 'keyspace'):match('db0:keys=(%d+)') or 0 for s = 0, 16383 do h = h - redis.call('CLUSTER', 'COUNTKEYSINSLOT', s) end"
+                + " h = h + k for s = 0, 16383 do h = h - redis.call('CLUSTER', 'COUNTKEYSINSLOT', s) end end"
                 + " return h > 0 and n .. ', and ' .. h .. ' hidden' or n\" 0 # none";
     }
+
+    private static final String COUNT_5 =
+            "EVAL \"local n = 0 for d in redis.call('INFO', 'keyspace'):gmatch('db(%d+):') do redis.call('SELECT', d)"
+                    + " n = n + redis.call('CLUSTER', 'COUNTKEYSINSLOT', 5) end return n\" 0";
 
     @Test
     void shouldCountKeysBeforeASlotGetsAnOwner() {
@@ -156,10 +161,11 @@ class RepairsTest {
 
         assertThat(repair(report, Finding.OPEN_SLOT))
                 .containsExactly(
-                        "1 -p 7001 CLUSTER COUNTKEYSINSLOT 5 # none",
-                        "2 -p 7002 CLUSTER COUNTKEYSINSLOT 5 # none",
+                        "1 -p 7001 " + COUNT_5 + " # none",
+                        "2 -p 7002 " + COUNT_5 + " # none",
                         "1 -p 7001 CLUSTER SETSLOT 5 NODE c | grep ^OK && 2 -p 7002 CLUSTER SETSLOT 5 NODE c # outage",
-                        "2 -p 7002 CLUSTER SETSLOT 5 IMPORTING b | grep -q ^OK && 2 -p 7002 CLUSTER COUNTKEYSINSLOT 5 | grep -qx 0 && 1 -p 7001 CLUSTER SETSLOT 5 STABLE && 2 -p 7002 CLUSTER SETSLOT 5 STABLE # data-loss");
+                        "2 -p 7002 CLUSTER SETSLOT 5 IMPORTING b | grep -q ^OK && 2 -p 7002 " + COUNT_5
+                                + " | grep -qx 0 && 1 -p 7001 CLUSTER SETSLOT 5 STABLE && 2 -p 7002 CLUSTER SETSLOT 5 STABLE # data-loss");
     }
 
     @Test

@@ -13,6 +13,11 @@ fail_over() {
         marks=$(marked "$me")
         is_primary "$2" || is_primary "$1" || stop "${2#*@} is no primary any more. Collect and check again"
         [ -z "$marks$(marked "$me")" ] || stop "the shard has open slots. Collect and check again"
+        inspect "$1"
+        if [ "$server" = Valkey ] && is_primary "$2"; then
+            stranded_slots "$2"
+            [ -z "$filled" ] || stop "${2#*@} has stranded keys in slots $filled, which Valkey deletes at a failover. Collect and check again"
+        fi
         await "${1#*@} has a copy of ${2#*@}" is_ready "$1" "$2"
         await_known "$1"
         offer "$1" CLUSTER FAILOVER

@@ -4,26 +4,22 @@ is_copy() {
     field 1 "$own" | grep -qxF -e "$(field 4 "$me")" && is_synced "$1" "$(field 4 "$me")"
 }
 
-# assign PRIMARY SLOTS: gives slots without an owner to the primaries that have their keys; to this one if there are no keys.
-assign() {
-    survey "$1" -
-    free=$(slots_of "$2" outside "$(owned "$own")")
-    [ -n "$free" ] || return 0
-    for id in $(say "$view" | awk '$3 !~ /handshake/ { print $1 }'); do
-        case $gone$live in
-            yes* | *" $id@"*) ;;
-            *) stop "node $id does not reply, and may have the keys. Start it, or add --gone if it will never return" ;;
-        esac
-    done
-    heir=$1 held='' copied='' shares=''
+# find_holders SLOTS: after a survey, finds the primaries with keys in slots that nobody serves. Sets $shares as SLOTS=NODE..., $held, and $heir to one of them.
+find_holders() {
+    held='' copied='' shares='' holders=''
     for holder in $live; do
-        filled_slots "$holder" "$free"
+        if chosen keep "$holder"; then holders="$holder $holders"; else holders="$holders $holder"; fi
+    done
+    for holder in $holders; do
+        filled_slots "$holder" "$1"
         [ "$hidden" = 0 ] || is_copy "$holder" \
-            || stop "replica ${holder#*@} hides $hidden keys, which may be the last of these slots: restore its link, or promote it"
+            || stop "replica ${holder#*@} hides $hidden keys, which may be the last of these slots: restore its link (check masterauth), or promote it"
         [ -n "$filled" ] || continue
         if is_primary "$holder"; then
             twice=$(slots_of "$filled" in "$held")
-            [ -z "$twice" ] || stop "${holder#*@} and another primary have keys in slots $twice"
+            [ -z "$twice" ] || chosen keep "${holders%% *}" || stop "${holder#*@} and another primary have keys in slots $twice." \
+                "Add --keep HOST:PORT for the one that is to own them; the next check then moves the keys of the other"
+            filled=$(slots_of "$filled" outside "$held")
             heir=$holder held=$held,$filled shares="$shares $filled=$holder"
         else
             copied=$copied,$filled
@@ -31,7 +27,22 @@ assign() {
     done
     copied=$(slots_of "$copied" outside "$held")
     [ -z "$copied" ] || stop "only a replica has the keys of slots $copied: promote it"
-    for share in "$(slots_of "$free" outside "$held")=$heir" $shares; do
+}
+
+# assign PRIMARY SLOTS: gives slots without an owner to the primaries that have their keys; to this one if there are no keys.
+assign() {
+    survey "$1" -
+    unowned=$(slots_of "$2" outside "$(owned "$own")")
+    [ -n "$unowned" ] || return 0
+    for id in $(say "$view" | awk '$3 !~ /handshake/ { print $1 }'); do
+        case $gone$live in
+            yes* | *" $id@"*) ;;
+            *) stop "node $id does not reply, and may have the keys. Start it, or add --gone if it will never return" ;;
+        esac
+    done
+    heir=$1
+    find_holders "$unowned"
+    for share in "$(slots_of "$unowned" outside "$held")=$heir" $shares; do
         add_slots "${share#*=}" "${share%%=*}"
         await_known "${share#*=}" "${share%%=*}"
     done
@@ -53,15 +64,19 @@ take() {
 # claim NODE NODE SLOTS: gives slots that each node ascribes to the other to the one that has the keys.
 claim() {
     look "$2"
-    free=$(slots_of "$3" outside "$(owned "$me")")
+    unowned=$(slots_of "$3" outside "$(owned "$me")")
     look "$1"
-    free=$(slots_of "$free" outside "$(owned "$me")")
-    [ -n "$free" ] || return 0
-    no_third_party "$free" "$1" "$2"
-    filled_slots "$2" "$free"
+    unowned=$(slots_of "$unowned" outside "$(owned "$me")")
+    [ -n "$unowned" ] || return 0
+    no_third_party "$unowned" "$1" "$2"
+    filled_slots "$2" "$unowned"
     held=$filled
     filled_slots "$1" "$held"
-    [ -z "$filled" ] || stop "both nodes have keys in slots $filled"
+    if chosen keep "$1"; then
+        held=$(slots_of "$held" outside "$filled")
+    elif [ -n "$filled" ] && ! chosen keep "$2"; then
+        stop "both nodes have keys in slots $filled. Add --keep HOST:PORT for the one that is to own them; the next check then moves the keys of the other"
+    fi
     take "$2" "$1" "$held"
-    take "$1" "$2" "$(slots_of "$free" outside "$held")"
+    take "$1" "$2" "$(slots_of "$unowned" outside "$held")"
 }

@@ -8,9 +8,9 @@ is_replaced() {
     [ -n "$successor" ] && [ -n "$(owned "$(line_of "$successor")")" ] && [ -z "$(owned "$(line_of "$old")")" ]
 }
 
-# choose REPLICA...: sets $best to the replica of $old with the greatest offset, if possible one with keys.
+# choose REPLICA...: sets $best to the replica of $old with the greatest offset, if possible one with keys, and $candidates to all its replicas.
 choose() {
-    best='' best_offset=-2 best_keys=0
+    best='' best_offset=-2 best_keys=0 candidates=''
     for replica in "$@"; do
         look "$replica"
         [ "$(field 4 "$me")" = "$old" ] || continue
@@ -19,8 +19,53 @@ choose() {
         offset=$(value slave_repl_offset)
         say "  $called has $keys keys, offset $offset"
         [ "$keys" != 0 ] || offset=-1
+        ! chosen keep "$replica" || offset=999999999999999999
+        candidates="$candidates $replica"
         [ "${offset:-0}" -le "$best_offset" ] || best=$replica best_offset=${offset:-0} best_keys=$keys
     done
+}
+
+# require_current REPLICA: stops if the replica lost its link before $old went down. That primary then has newer data on its disk.
+require_current() {
+    ask "$1" INFO replication
+    down=$(value master_link_down_since_seconds)
+    [ -n "$down" ] || return 0
+    since="has not been synchronised since it started"
+    if [ "$down" != -1 ]; then
+        look "$1"
+        pong=$(field 6 "$(line_of "$old")")
+        ask "$1" TIME
+        early=$(say "$reply" | awk -v down="$down" -v pong="$pong" 'NR == 1 { printf "%.0f", (pong > 0 ? down - ($1 - pong / 1000) : 0) }')
+        [ "$early" -gt 3 ] || return 0
+        since="lost its link $early s before its primary went down"
+    fi
+    [ "$gone" = yes ] || stop "${1#*@} has $best_keys keys, but $since. The old primary has the newer copy, and would discard it." \
+        "Start the old primary, or add --gone if it will never return"
+    say "  ${1#*@} $since: later writes are lost"
+}
+
+# compare_copies STRAY|-: the preflight of a failover. All other nodes of the shard will copy $best.
+compare_copies() {
+    if [ "$1" = - ]; then
+        [ "$best_keys" != 0 ] || [ "$gone" = yes ] || stop "${best#*@} has no keys, and the old primary would delete its own." \
+            "Start the old primary, or add --gone if it will never return"
+        require_current "$best"
+        say "  discards: what the old primary has beyond the $best_keys keys of ${best#*@}"
+    elif ! chosen merge "$1"; then
+        look "$1"
+        require_dispensable "$1" "$best" "To keep the keys of both, add --merge ${1#*@}: ${best#*@} is promoted, and gets the keys that it lacks.
+  To keep only the copy of ${1#*@}, add --keep ${1#*@}: it gets its slots back"
+    fi
+    for replica in $candidates; do
+        [ "$replica" = "$best" ] || require_dispensable "$replica" "$best" "To keep them, add --keep ${replica#*@}: it is promoted instead"
+    done
+    inspect "$best"
+    if [ "$server" = Valkey ]; then
+        look "$best"
+        filled_slots "$best" "$(slots_of "$(owned "$(say "$view" | awk -v id="$old" '$1 "" != id')")" outside "$(marked "$me")")"
+        [ -z "$filled" ] || say "  discards: the stranded keys of ${best#*@} in slots $filled, which Valkey deletes at a promotion"
+    fi
+    [ "$best_keys" != 0 ] || say "  ${best#*@} has no keys: the slots will be empty"
 }
 
 # elect FORCE|TAKEOVER STRAY|- REPLICA...: checks the conditions, and starts one failover.
@@ -36,14 +81,8 @@ elect() {
         within 10 is_replaced "$1" || stop "another node serves slots of $old. Collect and check again"
         return
     fi
-    if [ "$best_keys" = 0 ]; then
-        keys=unknown
-        [ "$stray" = - ] || { look "$stray"; keyspace "$stray"; }
-        [ "$keys" = 0 ] || stop "${best#*@} has no keys, and the old primary would delete its own. Start the old primary;" \
-            "if the shard is really empty, send CLUSTER FAILOVER $how yourself"
-        say "  neither the replica nor the former primary has keys: the slots will be empty"
-        look "$best"
-    fi
+    compare_copies "$stray"
+    look "$best"
     # An election is safer, and possible if a majority of the voters replies and knows the old primary.
     votes=$(say "$own" | awk '$9 ~ /^[0-9]/ { n++ } END { print n + 0 }')
     voters=$(say "$view" | awk '$9 ~ /^[0-9]/ { n++ } END { print n + 0 }')
@@ -63,6 +102,10 @@ promote() {
     shift
     if [ "$old" = - ] && ! is_primary "$3"; then # The other nodes have forgotten it.
         old=$(field 4 "$me")
+    fi
+    if [ "$2" != - ] && chosen keep "$2" && ! is_primary "$3"; then
+        [ "$(field 4 "$me")" = "${2%%@*}" ] || restore "$2" "$3" "$old" "$(owned "$(line_of "$old")")"
+        return
     fi
     # Voters ignore a second request within two node timeouts.
     until within $((attempts > 0 ? 10 : 0)) is_replaced "$3"; do

@@ -6,15 +6,27 @@ has_no_slots() {
 # ensure_claims_lose STRAY: the stray node claims the slots of its old keys. Where a claim wins, the owner deletes the current keys.
 ensure_claims_lose() {
     claimed=$(owned "$me")
-    [ "$(field 7 "$me")" = 0 ] || stop "${1#*@} claims slots with epoch $(field 7 "$me"), and could take them from their owner"
-    keyspace "$1"
-    stray_keys=$keys
-    keyspace "$owner"
-    say "  the $stray_keys keys of ${1#*@} are replaced by the $keys keys of ${owner#*@}"
-    [ "$stray_keys" = 0 ] || [ "$keys" != 0 ] || stop "${1#*@} has the only keys of the shard. Save its data files first"
+    [ "$(field 7 "$me")" = 0 ] || stop "${1#*@} claims slots with epoch $(field 7 "$me"), and could take them from their owner." \
+        "SAVE its keys, restart it without its nodes.conf, and collect and check again"
+    stray_keys=yes
+    look "$owner"
+    foreign=$(slots_of "$claimed" outside "$(owned "$me")")
     survey "$owner" - 'fail|fail[?]|slave'
     claimed=$(slots_of "$claimed" outside "$(owned "$(say "$own" | grep -v "^${1%%@*} ")")")
-    [ -z "$claimed" ] || stop "${1#*@} may have the only keys of slots $claimed, which nobody serves"
+    [ -z "$claimed" ] || postpone "${1#*@} may have the only keys of slots $claimed, which nobody serves. Collect and check again"
+    if chosen keep "$1"; then
+        merge "$1" "$owner" REPLACE
+    elif chosen merge "$1"; then
+        merge "$1" "$owner"
+    else
+        merging="To keep the keys that only ${1#*@} has, add --merge ${1#*@}: it copies them into the cluster."
+        [ -z "$foreign" ] || chosen discard "$1" || stop "${1#*@} has keys in slots $foreign of other shards, and this step would discard them." \
+            "They are left from an interrupted move, or older than a reshard.
+  $merging
+  To give them up, add --discard ${1#*@}"
+        require_dispensable "$1" "$owner" "$merging
+  To keep its values too, in place of those in the cluster, add --keep ${1#*@}"
+    fi
     # Of two primaries with the same epoch, one takes the greatest: that must not be the stray node.
     for primary in $live; do
         if [ "${primary%%@*}" != "${1%%@*}" ] && is_primary "$primary" && [ "$(field 7 "$me")" = 0 ]; then
@@ -28,6 +40,7 @@ rejoin() {
     find_owner "$2" "$3"
     [ "${owner%%@*}" != "${1%%@*}" ] || return 0
     require_no_other_cluster "$1" "$owner"
+    require_room_for_copy "$1" "$owner"
     has_no_slots "$1" || ensure_claims_lose "$1"
     join_cluster "$1" "$owner"
     await "${1#*@} has given up its slots" has_no_slots "$1"

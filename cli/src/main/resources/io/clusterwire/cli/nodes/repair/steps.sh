@@ -1,14 +1,16 @@
 usage() {
-    say "usage: sh repair.sh [--allow outage|data-loss] [--gone]" >&2
+    say "usage: sh repair.sh [--allow outage|data-loss] [--gone] [--keep|--merge|--discard HOST:PORT]..." >&2
     exit 64
 }
 
-allow='' gone=no number=0 pending=0 skipped=0
+allow='' gone=no number=0 pending=0 skipped=0 choices=' ' can_skip=yes
 while [ $# -gt 0 ]; do
     case $1:${2-} in
         --allow:outage | --allow:data-loss) allow=$2; shift ;;
         --allow=outage:* | --allow=data-loss:*) allow=${1#*=} ;;
         --gone:*) gone=yes ;;
+        --keep:?*:* | --merge:?*:* | --discard:?*:*) choices="$choices${1#--}=$2 "; shift ;;
+        --keep=?*:*:* | --merge=?*:*:* | --discard=?*:*:*) choices="$choices${1#--} " ;;
         *) usage ;;
     esac
     shift
@@ -36,10 +38,7 @@ step() {
 
 # if_gone FUNCTION WORD...: runs a repair whose condition only the operator knows.
 if_gone() {
-    if [ "$gone" = no ]; then
-        say "  skipped: start the missing node, or add --gone if it will never return"
-        exit 4
-    fi
+    [ "$gone" = yes ] || postpone "start the missing node, or add --gone if it will never return"
     "$@"
 }
 
@@ -71,7 +70,7 @@ find_owner() {
     else
         owner=$(members "$owner" 'fail|fail[?]|noaddr')
     fi
-    [ -n "$owner" ] || stop "slot $2 has no healthy owner"
+    [ -n "$owner" ] || postpone "slot $2 has no healthy owner. Collect and check again"
     look "$owner"
     [ -n "$(slots_of "$2" in "$(owned "$me")")" ] || stop "${owner#*@} does not own slot $2 any more. Collect and check again"
 }
@@ -89,6 +88,6 @@ is_synced() {
 }
 
 await_sync() {
-    await "${1#*@} has a copy of ${2#*@}" is_synced "$1" "$2"
+    await "${1#*@} has a copy of ${2#*@} (if this lasts, check its log and its masterauth)" is_synced "$1" "$2"
     await_known "$1"
 }

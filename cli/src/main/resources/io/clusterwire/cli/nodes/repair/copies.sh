@@ -1,0 +1,61 @@
+# chosen keep|merge|discard NODE: whether the operator has said that about the keys of a node.
+chosen() {
+    case $choices in
+        *" $1=${2#*@} "*) ;;
+        *) return 1 ;;
+    esac
+}
+
+# exceeds NAME=NUMBER,... NAME=NUMBER,... counts|offsets: whether a number of the first list is above its counterpart.
+# Offsets compare only within one replication id, and a few pings of 14 bytes are no data.
+exceeds() {
+    printf '%s\n' "$2" "$1" | awk -F , -v what="$3" '
+        { for (i = 1; i <= NF; i++) if (split($i, pair, "=") == 2) if (NR == 1) theirs[pair[1]] = pair[2]; else ours[pair[1]] = pair[2] }
+        END {
+            for (name in ours) {
+                known = name in theirs
+                lead = ours[name] - theirs[name]
+                if (lead > 0 && (what == "counts" || (known && name !~ /^0*$/ && (lead % 14 || lead > 280)))) exit 0
+            }
+            exit 1
+        }'
+}
+
+# weigh LOSER KEEPER: sets $lost_keys and $keys, and $better to what the copy of the loser is: larger, newer, both or nothing.
+weigh() {
+    inspect "$1"
+    lost_keys=$keys lost_counts=$counts lost_history=$history better='' age=''
+    inspect "$2"
+    [ "$lost_keys" != 0 ] || return 0
+    if exceeds "$lost_counts" "$counts" counts; then
+        better=larger
+        [ "$lost_keys" -gt "$keys" ] || age=" (by database: $(say "$lost_counts against $counts" | sed 's/,,//g'))"
+    fi
+    if exceeds "$lost_history" "$history" offsets; then
+        better="${better:+$better and }newer"
+    elif exceeds "$history" "$lost_history" offsets; then
+        age="$age, but the later replication offset: the other keys may have been deleted or have expired"
+    fi
+}
+
+# require_dispensable LOSER KEEPER HOW: says what a step discards. Stops if that is the larger or newer copy, unless the operator has chosen.
+require_dispensable() {
+    weigh "$1" "$2"
+    [ "$lost_keys" != 0 ] || return 0
+    if [ -n "$better" ] && ! chosen discard "$1" && ! chosen keep "$2"; then
+        stop "${1#*@} has the $better copy, with $lost_keys keys, and this step would discard it. ${2#*@} has $keys keys$age.
+  $3
+  To give up the keys of ${1#*@}, add --discard ${1#*@}"
+    fi
+    say "  discards: the $lost_keys keys of ${1#*@} are replaced by the $keys keys of ${2#*@}"
+}
+
+# require_room_for_copy REPLICA PRIMARY: a replica ignores maxmemory, but evicts keys as soon as it is promoted.
+require_room_for_copy() {
+    inspect "$2"
+    primary_data=$data primary_limit=$limit primary_counts=$counts
+    inspect "$1"
+    [ "$primary_data" -le "$limit" ] || [ "$primary_limit" -le "$limit" ] \
+        || no_room "$1" "${2#*@} has $(megabytes "$primary_data") of data, and ${1#*@} a memory limit of $(megabytes "$limit")"
+    require_databases "$1" "$primary_counts"
+}

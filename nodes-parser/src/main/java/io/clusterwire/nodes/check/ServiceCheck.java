@@ -1,0 +1,137 @@
+package io.clusterwire.nodes.check;
+
+import io.clusterwire.nodes.ClusterInfo;
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.check.Finding.Severity;
+import io.clusterwire.nodes.dump.Trouble;
+import io.clusterwire.slot.SlotSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Finds keys that clients cannot use although the cluster bus reports their owner as healthy. */
+final class ServiceCheck {
+    private static final Pattern ADDRESS = Pattern.compile("(?:^|\\s)\\[?([^\\s\\[\\]]+?)]?(:[0-9]{1,5})\\b");
+    private static final Pattern REFUSAL = Pattern.compile("\\b(?:BUSY|LOADING)\\b|max number of clients");
+    private static final String COLLECTED = "Could not connect to node at ";
+
+    private final List<ViewFacts> views;
+    private final Set<String> reported = new HashSet<>();
+    private final SlotSet.Builder refused = SlotSet.builder();
+    private @Nullable Map<String, ClusterNode> members;
+
+    /** A check of the views that show the present state. */
+    ServiceCheck(List<ViewFacts> views) {
+        this.views = views;
+    }
+
+    /** Whether a line says that a node runs and refuses clients. */
+    static boolean isRefusal(Trouble trouble) {
+        return REFUSAL.matcher(trouble.text()).find()
+                && ADDRESS.matcher(trouble.text()).find();
+    }
+
+    /** Checks the lines of one view about nodes that did not answer. */
+    void checkReplies(ViewFacts facts, Findings findings) {
+        for (Trouble trouble : facts.dump.context().troubles()) {
+            Matcher found = ADDRESS.matcher(trouble.text());
+            Matcher refusal = REFUSAL.matcher(trouble.text());
+            if (!found.find()) {
+                continue;
+            }
+            String address = found.group(1) + found.group(2);
+            if (refusal.find()) {
+                if (reported.add(address)) {
+                    reportRefusal(address, refusal.group(), findings);
+                }
+            } else if (trouble.text().startsWith(COLLECTED)) {
+                reportSilence(member(address), trouble, findings);
+            }
+        }
+    }
+
+    private void reportRefusal(String address, String reply, Findings findings) {
+        ClusterNode node = member(address);
+        SlotSet slots = node == null ? SlotSet.EMPTY : node.slots();
+        refused.addAll(slots);
+        String cause = switch (reply) {
+            case "BUSY" ->
+                "BUSY: a script is running. Send it SCRIPT KILL or FUNCTION KILL. If the script has written, only SHUTDOWN NOSAVE or a failover ends it.";
+            case "LOADING" -> "LOADING: it is reading its data. Wait; INFO persistence shows loading_eta_seconds.";
+            default ->
+                "\"max number of clients\": it refuses new connections. Close idle clients, or raise maxclients on an open connection.";
+        };
+        String message = (node == null ? "Node " + address : HealthCheck.subject(node))
+                + (slots.isEmpty() ? "" : " does not serve " + Findings.slots(slots) + ". It") + " replies " + cause;
+        findings.add(
+                node != null && slots.isEmpty() ? Severity.WARNING : Severity.ERROR,
+                Finding.NOT_SERVING,
+                node == null ? List.of() : List.of(node.id()),
+                slots,
+                message);
+    }
+
+    /** The slots of such a primary are not known to be down, nor to be served. */
+    private void reportSilence(@Nullable ClusterNode node, Trouble trouble, Findings findings) {
+        if (node != null
+                && node.slotRangeCount() > 0
+                && views.stream()
+                        .flatMap(facts -> facts.view.node(node.id()).stream())
+                        .allMatch(line -> ViewFacts.isHealthy(line) && !line.isMyself())) {
+            String message = "The input reports: \"" + trouble.text() + "\". That primary owns "
+                    + Findings.slots(node.slots()) + ". Check that it runs and that this machine reaches it.";
+            findings.add(
+                    Severity.WARNING,
+                    Finding.REPORTED_TROUBLE,
+                    List.of(node.id()),
+                    node.slots(),
+                    message,
+                    Map.of(Finding.DETAIL_LINE, trouble.line()));
+        }
+    }
+
+    private @Nullable ClusterNode member(String address) {
+        if (members == null) {
+            members = new HashMap<>();
+            for (ViewFacts facts : views) {
+                for (ClusterNode node : facts.view.nodes()) {
+                    members.putIfAbsent(node.host() + ":" + node.portOrTlsPort(), node);
+                    members.putIfAbsent(node.hostname() + ":" + node.portOrTlsPort(), node);
+                }
+            }
+        }
+        return members.get(address);
+    }
+
+    /** The slots of the primaries that {@link #checkReplies} has found to refuse clients. */
+    SlotSet refusedSlots() {
+        return refused.build();
+    }
+
+    /** Checks what the queried node says about itself. */
+    static void checkOwnState(ViewFacts facts, Findings findings) {
+        ClusterInfo info = facts.info();
+        if (info != null
+                && "fail".equals(info.get(ClusterInfo.STATE))
+                && !facts.isAlone()
+                && info.number("cluster_known_nodes").orElse(0) != 1) {
+            String message = "With cluster_state:fail a node refuses all keys, also in slots that have a healthy owner."
+                    + (facts.quorum.isLost()
+                            ? " Without a majority of the primaries, cluster-require-full-coverage no does not change that."
+                            : " To serve those slots until the repair, send CONFIG SET cluster-require-full-coverage no to every node; that needs a majority of the primaries.");
+            findings.add(Severity.ERROR, Finding.KEYS_REFUSED, List.of(), SlotSet.EMPTY, message);
+        }
+        String stranded = facts.observation.usage().getOrDefault("stranded_keys", "0");
+        ClusterNode self = facts.view.myself().orElse(null);
+        if (self != null && !stranded.equals("0")) {
+            String message = HealthCheck.subject(self) + " has " + stranded + (stranded.equals("1") ? " key" : " keys")
+                    + " in slots that it neither owns nor imports. No client can read them.";
+            findings.add(Severity.WARNING, Finding.STRANDED_KEYS, List.of(self.id()), SlotSet.EMPTY, message);
+        }
+    }
+}
