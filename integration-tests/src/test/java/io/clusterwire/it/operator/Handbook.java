@@ -1,0 +1,151 @@
+package io.clusterwire.it.operator;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.cli.console.Terminal;
+import io.clusterwire.cli.nodes.NodesCommand;
+import io.clusterwire.testing.Programs;
+import io.clusterwire.testkit.TestNode;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The commands of the operator's handbook on a damaged cluster, and what a person does about their advice. */
+final class Handbook {
+    /** The exit status of a command or script, and what it printed. */
+    record Result(int status, String out, String err) {
+        String all() {
+            return out + err;
+        }
+    }
+
+    private static final int MOST_ROUNDS = 8;
+    private static final Pattern HEALTHY =
+            Pattern.compile("(?s)(ok|degraded): (?!.*\n(error|warning) (?!no-replica\n)).*");
+    private static final Pattern KEEPING = Pattern.compile("To keep [^\n]*?(--merge \\S*[0-9])");
+
+    /** All that the commands and scripts have printed, and no dump. */
+    final StringBuilder transcript = new StringBuilder();
+
+    private final Incidents incidents;
+    private final Path folder;
+    private String dump = "";
+
+    Handbook(Incidents incidents, Path folder) throws IOException {
+        this.incidents = incidents;
+        this.folder = Files.createDirectories(folder);
+    }
+
+    /** Runs {@code clusterwire nodes} on the last dump. */
+    Result nodes(String arguments) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        int status = NodesCommand.of(Terminal.plain(new ByteArrayInputStream(dump.getBytes(UTF_8)), out, err))
+                .execute(Stream.concat(
+                                Stream.of(arguments.split(" ")),
+                                Stream.of("--cli", Programs.cli().toString()))
+                        .toArray(String[]::new));
+        assertThat(status).as("%s%n%s%n%s", arguments, err, dump).isLessThan(2);
+        return new Result(status, out.toString(UTF_8), err.toString(UTF_8));
+    }
+
+    Result run(String script, String... arguments) throws Exception {
+        Files.writeString(folder.resolve("script"), script);
+        ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of("sh", "script"), Stream.of(arguments))
+                        .toList())
+                .directory(folder.toFile())
+                .redirectOutput(folder.resolve("out").toFile())
+                .redirectError(folder.resolve("err").toFile());
+        builder.environment().put("WAIT_SECONDS", "60");
+        builder.environment().remove("REDISCLI_AUTH");
+        Process shell = builder.start();
+        try {
+            assertThat(shell.waitFor(5, TimeUnit.MINUTES)).as("the script ends").isTrue();
+        } finally {
+            shell.descendants().forEach(ProcessHandle::destroyForcibly);
+            shell.destroyForcibly();
+        }
+        return new Result(
+                shell.exitValue(), Files.readString(folder.resolve("out")), Files.readString(folder.resolve("err")));
+    }
+
+    private Result noted(String title, Result result) {
+        transcript.append("$ ").append(title).append('\n').append(result.all());
+        return result;
+    }
+
+    /** Collects from all running nodes, and returns the report. */
+    Result check() throws Exception {
+        dump = run(
+                        nodes("collect").out(),
+                        incidents.running().stream().map(TestNode::toString).toArray(String[]::new))
+                .out();
+        Result report = noted("check", nodes("check"));
+        assertThat(report.err()).as(dump).isEmpty();
+        return report;
+    }
+
+    /** Runs the repair script for the last dump. */
+    Result repair(String... arguments) throws Exception {
+        return noted(
+                "repair " + String.join(" ", arguments),
+                run(nodes("check --repair").out(), arguments));
+    }
+
+    /** Plans on the last dump, and runs the script in spite of warnings. Returns the refusal if there is no plan. */
+    Result move(TestNode from, TestNode to, int slots) throws Exception {
+        Result plan = nodes("plan --format commands --from " + from.id() + " --to " + to.id() + " --slots " + slots);
+        transcript.append("$ plan\n").append(plan.err());
+        return plan.status() == 0 ? noted("move", run(plan.out())) : plan;
+    }
+
+    /** Checks and repairs until the cluster is healthy, apart from missing replicas. Every stop must say what to do. */
+    void restoreHealth() throws Exception {
+        for (int round = 0; !HEALTHY.matcher(check().out()).matches(); round++) {
+            assertThat(round).as("the rounds of repairs").isLessThan(MOST_ROUNDS);
+            List<String> arguments = new ArrayList<>(List.of("--allow", "data-loss"));
+            if (incidents.hasLostNodes()) {
+                arguments.add("--gone");
+            }
+            Result result = repair(arguments.toArray(String[]::new));
+            for (Matcher offer = KEEPING.matcher(result.err());
+                    offer.find() && !String.join(" ", arguments).contains(offer.group(1));
+                    offer = KEEPING.matcher(result.err())) {
+                arguments.addAll(List.of(offer.group(1).split(" ")));
+                result = repair(arguments.toArray(String[]::new));
+            }
+            if (result.status() != 0) {
+                follow(result);
+            } else if (!result.out().contains("  done")
+                    && nodes("check").out().contains("replica-not-synced")
+                    && incidents.repairReplication()) {
+                incidents.awaitReplicas();
+            }
+            incidents.awaitAgreement();
+        }
+    }
+
+    /** Does what a script that has stopped advises. */
+    void follow(Result stopped) {
+        if (stopped.err().contains("Raise maxmemory")) {
+            incidents.running().forEach(node -> node.text("CONFIG", "SET", "maxmemory", "0"));
+        } else if (stopped.err().contains("masterauth")) {
+            incidents.repairReplication();
+        } else {
+            assertThat(stopped.err()).containsPattern("Collect and (check|plan) again|clusterwire nodes check");
+        }
+    }
+
+    String dump() {
+        return dump;
+    }
+}

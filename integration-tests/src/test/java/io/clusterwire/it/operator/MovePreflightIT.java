@@ -1,0 +1,204 @@
+package io.clusterwire.it.operator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.clusterwire.it.operator.Handbook.Result;
+import io.clusterwire.slot.HashTag;
+import io.clusterwire.testing.Programs;
+import io.clusterwire.testkit.TestNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Scripts that move keys look at the data of both nodes first. The source is the primary of slot 0. */
+class MovePreflightIT {
+    private static final String OUTAGE = "--allow=outage";
+
+    @TempDir
+    private Path folder;
+
+    private Incidents incidents;
+    private Handbook handbook;
+    private TestNode source;
+    private TestNode target;
+
+    private void start(boolean severalDatabases) throws IOException {
+        Programs.cli();
+        incidents = new Incidents(false, severalDatabases);
+        handbook = new Handbook(incidents, folder);
+        source = incidents.primary(0);
+        target = incidents.primary(1);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        if (incidents != null) {
+            incidents.close();
+        }
+    }
+
+    /** Writes 30 keys, moves 12 of them, and cancels the move. */
+    private List<String> strand(int database, int from, int to, int slot) {
+        List<String> keys = incidents.write(database, slot, 30, 0);
+        incidents.interruptMove(from, to, slot, keys.subList(0, 12), false);
+        incidents.setStable(from, slot);
+        incidents.setStable(to, slot);
+        return keys;
+    }
+
+    private static String printed(String text, String containing) {
+        return text.lines()
+                .filter(line -> line.contains(Programs.cli().toString()) && line.contains(containing))
+                .collect(Collectors.joining("\n", "", "\ntrue"));
+    }
+
+    @Test
+    void aPlanJoinsTheKeysThatACancelledMoveLeftAtTheTarget() throws Exception {
+        start(false);
+        List<String> keys = new ArrayList<>(strand(0, 0, 1, 0));
+        keys.addAll(incidents.write(0, 1, 5, 0));
+        assertThat(handbook.check().out()).contains("stranded-keys", "has 12 keys");
+
+        Result moved = handbook.move(source, target, 10);
+
+        assertThat(moved.status()).as(moved.all()).isZero();
+        assertThat(moved.out()).contains("key by key for slots 0: ");
+        assertThat(incidents.unreadable(keys)).isEmpty();
+        assertThat(handbook.check().out()).doesNotContain("stranded-keys");
+    }
+
+    @Test
+    @Tag("long")
+    void aPrimaryWithStrandedKeysIsNotDrainedUntilTheyAreGathered() throws Exception {
+        start(true);
+        List<String> keys = strand(incidents.databases - 1, 2, 0, incidents.slot(2, 0));
+        handbook.check();
+
+        assertThat(handbook.move(source, target, source.slots().size()).err()).contains("lose its stranded keys");
+        assertThat(handbook.repair().out()).contains("Nothing was changed");
+        assertThat(incidents.unreadable(keys)).hasSize(12);
+        assertThat(handbook.repair(OUTAGE).status()).isZero();
+        assertThat(incidents.unreadable(keys)).isEmpty();
+        assertThat(handbook.check().out()).doesNotContain("stranded-keys", "open-slot");
+    }
+
+    @Test
+    @Tag("long")
+    void writesStayInTheirDatabaseDuringAMove() throws Exception {
+        start(true);
+        assumeTrue(incidents.databases > 1, "the server has one database");
+        String tag = "{" + HashTag.forSlot(0) + "}";
+        source.text(
+                "EVAL", "redis.call('SELECT', 1) for i = 1, 50000 do redis.call('SET', KEYS[1] .. i, i) end", "1", tag);
+        handbook.check();
+        CompletableFuture<Result> moved = new CompletableFuture<>();
+        CompletableFuture<List<String>> written = CompletableFuture.supplyAsync(() -> {
+            List<String> keys = new ArrayList<>();
+            while (!moved.isDone() && keys.size() < 20_000) {
+                keys.addAll(incidents.write(0, 0, 1, 0));
+            }
+            return keys;
+        });
+        try {
+            moved.complete(handbook.move(source, target, 2));
+        } finally {
+            moved.cancel(false);
+        }
+
+        assertThat(incidents.unreadable(written.get())).isEmpty();
+        assertThat(moved.get().out()).contains("several databases", "  done");
+        assertThat(target.info("db1")).startsWith("keys=50000,");
+    }
+
+    @Test
+    @Tag("long")
+    void keysThatDoNotFitAreNotMoved() throws Exception {
+        start(false);
+        List<String> keys = new ArrayList<>(incidents.write(0, 0, 200, 10_000));
+        keys.addAll(incidents.fill(1, 20));
+        incidents.limitMemory(target, 1_500_000);
+        handbook.check();
+
+        assertThat(handbook.nodes("plan --rebalance --weight " + source.id() + "=0 --weight "
+                                + incidents.primary(2).id() + "=0")
+                        .err())
+                .contains("warning: " + target, "memory");
+        // The dump does not show that one slot has all the data.
+        assertThat(handbook.move(source, target, 1).err()).contains("Raise maxmemory at " + target);
+        assertThat(source.slots().contains(0)).isTrue();
+
+        incidents.limitMemory(target, 3_400_000);
+        incidents.write(0, 100, 200, 10_000);
+
+        assertThat(handbook.move(source, target, 1).out()).contains("little free memory", "  done");
+        assertThat(target.info("evicted_keys")).isEqualTo("0");
+        assertThat(incidents.unreadable(keys)).isEmpty();
+    }
+
+    @Test
+    void aKeyAtBothEndsIsResolvedIfEqualAndOtherwiseNamedWithCommandsThatWork() throws Exception {
+        start(false);
+        List<String> keys = incidents.write(0, 0, 150, 0);
+        String odd = "{" + HashTag.forSlot(0) + "} it's \"$(odd)\"\n";
+        source.text("SET", odd, "old");
+        incidents.interruptMove(0, 1, 0, keys.subList(0, 3), true);
+        source.text("MIGRATE", target.host(), "" + target.port(), odd, "0", "60000", "COPY");
+        source.text("SET", odd, "new");
+        handbook.check();
+
+        Result stopped = handbook.repair(OUTAGE);
+
+        assertThat(stopped.status()).isEqualTo(1);
+        assertThat(stopped.err()).contains("BUSYKEY", "\\x20it\\x27s").doesNotContain(keys.subList(0, 3));
+        assertThat(handbook.run(printed(stopped.err(), "'GET ")).out().lines())
+                .containsExactly("OK", "new", "OK", "old");
+
+        handbook.run(printed(printed(stopped.err(), "'DEL "), "-p " + target.port()));
+
+        assertThat(handbook.repair(OUTAGE).status()).isZero();
+        assertThat(target.text("GET", odd)).isEqualTo("new");
+        assertThat(incidents.unreadable(keys)).isEmpty();
+    }
+
+    @Test
+    @Tag("long")
+    void strandedKeysThatClientsHaveWrittenAgainGiveWayOnlyOnRequest() throws Exception {
+        start(false);
+        List<String> keys = strand(0, 0, 1, 0);
+        incidents.census.write(source, keys.get(0), 3);
+        handbook.check();
+
+        assertThat(handbook.repair(OUTAGE).err()).contains(keys.get(0), "KEEP_OWNER_COPY=1");
+        assertThat(handbook.run(
+                                "KEEP_OWNER_COPY=1\n"
+                                        + handbook.nodes("check --repair").out(),
+                                OUTAGE)
+                        .status())
+                .isZero();
+        assertThat(source.text("GET", keys.get(0))).endsWith("...");
+        assertThat(incidents.unreadable(keys)).isEmpty();
+        assertThat(handbook.check().out()).doesNotContain("stranded-keys", "open-slot");
+    }
+
+    @Test
+    @Tag("long")
+    void thePrintedCommandsCountTheKeysOfAllDatabases() throws Exception {
+        start(true);
+        assumeTrue(incidents.databases > 1, "the server has one database");
+        List<String> keys = incidents.write(1, 0, 30, 0);
+        incidents.interruptMove(0, 1, 0, keys.subList(0, 12), false);
+
+        Result run = handbook.run(printed(handbook.check().out(), ""));
+
+        assertThat(run.out().lines()).startsWith("18", "12");
+        assertThat(incidents.unreadable(keys)).isEmpty();
+    }
+}
