@@ -153,6 +153,22 @@ public final class ClientCore<C> {
     }
 
     /**
+     * Reports how many addresses the name of a connection has. Optional, for a driver that uses the next address for each
+     * new connection to a seed. The core then tries the next address at once if one gives no topology, and fails commands
+     * only when all have refused.
+     *
+     * @param connection its number, from {@link #link()}
+     * @param addresses 1 or more
+     * @throws IllegalArgumentException if the number of addresses is not positive
+     */
+    public void resolved(int connection, int addresses) {
+        if (addresses < 1) {
+            throw new IllegalArgumentException("addresses: " + addresses + " (expected: 1 or more)");
+        }
+        engine.resolved(connection, addresses);
+    }
+
+    /**
      * Reports that a connection is open.
      *
      * @param connection its number, from {@link #link()}
@@ -220,8 +236,9 @@ public final class ClientCore<C> {
     }
 
     /**
-     * Changes the credentials; does nothing if they are the same. Open connections send AUTH, and are replaced if that
-     * is refused. A new connection uses the credentials that are current at {@link #connected}.
+     * Changes the credentials; does nothing if they are the same. Open connections send AUTH. If that is refused, they
+     * stay in use with the earlier credentials, and try again after 1 to 30 seconds. In RESP2, subscriptions move to a new connection.
+     * A new connection uses the credentials that are current at {@link #connected}.
      *
      * @param user the user; {@code default} if there is only a password
      * @param password the password or token

@@ -29,6 +29,8 @@ final class Oracle {
         final String text;
         RespValue reply;
         ClientException failure;
+        long submittedAt;
+        long endedAt;
 
         Submitted(String text) {
             this.text = text;

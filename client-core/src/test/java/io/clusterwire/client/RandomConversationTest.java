@@ -2,43 +2,30 @@ package io.clusterwire.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.clusterwire.client.ClientException.Reason;
-import io.clusterwire.client.Oracle.Submitted;
-import io.clusterwire.resp.RespAggregate;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Random;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
  * Random conversations with a cluster whose slots move, whose nodes refuse and fail over, and whose connections stall
- * and break, judged by the {@link Oracle}. A failure names its seed. The system properties {@code conversations} and
+ * and break, judged by the {@link Oracle}. Each ends with an {@link Outage}, which checks the time bounds.
+ * A failure names its seed. The system properties {@code conversations} and
  * {@code firstSeed} choose other ones.
  */
 class RandomConversationTest {
-    private static final int RUNS = Integer.getInteger("conversations", 250);
+    private static final int RUNS = Integer.getInteger("conversations", 200);
     private static final int FIRST_SEED = Integer.getInteger("firstSeed", 0);
-    private static final int COMMANDS = 60;
-    private static final int MOST_CALLS = 200;
-    private static final String DIGEST_OF_X = "11f6ad8ec52a2984abaafd7c3b516503785c2072";
 
     @Test
     void behavesLikeOneServerForEachSlot() {
         long migrations = 0;
         long failures = 0;
         long scans = 0;
+        Set<Outage.Fault> outages = new HashSet<>();
         TreeMap<Integer, Throwable> errors = new TreeMap<>();
         for (int seed = FIRST_SEED; seed < FIRST_SEED + RUNS && errors.size() < 5; seed++) {
             try {
@@ -46,11 +33,13 @@ class RandomConversationTest {
                 assertEquals(List.of(), conversation.run());
                 migrations += conversation.cluster.migrations;
                 failures += conversation.cluster.submitted.stream()
+                        .limit(Conversation.COMMANDS)
                         .filter(call -> call.failure != null)
                         .count();
                 scans += conversation.scans;
                 conversation.checkSubscriptions();
                 conversation.checkLimits();
+                outages.add(conversation.outage.fault);
             } catch (AssertionError | RuntimeException e) {
                 errors.put(seed, e);
             }
@@ -59,11 +48,12 @@ class RandomConversationTest {
             throw new AssertionError(
                     "seeds " + errors.keySet(), errors.firstEntry().getValue());
         }
+        assertThat(outages).hasSize(RUNS < 100 ? outages.size() : Outage.Fault.values().length);
         assertThat(migrations).isGreaterThan(RUNS);
         assertThat(scans).isGreaterThan(RUNS / 10);
         assertThat(failures)
                 .as("a client that fails everything would pass the oracle")
-                .isLessThan((long) RUNS * COMMANDS / 6);
+                .isLessThan((long) RUNS * Conversation.COMMANDS / 6);
     }
 
     /** Shows that the oracle finds what it looks for. */
@@ -73,190 +63,5 @@ class RandomConversationTest {
                         .filter(seed -> !new Conversation(seed, false).run().isEmpty())
                         .count())
                 .isGreaterThan(10);
-    }
-
-    private static final class Conversation {
-        private final Random random;
-        private final boolean breaks;
-        private final SimulatedCluster cluster;
-        private final Set<String> scanned = new HashSet<>();
-        private Submitted scan;
-        private int scans;
-
-        Conversation(int seed, boolean ordered) {
-            random = new Random(new SplittableRandom(seed).nextLong());
-            breaks = random.nextInt(4) > 0;
-            ClientOptions options = ClientOptions.DEFAULT
-                    .withOrder(ordered)
-                    .withTimeout(Duration.ofMinutes(2))
-                    .withProtocol(2 + random.nextInt(2))
-                    .withConnections(1 + random.nextInt(2))
-                    .withReadRule(random.nextInt(4) > 0 ? ReadRule.PRIMARY : ReadRule.REPLICA_PREFERRED)
-                    .withLoad(MOST_CALLS, MOST_CALLS, 1 << 20);
-            cluster = new SimulatedCluster(random, options, random.nextInt(4) > 0);
-        }
-
-        /** Returns the violations. */
-        List<String> run() {
-            cluster.submit("SCRIPT LOAD x", CallOptions.DEFAULT);
-            scan = random.nextInt(4) == 0 ? cluster.submit("SCAN 0", CallOptions.DEFAULT) : null;
-            int pace = 10 + random.nextInt(60);
-            while (cluster.submitted.size() < COMMANDS) {
-                if (random.nextInt(pace) == 0) {
-                    int slot = anySlot();
-                    for (int burst = random.nextInt(5); burst >= 0; burst--) {
-                        submitAny(slot);
-                    }
-                }
-                disturb();
-                step();
-            }
-            settle(0);
-            List<String> violations = new ArrayList<>();
-            for (int slot = 0; slot < SimulatedCluster.SLOTS.length; slot++) {
-                Map<String, String> data = new HashMap<>(cluster.owner(slot).data);
-                String tag = "{" + slot;
-                data.keySet().removeIf(key -> !key.startsWith(tag));
-                violations.add(new Oracle(slot, cluster.unfenced).judge(cluster.submitted, data));
-            }
-            for (Submitted call : cluster.submitted) {
-                if (!breaks && call.failure != null && call.failure.reason() == Reason.TIMEOUT) {
-                    violations.add("stuck: " + call);
-                }
-            }
-            violations.removeIf(Objects::isNull);
-            return violations;
-        }
-
-        private int anySlot() {
-            return random.nextInt(SimulatedCluster.SLOTS.length);
-        }
-
-        private void disturb() {
-            int action = random.nextInt(400);
-            if (action < 40) {
-                cluster.migrate(anySlot());
-            } else if (action < 70) {
-                cluster.refuse(action < 50);
-            } else if (action < 72) {
-                cluster.failOver();
-            } else if (breaks && action < 77) {
-                cluster.breakConnection();
-            } else if (breaks && action < 80) {
-                cluster.stall();
-            } else if (breaks && action < 83 && cluster.submitted.size() > 8) {
-                cluster.core.cancel(
-                        cluster.submitted.get(cluster.submitted.size() - 1 - random.nextInt(8)), cluster.now);
-            } else if (action == 83) {
-                cluster.core.authenticate("app", "token" + cluster.now, cluster.now);
-            }
-        }
-
-        /** Also continues the scan, which must return all lasting keys or fail. */
-        private void step() {
-            cluster.work();
-            cluster.step();
-            if (scan != null && scan.reply instanceof RespAggregate page) {
-                ((RespAggregate) page.child(1)).children().forEach(key -> scanned.add(key.text()));
-                String cursor = page.child(0).text();
-                scan = cursor.equals("0") ? null : cluster.submit("SCAN " + cursor, CallOptions.DEFAULT);
-                if (scan == null) {
-                    assertThat(scanned).hasSize(2 * SimulatedCluster.SLOTS.length);
-                    scans++;
-                }
-            }
-        }
-
-        /** Ends all refusals and migrations, and goes on for at least some time. */
-        private void settle(long millis) {
-            cluster.refuse(false);
-            long end = cluster.now + millis;
-            boolean moves = true;
-            for (int steps = 0; moves || cluster.now < end || !cluster.isIdle(); steps++) {
-                assertTrue(steps < 100_000, () -> "no end: " + cluster.submitted);
-                moves = false;
-                for (int slot = 0; slot < SimulatedCluster.SLOTS.length; slot++) {
-                    if (cluster.source(slot) != null) {
-                        moves = true;
-                        cluster.migrate(slot);
-                    }
-                }
-                step();
-            }
-        }
-
-        /** Each channel has one subscription, at the owner of its slot, or none after it was ended. */
-        private void checkSubscriptions() {
-            settle(2_000);
-            Map<String, Submitted> last = new HashMap<>();
-            cluster.submitted.stream()
-                    .filter(call -> call.text.contains("SUBSCRIBE"))
-                    .forEach(call -> last.put(call.commands().get(0).get(1), call));
-            last.values().removeIf(call -> call.failure != null);
-            last.forEach((channel, call) -> {
-                for (SimulatedNode node : cluster.nodes) {
-                    boolean isWanted =
-                            call.text.startsWith("SSUB") && node == cluster.owner(SimulatedData.slotOf(channel));
-                    long found = node.subscribers.getOrDefault(channel, Set.of()).stream()
-                            .filter(wire -> !wire.abandoned)
-                            .count();
-                    assertEquals(isWanted ? 1 : 0, found, () -> "subscriptions at " + node.primary + " after " + call);
-                }
-            });
-        }
-
-        /** Nothing is left of the commands: as many as the limit allows can be submitted again. */
-        private void checkLimits() {
-            Submitted filler = new Submitted("GET x");
-            for (int i = 1; i < MOST_CALLS; i++) {
-                cluster.core.submit(filler, cluster.now, "GET", "x");
-            }
-            assertNull(cluster.submit("GET x", CallOptions.DEFAULT).failure);
-            assertEquals(
-                    Reason.OVERLOAD,
-                    cluster.submit("GET x", CallOptions.DEFAULT).failure.reason());
-        }
-
-        private void submit(String command, CallOptions options) {
-            boolean isShort = breaks && random.nextInt(20) == 0;
-            cluster.submit(command, isShort ? options.withTimeout(Duration.ofMillis(1 + random.nextInt(20))) : options);
-        }
-
-        private void submitAny(int slot) {
-            int number = cluster.submitted.size();
-            int first = random.nextInt(3);
-            String key = "{" + slot + "}" + first;
-            String second = "{" + slot + "}" + (first + 1) % 3;
-            String other = random.nextBoolean() ? second : "{" + (slot + 1) % 3 + "}" + first;
-            if (random.nextInt(30) == 0) {
-                int session = cluster.core.openSession(SimulatedCluster.SLOTS[slot]);
-                for (String command : List.of(
-                        "WATCH " + key,
-                        "GET " + (random.nextBoolean() ? key : second),
-                        "MULTI; APPEND " + key + " watched" + number + "; EXEC")) {
-                    submit(command, CallOptions.DEFAULT.withSession(session));
-                }
-                cluster.core.closeSession(session);
-                return;
-            }
-            String command = switch (random.nextInt(28)) {
-                case 0, 1, 2 -> "APPEND " + key + " " + number;
-                case 3 -> "MULTI; GET " + key + "; SET " + key + " " + number + "; EXEC";
-                case 4 -> "MULTI; SET " + key + " " + number + "; SUNIONSTORE " + second + " " + key + "; EXEC";
-                case 5 -> "BLPOP " + key + " 0";
-                case 6 -> "GETDEL " + key;
-                case 7 -> "MGET " + key + " " + other;
-                case 8 -> "MSET " + key + " " + number + " " + other + " " + number;
-                case 9 -> "SUNIONSTORE " + key + " " + second;
-                case 10 -> "EVAL fails 1 " + key + " " + number;
-                case 11 -> "EVALSHA " + DIGEST_OF_X + " 1 " + key + " " + number;
-                case 12 -> "JSON.APPEND " + key + " " + number;
-                case 13 -> (random.nextBoolean() ? "FLUSHALL " : "KEYS ") + number;
-                case 14, 15 -> (first > 0 ? "SSUBSCRIBE {" : "SUNSUBSCRIBE {") + slot + "}channel";
-                case 16, 17, 18, 19, 20 -> "GET " + key;
-                default -> "SET " + key + " " + number;
-            };
-            submit(command, CallOptions.DEFAULT);
-        }
     }
 }

@@ -34,6 +34,8 @@ final class Scenario {
 
     /** Nodes that refuse connections. */
     final Set<String> refusing = new HashSet<>();
+    /** How many addresses each name has. */
+    int addresses = 1;
     /** Whether the host cannot write at present. */
     boolean blocksOutput;
     /** Whether opened connections are recorded, and not only refused ones. */
@@ -84,6 +86,12 @@ final class Scenario {
 
     /** Compares the decisions since the last call. After a first line {@code ...}, only the last ones are compared. */
     void expect(List<String> expected) {
+        if (expected.size() == 1 && expected.get(0).matches("(no|also) .*")) {
+            String[] words = expected.get(0).split(" ", 2);
+            assertEquals(words[0].equals("also"), decisions.contains(words[1]), decisions::toString);
+            decisions.clear();
+            return;
+        }
         boolean onlyLast = !expected.isEmpty() && expected.get(0).equals("...");
         List<String> lines = onlyLast ? expected.subList(1, expected.size()) : expected;
         List<String> found = onlyLast
@@ -145,6 +153,7 @@ final class Scenario {
     }
 
     private void open(int link, String node) {
+        core.resolved(link, addresses);
         if (showsOpening || refusing.contains(node)) {
             decisions.add("open " + node);
         }

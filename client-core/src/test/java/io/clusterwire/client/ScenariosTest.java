@@ -42,6 +42,7 @@ class ScenariosTest {
         private ClientOptions options = ClientOptions.DEFAULT;
         private Scenario scenario;
         private int session;
+        private int addresses = 1;
 
         void run(List<String> lines) {
             String input = "";
@@ -71,7 +72,9 @@ class ScenariosTest {
 
         private void execute(String input) {
             String[] words = input.split(" ", 3);
-            if (words[0].equals("option")) {
+            if (input.startsWith("option addresses")) {
+                addresses = Integer.parseInt(words[2]);
+            } else if (words[0].equals("option")) {
                 options = option(words[1], words.length > 2 ? words[2] : "");
             } else {
                 if (scenario == null) {
@@ -88,6 +91,7 @@ class ScenariosTest {
         /** Lets the client learn the topology, if the first input does not prevent it. */
         private void begin(String input) {
             scenario = new Scenario(options);
+            scenario.addresses = addresses;
             if (!input.endsWith("refuses")
                     && !input.endsWith("old")
                     && !input.endsWith("greetings")

@@ -187,9 +187,14 @@ final class ScriptedNodes {
             case "CLIENT ID" -> ":" + ++lastId + "\r\n";
             case "READONLY", "SELECT 2", "CLIENT TRACKING ON" -> "+OK\r\n";
             case "CLUSTER SLOTS" -> views.getOrDefault(node, slots());
+            case "CLUSTER MYID" -> "+" + id(node) + "\r\n";
             case "INFO server", "CLUSTER NODES" -> "-NOPERM\r\n";
             default -> "";
         };
+    }
+
+    private static String id(String node) {
+        return String.format("%040x", Arrays.hashCode(node.getBytes(UTF_8)));
     }
 
     /** The reply to CLUSTER SLOTS. Each letter has the slots from the letter before, in the order of their slots, to its own. */
@@ -209,8 +214,8 @@ final class ScriptedNodes {
             String[] nodes = owners.get(letter).split(" ", -1);
             reply.append("*" + (2 + nodes.length) + "\r\n:" + first + "\r\n:" + last + "\r\n");
             for (String node : nodes) {
-                String id = String.format("%040x", Arrays.hashCode(node.getBytes(UTF_8)));
-                reply.append("*4\r\n$" + node.length() + "\r\n" + node + "\r\n:1\r\n$40\r\n" + id + "\r\n*0\r\n");
+
+                reply.append("*4\r\n$" + node.length() + "\r\n" + node + "\r\n:1\r\n$40\r\n" + id(node) + "\r\n*0\r\n");
             }
             first = last + 1;
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.clusterwire.client.ClientCore.Event;
 import io.clusterwire.client.Oracle.Submitted;
+import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespWriter;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
@@ -14,8 +15,11 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -29,6 +33,7 @@ final class SimulatedCluster {
 
     final List<SimulatedNode> nodes =
             Stream.of("A", "B", "C").map(name -> new SimulatedNode(name, this)).toList();
+    final Map<String, SimulatedServer> servers = new TreeMap<>();
     final List<Submitted> submitted = new ArrayList<>();
     /** Commands that were executed on a lost connection which the user may not kill. */
     final Set<List<String>> unfenced = new HashSet<>();
@@ -41,8 +46,10 @@ final class SimulatedCluster {
     /** How often a slot has moved. */
     int migrations;
 
+    Consumer<RespValue> pushes = push -> {};
     long now;
     private final List<SimulatedWire> wires = new ArrayList<>();
+    private final Set<Submitted> sentToHalfOpen = new HashSet<>();
     private final Random random;
     /** The host could not write, and has to try again. */
     private boolean owesOutput;
@@ -56,6 +63,7 @@ final class SimulatedCluster {
             }
             nodes.get(slot).lasting.addAll(List.of("{" + slot + "}lasting0", "{" + slot + "}lasting1"));
         }
+        Stream.of("A1", "A2", "B1", "B2", "C1", "C2").forEach(name -> servers.put(name, new SimulatedServer(name)));
         core = new ClientCore<>(options, List.of(InetSocketAddress.createUnresolved("A1", 1)), random.nextLong(), 0);
         work();
     }
@@ -67,6 +75,7 @@ final class SimulatedCluster {
 
     Submitted submit(String command, CallOptions options) {
         Submitted call = new Submitted(command);
+        call.submittedAt = now;
         submitted.add(call);
         ByteBuf bytes = Unpooled.buffer();
         RespWriter writer = new RespWriter().wrap(bytes);
@@ -79,10 +88,13 @@ final class SimulatedCluster {
     /** Lets something happen on a random connection, or some time pass. */
     void step() {
         wires.removeIf(wire -> wire.abandoned && wire.isQuiet());
-        SimulatedWire wire = pick(one -> !one.isQuiet() && one.stalledUntil <= now);
+        resume();
+        SimulatedWire wire = pick(one -> !one.isQuiet() && one.stalledUntil <= now && !isSilent(one.server));
         if (wire == null || random.nextInt(16) == 0) {
             now += wire == null && !owesOutput ? Math.max(0, Math.min(core.deadline() - now, 100)) : random.nextInt(4);
             core.advance(now);
+        } else if (servers.get(wire.server).isDead) {
+            reset(wire);
         } else if (!wire.connected && !wire.abandoned) {
             wire.connected = true;
             core.connected(wire.id, now);
@@ -100,6 +112,94 @@ final class SimulatedCluster {
             execute(wire);
         }
         work();
+    }
+
+    private boolean isSilent(String server) {
+        return servers.get(server).silentUntil > 0;
+    }
+
+    /** A server that continues reads all its sockets before it does anything else. */
+    private void resume() {
+        for (SimulatedServer server : servers.values()) {
+            if (server.silentUntil > 0 && server.silentUntil <= now) {
+                server.silentUntil = 0;
+                for (SimulatedWire wire : List.copyOf(wires)) {
+                    while (wire.server.equals(server.name)
+                            && wires.contains(wire)
+                            && wire.stalledUntil <= now
+                            && wire.blocked == null
+                            && !wire.commands.isEmpty()) {
+                        execute(wire);
+                    }
+                }
+            }
+        }
+    }
+
+    private void reset(SimulatedWire wire) {
+        wires.remove(wire);
+        wire.abandoned = true;
+        core.closed(wire.id, now);
+    }
+
+    String anyServer() {
+        SimulatedNode node = anyNode();
+        return random.nextBoolean() ? node.primary : node.replica;
+    }
+
+    void silence(String server, long millis) {
+        servers.get(server).silentUntil = now + 1 + millis;
+    }
+
+    /** Ends the process of a server, and with it its connections. */
+    void crash(String server) {
+        servers.get(server).isDead = true;
+        wires.stream().filter(wire -> wire.server.equals(server)).toList().forEach(this::reset);
+        work();
+    }
+
+    /** Makes a connection half-open: nothing passes for a minute, or until the client gives it up. Returns its server. */
+    String dropPackets() {
+        SimulatedWire wire = pick(one -> one.connected && !one.abandoned);
+        if (wire == null) {
+            return "";
+        }
+        wire.halfOpen = true;
+        wire.stalledUntil = now + 60_000;
+        return wire.server;
+    }
+
+    /** Whether a command is a GET that was written to a half-open connection. */
+    boolean wasSentToHalfOpen(Submitted call) {
+        return sentToHalfOpen.contains(call);
+    }
+
+    /** Ends all stalls and silences. */
+    void heal() {
+        wires.forEach(wire -> {
+            wire.stalledUntil = now;
+            wire.halfOpen = false;
+        });
+        servers.values().forEach(server -> server.silentUntil = Math.min(server.silentUntil, now));
+    }
+
+    /** Another client publishes a number. A channel with a hash tag is sharded. */
+    void publish(String channel, int number) {
+        for (SimulatedWire wire : wires) {
+            if (wire.abandoned || servers.get(wire.server).isRemoved || servers.get(wire.server).isForeign) {
+                continue;
+            }
+            if (wire.channels.contains(channel)) {
+                wire.deliver("message", channel, number);
+            } else if (wire.node.subscribers.getOrDefault(channel, Set.of()).contains(wire)) {
+                wire.deliver("smessage", channel, number);
+            }
+        }
+    }
+
+    /** The server that has the subscription of a channel without a hash tag. */
+    String carrier(String channel) {
+        return pick(wire -> !wire.abandoned && wire.channels.contains(channel)).server;
     }
 
     private static void execute(SimulatedWire wire) {
@@ -162,8 +262,14 @@ final class SimulatedCluster {
 
     /** Promotes a replica. It has worked through its closed connections by then. */
     void failOver() {
-        SimulatedNode node = anyNode();
+        failOver(anyNode());
+    }
+
+    void failOver(SimulatedNode node) {
         String promoted = node.replica;
+        if (isSilent(promoted)) {
+            return;
+        }
         for (SimulatedWire wire : List.copyOf(wires)) {
             while (wire.abandoned && wire.server.equals(promoted) && !wire.isQuiet()) {
                 execute(wire);
@@ -209,6 +315,9 @@ final class SimulatedCluster {
             return;
         }
         SimulatedNode to = from.slots[slot].migratingTo;
+        if (isSilent(from.primary) || isSilent(to.primary)) {
+            return;
+        }
         String key = Stream.concat(from.data.keySet().stream(), from.lasting.stream())
                 .filter(name -> SimulatedData.slotOf(name) == slot)
                 .min(String::compareTo)
@@ -253,9 +362,13 @@ final class SimulatedCluster {
         return SimulatedData.array(entries);
     }
 
-    private static String entry(int first, int last, SimulatedNode node) {
-        return "*4\r\n:" + first + "\r\n:" + last + "\r\n*2\r\n+" + node.primary + "\r\n:1\r\n*2\r\n+" + node.replica
-                + "\r\n:1\r\n";
+    private String entry(int first, int last, SimulatedNode node) {
+        SimulatedServer replica = servers.get(node.replica);
+        boolean isListed = !replica.isUnlisted && !replica.isRemoved;
+        // The cluster still knows the former node at an address that was reused.
+        return (isListed ? "*4" : "*3") + "\r\n:" + first + "\r\n:" + last + "\r\n"
+                + new SimulatedServer(node.primary).entry()
+                + (isListed ? new SimulatedServer(node.replica).entry() : "");
     }
 
     void work() {
@@ -266,23 +379,40 @@ final class SimulatedCluster {
                     String name = core.address().getHostString();
                     wires.add(new SimulatedWire(nodes.get(name.charAt(0) - 'A'), name, core.link()));
                 }
-                case CLOSE -> wire().abandoned = true;
+                case CLOSE -> {
+                    SimulatedWire wire = wire();
+                    wire.abandoned = true;
+                    wire.stalledUntil = wire.halfOpen ? now + random.nextInt(200) : wire.stalledUntil;
+                }
                 case OUTPUT -> {
                     if (random.nextInt(8) == 0) {
                         owesOutput = true;
                     } else {
-                        wire().write(core.writeTo(Unpooled.buffer()));
+                        write(wire());
                     }
                 }
                 case REPLY -> ending().reply = core.replyValue();
                 case FAILURE -> ending().failure = core.failure();
-                default -> {} // Pushes of subscriptions.
+                default -> pushes.accept(core.replyValue());
             }
+        }
+    }
+
+    private void write(SimulatedWire wire) {
+        wire.write(core.writeTo(Unpooled.buffer()));
+        if (wire.halfOpen
+                && wire.commands.stream().noneMatch(words -> words.get(0).equals("WATCH"))) {
+            submitted.stream()
+                    .filter(call -> call.text.startsWith("GET ")
+                            && call.submittedAt == now
+                            && wire.commands.getLast().equals(call.commands().get(0)))
+                    .forEach(sentToHalfOpen::add);
         }
     }
 
     private Submitted ending() {
         assertFalse(core.call().hasEnded(), core.call()::toString);
+        core.call().endedAt = now;
         return core.call();
     }
 

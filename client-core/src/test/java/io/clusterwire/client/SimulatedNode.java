@@ -3,6 +3,7 @@ package io.clusterwire.client;
 import static io.clusterwire.client.SimulatedData.OK;
 import static io.clusterwire.client.SimulatedData.slotOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
@@ -77,7 +78,25 @@ final class SimulatedNode {
                 wire.resp2 = false;
                 yield "%2\r\n+proto\r\n:3\r\n+id\r\n:" + wire.id + "\r\n";
             }
-            case "CLUSTER" -> words.get(1).equals("SLOTS") ? cluster.topology(this) : describe(wire);
+            case "CLUSTER" ->
+                switch (words.get(1)) {
+                    case "SLOTS" -> cluster.servers.get(wire.server).isRemoved ? "*0\r\n" : topology(wire);
+                    case "MYID" -> "+" + cluster.servers.get(wire.server).id() + "\r\n";
+                    default -> describe(wire);
+                };
+            case "AUTH" ->
+                isSubscriber(wire) && wire.resp2
+                        ? "-ERR Can't execute 'auth' in this context\r\n"
+                        : words.get(words.size() - 1).equals("wrong") ? "-WRONGPASS x\r\n" : OK;
+            case "SUBSCRIBE", "UNSUBSCRIBE" -> {
+                wire.channels.remove(words.get(1));
+                if (words.get(0).equals("SUBSCRIBE")) {
+                    wire.channels.add(words.get(1));
+                }
+                wire.push(words.get(0).toLowerCase(Locale.ROOT), words.get(1));
+                yield "";
+            }
+            case "ECHO" -> OK;
             case "INFO" -> cluster.hasAllRights ? "+run_id:1\r\n" : "-NOPERM info\r\n";
             case "COMMAND" -> "*1\r\n*6\r\n+json.append\r\n:3\r\n*1\r\n+write\r\n:1\r\n:1\r\n:1\r\n";
             case "PING" -> isSubscriber(wire) && wire.resp2 ? "*2\r\n+pong\r\n+\r\n" : "+PONG\r\n";
@@ -85,7 +104,7 @@ final class SimulatedNode {
                 words.get(1).equals("KILL")
                         ? cluster.kill(words.get(3))
                         : (words.get(1).equals("ID") ? ":" : "+addr=me:") + wire.id + "\r\n";
-            case "READONLY", "UNWATCH", "ASKING", "SCRIPT", "AUTH" -> {
+            case "READONLY", "UNWATCH", "ASKING", "SCRIPT" -> {
                 wire.readOnly |= words.get(0).equals("READONLY");
                 wire.watches &= !words.get(0).equals("UNWATCH");
                 wire.asking = words.get(0).equals("ASKING");
@@ -101,6 +120,11 @@ final class SimulatedNode {
             case "SSUBSCRIBE", "SUNSUBSCRIBE" -> subscribe(wire, words);
             default -> data(wire, words, asking);
         };
+    }
+
+    private String topology(SimulatedWire wire) {
+        SimulatedServer server = cluster.servers.get(wire.server);
+        return server.isForeign ? "*1\r\n*3\r\n:0\r\n:16383\r\n" + server.entry() : cluster.topology(this);
     }
 
     /** The line of the server in CLUSTER NODES. */
@@ -129,6 +153,13 @@ final class SimulatedNode {
 
     private String data(SimulatedWire wire, List<String> words, boolean asking) {
         String name = words.get(0);
+        SimulatedServer server = cluster.servers.get(wire.server);
+        assertFalse(server.isForeign, () -> words + " has reached another cluster");
+        if (server.isRemoved
+                && wire.queued == null
+                && !SimulatedData.keys(words).isEmpty()) {
+            return "-CLUSTERDOWN Hash slot not served\r\n";
+        }
         boolean mayUseReplica = name.equals("KEYS") || (wire.readOnly && wire.queued == null && name.matches("M?GET"));
         String error = refusal(SimulatedData.keys(words), asking, mayUseReplica || wire.server.equals(primary));
         if (wire.queued != null) {
@@ -225,7 +256,7 @@ final class SimulatedNode {
     }
 
     private boolean isSubscriber(SimulatedWire wire) {
-        return subscribers.values().stream().anyMatch(wires -> wires.contains(wire));
+        return !wire.channels.isEmpty() || subscribers.values().stream().anyMatch(wires -> wires.contains(wire));
     }
 
     private String subscribe(SimulatedWire wire, List<String> words) {

@@ -8,7 +8,9 @@ import io.netty.buffer.Unpooled;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** One connection to a {@link SimulatedNode}: commands that have not been executed, and bytes that have not arrived at the client. */
 final class SimulatedWire {
@@ -22,7 +24,12 @@ final class SimulatedWire {
 
     private final ByteBuf out = Unpooled.buffer();
 
+    /** The channels of SUBSCRIBE. */
+    final Set<String> channels = new HashSet<>();
+
     boolean connected;
+    /** A firewall drops its packets. */
+    boolean halfOpen;
     /** Nothing moves before this time. */
     long stalledUntil;
     /** The client has given up the connection, and the node does not know it yet. */
@@ -64,6 +71,10 @@ final class SimulatedWire {
     /** Sends a push, or the array that stands for it in RESP2. */
     void push(String kind, String channel) {
         replies.append(resp2 ? "*3\r\n" : ">3\r\n").append("+" + kind + "\r\n+" + channel + "\r\n:1\r\n");
+    }
+
+    void deliver(String kind, String channel, int number) {
+        replies.append(resp2 ? "*3\r\n" : ">3\r\n").append("+" + kind + "\r\n+" + channel + "\r\n+" + number + "\r\n");
     }
 
     boolean isQuiet() {

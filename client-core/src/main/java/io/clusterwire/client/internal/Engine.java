@@ -115,7 +115,14 @@ public final class Engine {
         timers.setNow(now);
         Link link = links.get(connection);
         if (link != null) {
-            link.heard(timers.now());
+            link.silence().restart(timers.now());
+        }
+    }
+
+    public void resolved(int connection, int addresses) {
+        Link link = links.get(connection);
+        if (link != null) {
+            link.node().health().resolved(addresses);
         }
     }
 
@@ -232,6 +239,9 @@ public final class Engine {
         }
         boolean hasChanged = !isClosed();
         while (hasChanged) {
+            if (parts.nodeOrder.takeOpened()) {
+                parts.dispatcher.retryWaiting();
+            }
             hasChanged = parts.order.run(parts.dispatcher) || parts.backlog.run();
         }
     }

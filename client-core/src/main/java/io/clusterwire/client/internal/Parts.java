@@ -13,7 +13,9 @@ import io.clusterwire.client.internal.recovery.Subscriptions;
 import io.clusterwire.client.internal.reply.ErrorReplies;
 import io.clusterwire.client.internal.reply.Inbox;
 import io.clusterwire.client.internal.reply.Refresh;
+import io.clusterwire.client.internal.reply.SeedFailures;
 import io.clusterwire.client.internal.request.Backlog;
+import io.clusterwire.client.internal.request.Isolation;
 import io.clusterwire.client.internal.request.Jobs;
 import io.clusterwire.client.internal.request.KnownCommands;
 import io.clusterwire.client.internal.request.Requests;
@@ -22,11 +24,13 @@ import io.clusterwire.client.internal.send.Consumers;
 import io.clusterwire.client.internal.send.Dispatcher;
 import io.clusterwire.client.internal.send.Endings;
 import io.clusterwire.client.internal.send.NodeChoice;
+import io.clusterwire.client.internal.send.NodeOrder;
 import io.clusterwire.client.internal.send.SlotOrder;
 import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
 import io.clusterwire.client.internal.state.Counters;
+import io.clusterwire.client.internal.state.Identity;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.Shard;
@@ -49,8 +53,10 @@ final class Parts {
     final Calls calls;
     final Connections connections;
     final SlotOrder order;
+    final NodeOrder nodeOrder;
     final Endings endings;
     final Dispatcher dispatcher;
+    private final Subscriptions subscriptions;
     private final Liveness liveness;
     private final Recovery recovery;
     final Inbox inbox;
@@ -70,22 +76,25 @@ final class Parts {
         Scripts scripts = new Scripts();
         Upcalls upcalls = new Upcalls();
 
+        Identity identity = new Identity(timers, cluster);
         calls = new Calls(options, timers, upcalls::due);
-        connections = new Connections(options, timers, random, links, calls, counters, upcalls);
+        connections = new Connections(options, timers, random, links, calls, counters, identity, upcalls);
 
         order = new SlotOrder(timers, known.newParser());
+        nodeOrder = new NodeOrder(calls, cluster);
         Consumers consumers = new Consumers();
-        endings = new Endings(calls, connections, order, consumers);
+        endings = new Endings(calls, connections, order, nodeOrder, consumers);
         NodeChoice choice = new NodeChoice(options, timers, random, cluster);
         dispatcher = new Dispatcher(
-                timers, cluster, topology, choice, calls, connections, order, endings, known.newParser());
+                timers, cluster, topology, choice, calls, connections, order, nodeOrder, endings, known.newParser());
 
         CacheInvalidation cache = new CacheInvalidation(options, cluster, calls, known.newParser());
-        Subscriptions subscriptions = new Subscriptions(timers, cluster, topology, calls, dispatcher);
+        subscriptions = new Subscriptions(timers, cluster, topology, calls, connections, dispatcher);
         Resends resends = new Resends(
                 timers, cluster, calls, order, endings, dispatcher, consumers, known.newParser(), options.isOrdered());
-        liveness = new Liveness(timers, cluster, topology, calls, connections, dispatcher, cache, timeout);
-        recovery = new Recovery(timers, topology, order, dispatcher, resends, subscriptions, cache);
+        liveness = new Liveness(
+                timers, cluster, topology, calls, connections, dispatcher, resends, subscriptions, cache, timeout);
+        recovery = new Recovery(timers, topology, order, nodeOrder, endings, dispatcher, resends, subscriptions, cache);
 
         ErrorReplies errors = new ErrorReplies(
                 timers,
@@ -101,11 +110,23 @@ final class Parts {
                 counters,
                 scripts);
         inbox = new Inbox(options.limits(), timers, calls, connections, order, endings, errors, subscriptions, cache);
+        SeedFailures seedFailures = new SeedFailures(cluster, calls, endings);
         refresh = new Refresh(
-                timers, cluster, topology, calls, connections, endings, dispatcher, recovery, counters, timeout);
+                timers,
+                cluster,
+                topology,
+                calls,
+                connections,
+                identity,
+                seedFailures,
+                dispatcher,
+                recovery,
+                counters,
+                timeout);
 
         sessions = new Sessions(connections);
-        backlog = new Backlog(timers, cluster, calls, connections, endings, dispatcher, refresh, known);
+        Isolation isolation = new Isolation(timers, cluster, calls, nodeOrder, endings, dispatcher, liveness);
+        backlog = new Backlog(timers, cluster, calls, connections, endings, dispatcher, refresh, isolation, known);
         Jobs jobs = new Jobs(
                 timers,
                 random,
@@ -133,6 +154,14 @@ final class Parts {
         @Override
         public void check(Link link) {
             liveness.check(link);
+            if (link.node().health().isSilent()) {
+                backlog.checkNow();
+            }
+        }
+
+        @Override
+        public void superseded() {
+            subscriptions.renewMisplaced();
         }
     }
 }

@@ -6,6 +6,7 @@ import io.clusterwire.client.internal.command.CommandParser;
 import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Counters;
+import io.clusterwire.client.internal.state.Identity;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.NodeHealth;
@@ -18,7 +19,6 @@ import io.clusterwire.client.internal.wire.Greeting;
 import io.clusterwire.client.internal.wire.ReplyFrame;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
-import java.util.Objects;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -31,10 +31,10 @@ public final class Connections {
 
         /** The timer of the connection is due. */
         void check(Link link);
-    }
 
-    /** The time after a write at which the listener checks the connection. */
-    public static final long FIRST_CHECK = 2_000;
+        /** A new connection takes the subscriptions of its node. */
+        void superseded();
+    }
 
     private final Timers timers;
     private final RandomGenerator random;
@@ -42,8 +42,9 @@ public final class Connections {
     private final Calls calls;
     private final Counters counters;
     private final Listener listener;
-    /** With the current credentials. */
-    private ClientOptions options;
+    private final Identity identity;
+    private final Credentials credentials;
+    private final ClientOptions options;
 
     public Connections(
             ClientOptions options,
@@ -52,6 +53,7 @@ public final class Connections {
             Links links,
             Calls calls,
             Counters counters,
+            Identity identity,
             Listener listener) {
         this.options = options;
         this.timers = timers;
@@ -59,7 +61,9 @@ public final class Connections {
         this.links = links;
         this.calls = calls;
         this.counters = counters;
+        this.identity = identity;
         this.listener = listener;
+        credentials = new Credentials(options, timers, this);
     }
 
     /** {@return a connection for a call; null before {@link NodeHealth#retryAt}, while it drains, or above the limit} */
@@ -107,7 +111,8 @@ public final class Connections {
         return new Trouble(Reason.OVERLOAD, "no connection is left within the limit of " + options.maxLinks());
     }
 
-    private @Nullable Link open(Node node, Link.Use use, int place) {
+    @Nullable
+    Link open(Node node, Link.Use use, int place) {
         if (node.health().retryAt() > timers.now()) {
             return null;
         }
@@ -122,7 +127,7 @@ public final class Connections {
             }
         }
         Link link = new Link(links.nextId(), node, use, place, options.limits(), listener::check);
-        link.heard(timers.now());
+        link.silence().restart(timers.now());
         links.open(link);
         node.attach(link);
         counters.opened();
@@ -134,8 +139,14 @@ public final class Connections {
     public void connected(Link link) {
         if (link.stage() == Link.Stage.CONNECTING) {
             link.advance();
-            link.heard(timers.now());
-            link.greeting().start(options);
+            link.silence().restart(timers.now());
+            if (link.node().id() != null) {
+                link.greeting()
+                        .expect(
+                                identity.known(),
+                                link.node().losses() > 0 || link.node().health().trouble() != null);
+            }
+            link.greeting().start(credentials.current());
         }
         links.offer(link);
     }
@@ -145,15 +156,12 @@ public final class Connections {
         connected(link);
         Greeting greeting = link.greeting();
         Greeting.Result result = greeting.reply(reply.value());
-        if (result == Greeting.Result.READY) {
-            link.advance();
-            link.node().reportZone(greeting.zone());
-            link.node().health().greeted(true);
-            if (!greeting.uses(options)) {
-                sendCredentials(link);
-            }
+        if (result == Greeting.Result.UNKNOWN_NODE && !identity.accepts(greeting.topology(), link)) {
+            close(link, Link.End.REFUSED, Trouble.temporary(link.node() + " is no member of the cluster any more"));
+        } else if (result == Greeting.Result.READY || result == Greeting.Result.UNKNOWN_NODE) {
+            ready(link);
         } else if (result != Greeting.Result.UNFINISHED) {
-            boolean isFinal = result == Greeting.Result.REFUSED && greeting.uses(options);
+            boolean isFinal = result == Greeting.Result.REFUSED && greeting.uses(credentials.current());
             String text = link.node() + " refuses the connection: " + greeting.refusal();
             close(
                     link,
@@ -163,26 +171,24 @@ public final class Connections {
         links.offer(link);
     }
 
+    private void ready(Link link) {
+        link.advance();
+        link.node().reportZone(link.greeting().zone());
+        link.node().health().greeted(true);
+        if (link.isSuperseded()) {
+            link.node().prefer(link);
+            listener.superseded();
+        }
+        credentials.greeted(link);
+    }
+
     public boolean hasPassword() {
-        return options.password() != null;
+        return credentials.current().password() != null;
     }
 
     /** Changes the credentials of all connections. */
     public void authenticate(String user, String password) {
-        if (!user.equals(options.user()) || !password.equals(options.password())) {
-            options = options.withPassword(user, password);
-            links.all().stream().filter(Link::isReady).forEach(this::sendCredentials);
-        }
-    }
-
-    private void sendCredentials(Link link) {
-        // With the user, also the default one, unless the server may be too old for that.
-        String password = Objects.requireNonNull(options.password());
-        String[] words = link.greeting().isResp3()
-                ? new String[] {"AUTH", options.user(), password}
-                : Greeting.auth(options.user(), password);
-        // A subscriber in RESP2 is refused too. The greeting of the next connection succeeds, or reports the error.
-        sendOrReplace(link, words);
+        credentials.change(user, password);
     }
 
     /** Closes a connection from our side. */
@@ -215,17 +221,28 @@ public final class Connections {
         }
     }
 
-    private void lost(Link link, Link.End end, Trouble trouble) {
+    private void lost(Link link, Link.End end, Trouble cause) {
         timers.cancel(link);
         counters.closed(end);
         Node node = link.node();
+        NodeHealth health = node.health();
+        // What one address of a seed refuses, the next one may accept.
+        Trouble trouble = health.hasOtherAddress() ? cause.asTemporary() : cause;
+        boolean wasNeeded = !link.isSuperseded() && (!link.isReady() || !link.isIdle());
         node.detach(link);
+        link.silence().end(timers.now());
         Session session = link.session();
         if (session != null) {
             session.lostLink(trouble);
         }
-        if (end != Link.End.ABANDONED && end != Link.End.UNUSED && (!link.isReady() || !link.isIdle())) {
-            node.health().connectionFailed(trouble, link.isReady(), timers.now(), random);
+        if (end != Link.End.ABANDONED && end != Link.End.UNUSED && wasNeeded) {
+            health.connectionFailed(trouble, link.isReady(), timers.now(), random);
+        }
+        if (end == Link.End.UNREACHABLE) {
+            health.absent(timers.now());
+        }
+        if (link.use() == Link.Use.ORDINARY) {
+            health.attemptEnded();
         }
         listener.lost(link, trouble);
     }
@@ -312,7 +329,7 @@ public final class Connections {
     }
 
     private void watch(Link link) {
-        long at = timers.now() + FIRST_CHECK;
+        long at = timers.now() + NodeHealth.FAILING_AFTER;
         if (link.dueAt() > at) {
             timers.schedule(link, at);
         }

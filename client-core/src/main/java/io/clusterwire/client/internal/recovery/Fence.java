@@ -75,7 +75,7 @@ final class Fence extends Timer implements ReplyHandler {
                     "CLIENT", "KILL", "ID", String.valueOf(lost.greeting().connectionId()), "ADDR", address);
             dispatcher.sendOnce(calls.internal(kill, this, Timers.NEVER), lost.node());
         }
-        if (lost.node().isReplaced() && now - lost.silentSince() >= Liveness.REPLACED_SILENCE && now > start) {
+        if (lost.node().isReplaced() && now - lost.silence().since() >= Liveness.REPLACED_SILENCE && now > start) {
             // What a former primary executes does not reach its successor, unless it is promoted again first.
             // To exclude that, the slots would have to wait for ever for a node that has crashed.
             end(null);

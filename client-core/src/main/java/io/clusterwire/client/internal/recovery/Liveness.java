@@ -2,6 +2,7 @@ package io.clusterwire.client.internal.recovery;
 
 import io.clusterwire.client.TopologyPolicy;
 import io.clusterwire.client.internal.command.CommandParser;
+import io.clusterwire.client.internal.command.Scope;
 import io.clusterwire.client.internal.link.Connections;
 import io.clusterwire.client.internal.send.Dispatcher;
 import io.clusterwire.client.internal.state.Call;
@@ -9,16 +10,18 @@ import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
+import io.clusterwire.client.internal.state.NodeHealth;
 import io.clusterwire.client.internal.state.ReplyHandler;
 import io.clusterwire.client.internal.state.Shard;
+import io.clusterwire.client.internal.state.Silence;
 import io.clusterwire.client.internal.state.Timers;
+import io.clusterwire.client.internal.state.Traits;
 import io.clusterwire.client.internal.state.Trouble;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what the silence of a connection means. A slow command and a dead connection look the same, so a connection
- * stays open while its callers have time, unless there is other evidence: another node has the slots, or the node
- * answers on a second connection while a short read gets no reply.
+ * Watches the silence of each connection, and reports it to the health of its node. A slow command and a dead
+ * connection look the same, so a connection stays open while its callers have time, unless there is other evidence:
+ * another node has the slots, or the node answers on a second connection while a read gets no reply.
  */
 public final class Liveness {
     /** Silence after which other nodes are asked for the topology. */
@@ -29,12 +32,17 @@ public final class Liveness {
 
     /** Silence after which a node is asked for a sign of life, and the time that it has for it. */
     private static final long SILENCE = 5_000;
+    /** A subscriber asks earlier, so that it is back within 10 seconds even if the next node is silent too. */
+    private static final long SUBSCRIBER_SILENCE = 2_000;
+
+    /** Silence after which a seed is left for the next address of its name. */
+    private static final long SEED_SILENCE = 3_000;
 
     private static final long INTERVAL = 1_000;
     /** A spare connection is closed after this time. */
     private static final long SPARE_TIME = 30_000;
-    /** A command of this length is sent at once, on any line. */
-    private static final int SHORT_COMMAND = 4096;
+    /** Commands of this length together are sent within {@link #SILENCE}, on any line. */
+    private static final int SHORT_COMMANDS = 64 << 10;
 
     private final Timers timers;
     private final Cluster cluster;
@@ -42,6 +50,8 @@ public final class Liveness {
     private final Calls calls;
     private final Connections connections;
     private final Dispatcher dispatcher;
+    private final Resends resends;
+    private final Subscriptions subscriptions;
     private final CacheInvalidation cache;
     private final long usualTimeout;
 
@@ -52,33 +62,45 @@ public final class Liveness {
             Calls calls,
             Connections connections,
             Dispatcher dispatcher,
+            Resends resends,
+            Subscriptions subscriptions,
             CacheInvalidation cache,
             long usualTimeout) {
-        this.usualTimeout = usualTimeout;
         this.timers = timers;
         this.cluster = cluster;
         this.topology = topology;
         this.calls = calls;
         this.connections = connections;
         this.dispatcher = dispatcher;
+        this.resends = resends;
+        this.subscriptions = subscriptions;
         this.cache = cache;
+        this.usualTimeout = usualTimeout;
     }
 
     public void check(Link link) {
-        long silence = timers.now() - link.silentSince();
+        long silence = timers.now() - link.silence().since();
         Call first = link.first();
+        long allowed = first == null || link.node().isReplaced() ? 0 : blockingTime(first);
         if (link.node().isReplaced() && silence >= REPLACED_SILENCE && needsPrimary(link)) {
             // A suspended server executes the commands in its sockets when it continues, and what it confirms is lost.
             connections.close(
                     link, Link.End.REPLACED, Trouble.temporary(link.node() + " is silent and no primary any more"));
         } else if (link.isReady() && first == null) {
             checkIdle(link, silence);
-        } else if (first == null
-                || !first.traits().isBlocking()
-                || first.isOrdered()
-                || link.node().isReplaced()) {
-            checkWaiting(link, first, silence);
+        } else if (silence < allowed) {
+            checkBlocked(link, silence, allowed - silence);
+        } else {
+            checkWaiting(link, silence - allowed);
         }
+    }
+
+    /** While a blocking command has its place in the order, the PING before it is unanswered. */
+    private static long blockingTime(Call call) {
+        Traits traits = call.traits();
+        return !traits.isBlocking() || call.isOrdered()
+                ? 0
+                : traits.blockedUntil() == Timers.NEVER ? Timers.NEVER : traits.blockingTime();
     }
 
     private static boolean needsPrimary(Link link) {
@@ -89,62 +111,101 @@ public final class Liveness {
     }
 
     private void checkIdle(Link link, long silence) {
-        boolean tracks = link.use() == Link.Use.ORDINARY && cache.isActive();
         if (link.state() == Link.State.SPARE && silence >= SPARE_TIME) {
             connections.drain(link);
         } else if (link.state() == Link.State.SPARE) {
-            timers.schedule(link, link.silentSince() + SPARE_TIME);
-        } else if (tracks || link.use() == Link.Use.SUBSCRIPTIONS) {
-            if (tracks) {
-                // A host that reads from its cache gets no MOVED.
-                topology.stale(link.node(), timers.now());
-            }
-            if (silence < SILENCE) {
-                timers.schedule(link, link.silentSince() + SILENCE);
-            } else {
-                connections.send(link, null, "PING");
-            }
+            timers.schedule(link, link.silence().since() + SPARE_TIME);
+        } else if (link.use() == Link.Use.ORDINARY && cache.isActive()) {
+            // A caller that reads from its cache gets no MOVED.
+            topology.stale(link.node(), timers.now());
+            keepAlive(link, silence, SILENCE);
+        } else if (link.use() == Link.Use.SUBSCRIPTIONS) {
+            checkSubscriber(link, silence);
         }
     }
 
-    private void checkWaiting(Link link, @Nullable Call first, long silence) {
+    private void checkSubscriber(Link link, long silence) {
+        if (subscriptions.uses(link)) {
+            // A node that the others have forgotten still answers PING. Only their topology shows that it has left.
+            topology.stale(link.node(), timers.now());
+        } else if (link.isSuperseded() || !link.node().health().isMember()) {
+            connections.drain(link);
+            return;
+        }
+        keepAlive(link, silence, SUBSCRIBER_SILENCE);
+    }
+
+    private void keepAlive(Link link, long silence, long interval) {
+        if (silence < interval) {
+            timers.schedule(link, link.silence().since() + interval);
+        } else {
+            connections.send(link, null, "PING");
+        }
+    }
+
+    /** The connection owes nothing yet, so the shared one has to show that the node lives. */
+    private void checkBlocked(Link link, long silence, long left) {
+        if (silence >= SILENCE && link.node().health().claimProbe(SILENCE, timers.now())) {
+            dispatcher.sendOnce(calls.internal(CommandParser.encode("PING"), null, Timers.NEVER), link.node());
+        }
+        timers.schedule(link, timers.now() + Math.min(left, SILENCE - silence % SILENCE));
+    }
+
+    /** @param late for how long the connection has owed something */
+    private void checkWaiting(Link link, long late) {
         long now = timers.now();
         Node node = link.node();
-        if (silence >= SUSPICION) {
-            node.health().silent(now);
+        Silence silence = link.silence();
+        if (late >= SUSPICION) {
             topology.stale(node, now);
             if (node.isPrimary()) {
                 topology.unserved(now);
             }
         }
-        if (silence >= SILENCE && link.givenUpAt() == Long.MIN_VALUE) {
-            link.giveUpAt(
-                    first == null
-                            ? link.silentSince()
-                                    + ((2 * SILENCE) << Math.min(node.health().slowGreetings(), 3))
-                            : lastDeadline(link, first));
+        if (late >= SILENCE && !silence.hasLimit()) {
+            silence.limit(limit(link, now - late));
             cache.lost(link);
-            if (first != null && link.givenUpAt() > now + SILENCE) {
-                seekEvidence(link, first);
-            }
         }
-        if (silence >= SILENCE && now >= link.givenUpAt()) {
+        if (late >= NodeHealth.FAILING_AFTER) {
+            silence.setOverdue(true);
+            resends.moveAway(link);
+        }
+        if (link.isClosed()) {
+            return;
+        }
+        if (silence.isOver(now)
+                || (late >= SEED_SILENCE && isFruitlessSeed(link))
+                || (late >= SILENCE && isHalfOpen(link, late))) {
             if (!link.isReady()) {
                 node.health().greeted(false);
             }
-            connections.close(link, Link.End.SILENT, link.silence(now));
+            connections.close(link, Link.End.SILENT, link.describeSilence(now));
         } else {
-            timers.schedule(link, now + INTERVAL);
+            timers.schedule(link, now + INTERVAL - late % INTERVAL);
         }
     }
 
-    private long lastDeadline(Link link, Call first) {
-        long last = link.silentSince() + (first.traits().isInternal() && first.isAbandoned() ? SILENCE : 2 * SILENCE);
+    /** {@return whether the connection only keeps a seed from its next address} */
+    private static boolean isFruitlessSeed(Link link) {
+        return link.node().health().hasOtherAddress()
+                && link.unanswered().stream().allMatch(call -> call.traits().isInternal());
+    }
+
+    /** {@return when a connection is closed that has owed something since a time} */
+    private long limit(Link link, long since) {
+        Call first = link.first();
+        if (link.use() == Link.Use.SUBSCRIPTIONS && link.stage() != Link.Stage.GREETING) {
+            return since + SILENCE; // Its commands can all be retried, and are never slow.
+        }
+        if (first == null) {
+            return since + ((2 * SILENCE) << Math.min(link.node().health().slowGreetings(), 3));
+        }
+        long last = since + (first.traits().isInternal() && first.isAbandoned() ? SILENCE : 2 * SILENCE);
         for (Call call : link.unanswered()) {
             boolean isAwaited = !call.isAbandoned() && (!call.traits().isInternal() || !cluster.isKnown());
             if (isAwaited && call.deadline() == Timers.NEVER && call.isOrdered()) {
                 // It may block for ever, but not the PING before it: its slot waits for that.
-                last = Math.max(last, link.silentSince() + usualTimeout);
+                last = Math.max(last, since + usualTimeout);
             } else if (isAwaited) {
                 // After the deadline, so that the caller gets a timeout.
                 last = Math.max(last, Math.min(call.deadline(), Timers.NEVER - 1) + 1);
@@ -153,28 +214,49 @@ public final class Liveness {
         return last;
     }
 
-    /** Servers delay writes in a failover or migration, but no read while they answer others. */
-    private void seekEvidence(Link link, Call first) {
-        if (!first.traits().isRead()
-                || first.traits().isBlocking()
-                || first.traits().isScript()
-                || first.wasLost()
-                || first.length() > SHORT_COMMAND
-                || !cluster.isKnown()) {
-            return;
+    /** Seeks evidence that only the connection is dead, and returns whether it has had that for long enough. */
+    private boolean isHalfOpen(Link link, long late) {
+        if (!cluster.isKnown() || !owesQuickReply(link)) {
+            return false;
         }
-        if (first.mayUseReplica() && first.node() == null && !link.node().isPrimary()) {
-            link.giveUpAt(timers.now() + SILENCE); // Another node can serve it.
-            return;
+        Silence silence = link.silence();
+        if (!silence.isOver(timers.now() + SILENCE)) {
+            probe(link);
         }
-        long since = link.silentSince();
-        ReplyHandler alive = (call, reply) -> {
-            if (link.silentSince() == since) {
-                link.giveUpAt(Math.min(link.givenUpAt(), timers.now() + SILENCE));
+        return silence.nodeAnswers() && late >= 2 * SILENCE;
+    }
+
+    /** Servers delay writes in a failover or migration, but not for long, and no read while they answer others. */
+    private static boolean owesQuickReply(Link link) {
+        Call first = link.first();
+        if (first == null || first.wasLost()) {
+            return false;
+        }
+        long length = 0;
+        for (Call call : link.unanswered()) {
+            Traits traits = call.traits();
+            length += call.length();
+            if (length > SHORT_COMMANDS) {
+                return false;
             }
-        };
-        Call probe = calls.internal(CommandParser.encode("PING"), alive, timers.now() + SILENCE);
-        probe.traits().require(Link.Use.EXCLUSIVE);
-        dispatcher.sendOnce(probe, link.node());
+            // FLUSHALL may be slow. It counts only if other commands wait for it, which have started a probe.
+            boolean isQuick = traits.isPlainRead()
+                    || (call.scope() == Scope.ALL_WRITE && link.silence().nodeAnswers());
+            if (call == first ? isQuick || traits.isBlocking() : isQuick && !traits.isInternal()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Asks the node of a silent connection for a sign of life on another connection, once for each silence. */
+    public void probe(Link link) {
+        long now = timers.now();
+        if (link.silence().claimProbe(now)) {
+            ReplyHandler alive = (call, reply) -> link.silence().answered(now);
+            Call probe = calls.internal(CommandParser.encode("PING"), alive, now + SILENCE);
+            probe.traits().require(Link.Use.EXCLUSIVE);
+            dispatcher.sendOnce(probe, link.node());
+        }
     }
 }

@@ -2,6 +2,8 @@ package io.clusterwire.client.internal.recovery;
 
 import io.clusterwire.client.TopologyPolicy;
 import io.clusterwire.client.internal.send.Dispatcher;
+import io.clusterwire.client.internal.send.Endings;
+import io.clusterwire.client.internal.send.NodeOrder;
 import io.clusterwire.client.internal.send.SlotOrder;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
@@ -14,6 +16,8 @@ public final class Recovery {
     private final Timers timers;
     private final TopologyPolicy<Node, Shard> topology;
     private final SlotOrder order;
+    private final NodeOrder nodeOrder;
+    private final Endings endings;
     private final Dispatcher dispatcher;
     private final Resends resends;
     private final Subscriptions subscriptions;
@@ -23,6 +27,8 @@ public final class Recovery {
             Timers timers,
             TopologyPolicy<Node, Shard> topology,
             SlotOrder order,
+            NodeOrder nodeOrder,
+            Endings endings,
             Dispatcher dispatcher,
             Resends resends,
             Subscriptions subscriptions,
@@ -30,6 +36,8 @@ public final class Recovery {
         this.timers = timers;
         this.topology = topology;
         this.order = order;
+        this.nodeOrder = nodeOrder;
+        this.endings = endings;
         this.dispatcher = dispatcher;
         this.resends = resends;
         this.subscriptions = subscriptions;
@@ -52,6 +60,10 @@ public final class Recovery {
     /** A slot has another primary. New commands wait until those that the old one has are answered. */
     public void ownerChanged(int slot) {
         order.hold(slot);
+
+        nodeOrder
+                .ownerChanged()
+                .forEach(call -> endings.abort(call, Trouble.OVERTAKEN.after(dispatcher.troubleOf(call))));
         cache.invalidateAll();
     }
 
@@ -61,8 +73,8 @@ public final class Recovery {
         subscriptions.renewMisplaced();
     }
 
-    /** {@return whether a connection stays although its node is no member} */
+    /** {@return whether a connection stays although its node is no member} {@link Liveness} closes those that have lost their subscriptions. */
     public boolean keeps(Link link) {
-        return link.session() != null || subscriptions.isNamed(link);
+        return link.session() != null || link.use() == Link.Use.SUBSCRIPTIONS;
     }
 }

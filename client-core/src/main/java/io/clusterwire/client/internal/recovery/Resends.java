@@ -12,7 +12,9 @@ import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Timers;
+import io.clusterwire.client.internal.state.Traits;
 import io.clusterwire.client.internal.state.Trouble;
+import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +82,37 @@ public final class Resends {
         }
     }
 
+    /**
+     * Sends the calls of an overdue connection to other nodes that can serve them. The connection stays open. A read
+     * that was written moves only once, because it may be slow on every node.
+     */
+    void moveAway(Link link) {
+        Trouble trouble = link.describeSilence(timers.now());
+        for (Call call :
+                link.withdraw(one -> one.isMovable() && isHarmless(one) && dispatcher.isServable(one), this::standIn)) {
+            if (call.state() == CallState.WRITTEN) {
+                call.loseReply(trouble);
+            }
+            call.attempts().note(trouble);
+            call.moveTo(CallState.LOOSE);
+            dispatcher.sendAgain(call, timers.now());
+        }
+    }
+
+    private boolean isHarmless(Call call) {
+        Traits traits = call.traits();
+        return !call.isAbandoned()
+                && (call.state() == CallState.UNWRITTEN
+                        || (traits.use() == Link.Use.ORDINARY
+                                && traits.isPlainRead()
+                                && (traits.isInternal() || !call.wasLost())
+                                && isRepeatable(call)));
+    }
+
+    private Call standIn() {
+        return calls.internal(Unpooled.EMPTY_BUFFER, null, Timers.NEVER);
+    }
+
     /** The first condition. A write also needs a {@link Fence}, and {@link SlotOrder} stops what is overtaken. */
     private boolean isRepeatable(Call call) {
         return call.traits().use() == Link.Use.SUBSCRIPTIONS
@@ -112,6 +145,6 @@ public final class Resends {
 
     private void sendAgain(Call call, Link link) {
         dispatcher.sendAgain(
-                call, call.mayUseReplica() ? timers.now() : link.node().health().retryAt());
+                call, call.isMovable() ? timers.now() : link.node().health().retryAt());
     }
 }

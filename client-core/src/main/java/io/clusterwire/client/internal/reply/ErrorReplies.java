@@ -101,7 +101,7 @@ public final class ErrorReplies {
                 cause == null || call.traits().earlierReplies() > 0 ? text : text + " after " + cause.toString(UTF_8));
         call.attempts().note(trouble);
         if (!redirects) {
-            link.node().health().refused(trouble);
+            link.node().health().refused(trouble, timers.now());
         }
         return switch (decision) {
             case FOLLOW, FOLLOW_ASKING -> !follow(call, link, decision, error, index, length);

@@ -77,7 +77,7 @@ public final class Inbox {
         if (link != null) {
             throw new IllegalStateException("received before next() returned NONE");
         }
-        from.heard(timers.now());
+        from.silence().restart(timers.now());
         link = from;
         in = from.replies().open(bytes);
     }
@@ -200,7 +200,10 @@ public final class Inbox {
                 cache.pushed();
                 return Item.PUSH;
             }
-            Push push = reply.changesSubscription() ? Push.ofSubscriber(reply.value()) : null;
+            if (!reply.changesSubscription()) {
+                return subscriptions.passes(from, reply) ? Item.PUSH : Item.NONE;
+            }
+            Push push = Push.ofSubscriber(reply.value());
             Confirmations expected = call == null ? null : call.traits().confirmations();
             if (push == null || !subscriptions.take(from, push, call) || expected == null) {
                 return Item.PUSH;
@@ -269,7 +272,7 @@ public final class Inbox {
 
             calls.fail(call, new Trouble(Reason.TRANSACTION_ABORTED, "a watched key has changed"));
         }
-        from.node().health().answered(!call.traits().isInternal(), call.mayUseReplica());
+        from.node().health().answered(!call.traits().isInternal(), call.mayUseReplica(), timers.now());
         owner = calls.disown(call);
         ReplyHandler handler = call.takeHandler();
         if (handler != null) {

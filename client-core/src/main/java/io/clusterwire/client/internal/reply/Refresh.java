@@ -8,31 +8,32 @@ import io.clusterwire.client.internal.link.Connections;
 import io.clusterwire.client.internal.recovery.Liveness;
 import io.clusterwire.client.internal.recovery.Recovery;
 import io.clusterwire.client.internal.send.Dispatcher;
-import io.clusterwire.client.internal.send.Endings;
 import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
 import io.clusterwire.client.internal.state.Counters;
+import io.clusterwire.client.internal.state.Identity;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.NodeHealth;
-import io.clusterwire.client.internal.state.Pending;
 import io.clusterwire.client.internal.state.ReplyHandler;
 import io.clusterwire.client.internal.state.Shard;
 import io.clusterwire.client.internal.state.Timer;
 import io.clusterwire.client.internal.state.Timers;
 import io.clusterwire.client.internal.state.Trouble;
 import io.clusterwire.client.internal.wire.ReplyFrame;
+import io.clusterwire.nodes.SlotEntry;
 import io.clusterwire.nodes.TopologyException;
 import io.clusterwire.nodes.reply.SlotTableReader;
 import io.clusterwire.resp.RespException;
-import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotTable;
 import io.netty.buffer.ByteBuf;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,8 @@ public final class Refresh extends Timer {
     }
 
     private static final long RECENT_AGE = 1_000;
+    /** While a command waits for the topology, the next node is asked after this time. */
+    private static final long URGENT_TIMEOUT = 250;
     /** The time in which the redirections of a replaced primary arrive, if it lives. */
     private static final long REDIRECTION_TIME = 500;
 
@@ -58,15 +61,14 @@ public final class Refresh extends Timer {
     private final TopologyPolicy<Node, Shard> policy;
     private final Calls calls;
     private final Connections connections;
-    private final Endings endings;
+    private final Identity identity;
+    private final SeedFailures failures;
     private final Dispatcher dispatcher;
     private final Recovery recovery;
     private final Counters counters;
     private final long timeout;
     /** Nodes that owe a reply. It counts even if it is so late that another node has been asked. */
     private final Map<Node, Query> owing = new HashMap<>();
-    /** Before the first topology: why each seed has not given one. */
-    private final Map<Node, Trouble> failures = new LinkedHashMap<>();
 
     /** The node that the policy waits for; null for none. */
     private @Nullable Node asked;
@@ -89,7 +91,8 @@ public final class Refresh extends Timer {
             TopologyPolicy<Node, Shard> policy,
             Calls calls,
             Connections connections,
-            Endings endings,
+            Identity identity,
+            SeedFailures failures,
             Dispatcher dispatcher,
             Recovery recovery,
             Counters counters,
@@ -99,7 +102,8 @@ public final class Refresh extends Timer {
         this.policy = policy;
         this.calls = calls;
         this.connections = connections;
-        this.endings = endings;
+        this.identity = identity;
+        this.failures = failures;
         this.dispatcher = dispatcher;
         this.recovery = recovery;
         this.counters = counters;
@@ -119,20 +123,23 @@ public final class Refresh extends Timer {
         @Override
         public void reply(Call call, ReplyFrame reply) {
             owing.remove(node);
+            Link link = Objects.requireNonNull(call.link());
             if (reply.isError()) {
-                failed(
-                        call,
-                        new Trouble(Reason.REFUSED_CONNECTION, node + " refuses CLUSTER SLOTS: " + reply.errorText()));
+                Trouble refusal =
+                        new Trouble(Reason.REFUSED_CONNECTION, node + " refuses CLUSTER SLOTS: " + reply.errorText());
+                failed(call, refusal);
             } else if (number > outdated) {
-                read(this, reply);
+                read(this, link, reply);
             } else if (asked == node) {
                 ask(node);
             }
         }
 
         @Override
-        public void failed(Call call, Trouble trouble) {
+        public void failed(Call call, Trouble cause) {
             owing.remove(node);
+            Link link = call.link();
+            Trouble trouble = link == null || link.isClosed() ? cause : endAttempt(link, cause);
             if (number > outdated || asked == node) {
                 note(node, trouble);
             }
@@ -189,13 +196,13 @@ public final class Refresh extends Timer {
             Trouble silence = silent.ordinary().stream()
                     .filter(link -> !link.isReady())
                     .findFirst()
-                    .map(link -> link.silence(timers.now()))
+                    .map(link -> link.describeSilence(timers.now()))
                     .orElse(Trouble.temporary(silent + " has not answered CLUSTER SLOTS"))
                     .after(silent.health().trouble());
             Query query = owing.get(silent);
             if (query != null && timers.now() - query.sentAt >= Liveness.SUSPICION) {
                 note(silent, silence);
-            } else if (refusal() == null) {
+            } else if (failures.refusal() == null) {
                 cluster.noteQuery(silence);
             }
             conclude(false);
@@ -204,8 +211,18 @@ public final class Refresh extends Timer {
         retryAt = Timers.NEVER;
         Node node = policy.query(cluster.members(), cluster.seeds());
         asked = node;
-        timers.schedule(this, timers.now() + TopologyPolicy.REPLY_TIMEOUT);
+        timers.schedule(this, timers.now() + replyTime(node));
         ask(node);
+    }
+
+    /** A late reply still counts, so the time can be short. */
+    private long replyTime(Node node) {
+        if (accepted == null) {
+            return TopologyPolicy.REPLY_TIMEOUT;
+        }
+        return node.health().isSilent()
+                ? 0
+                : accepted.number < demanded ? URGENT_TIMEOUT : TopologyPolicy.REPLY_TIMEOUT;
     }
 
     private void ask(Node node) {
@@ -217,56 +234,55 @@ public final class Refresh extends Timer {
         }
     }
 
-    private void read(Query query, ReplyFrame reply) {
+    private void read(Query query, Link link, ReplyFrame reply) {
         if (asked == null) {
             // The late reply takes the place of the next one.
             asked = policy.query(cluster.members(), cluster.seeds());
         }
-        SlotTableReader<Shard> reader = new SlotTableReader<>(nodes -> cluster.shard(nodes, query.node));
+        Node node = query.node;
+        List<List<SlotEntry.Node>> entries = new ArrayList<>();
+        SlotTableReader<Shard> reader = new SlotTableReader<>(nodes -> {
+            entries.add(nodes);
+            return cluster.shard(nodes, node);
+        });
         reader.begin(policy.draft());
         boolean isRead = false;
         try {
             isRead = reader.read(reply.bytes());
-            if (policy.draft().unassigned().size() == SlotHash.SLOT_COUNT) {
-                note(query.node, Trouble.temporary(query.node + " reports that no slot is assigned"));
-            } else {
+            if (identity.accepts(entries, link)) {
                 candidate = query;
+                node.health().reportedTopology();
+            } else if (entries.isEmpty()) {
+                note(node, endAttempt(link, Trouble.temporary(node + " reports that no slot is assigned")));
+            } else {
+                isRead = false;
+                note(node, Trouble.temporary(node + " belongs to another cluster"));
+                connections.drain(link);
             }
         } catch (TopologyException | RespException e) {
-            note(
-                    query.node,
-                    new Trouble(Reason.REFUSED_CONNECTION, query.node + " sent an invalid reply to CLUSTER SLOTS")
-                            .because(e));
+            Trouble invalid = new Trouble(Reason.REFUSED_CONNECTION, node + " sent an invalid reply to CLUSTER SLOTS");
+            note(node, endAttempt(link, invalid.because(e)));
         }
         conclude(isRead);
     }
 
-    /** Fails all commands if no seed has given a topology, and one will not do so later either. */
-    private void note(Node node, Trouble trouble) {
-        cluster.noteQuery(trouble);
-        if (accepted != null) {
-            return;
+    /** Closes the connection to a seed that has given no topology: the next one may lead to another address or server. */
+    private Trouble endAttempt(Link link, Trouble trouble) {
+        NodeHealth health = link.node().health();
+        Trouble result = health.hasOtherAddress() ? trouble.asTemporary() : trouble;
+        if (!health.isMember()) {
+            connections.drain(link);
         }
-        failures.put(node, trouble);
-        Trouble refusal = refusal();
-        if (refusal != null && failures.keySet().containsAll(cluster.seeds())) {
-            failures.clear();
-            cluster.noteQuery(refusal);
-            retryAt = timers.now() + NodeHealth.REFUSED_DELAY;
-            for (Pending pending : calls.pending()) {
-                // A command that has a connection needs no topology.
-                if (pending.owner() != null && !(pending instanceof Call call && call.link() != null)) {
-                    endings.abort(pending, refusal);
-                }
-            }
-        }
+        return result;
     }
 
-    private @Nullable Trouble refusal() {
-        return failures.values().stream()
-                .filter(trouble -> trouble.isRefusal() || trouble.reason() == Reason.UNSUPPORTED)
-                .findFirst()
-                .orElse(null);
+    private void note(Node node, Trouble trouble) {
+        cluster.noteQuery(trouble);
+        if (accepted == null && failures.add(node, trouble)) {
+            retryAt = timers.now() + NodeHealth.REFUSED_DELAY;
+        } else if (node.health().hasUntriedAddress() && node.ordinary().isEmpty()) {
+            retryAt = timers.now();
+        }
     }
 
     private void conclude(boolean isRead) {
@@ -286,13 +302,14 @@ public final class Refresh extends Timer {
 
     private void follow(SlotTable.Snapshot<Shard> before) {
         Set<Node> replaced = new HashSet<>(cluster.update(before, recovery::ownerChanged));
+        identity.update();
         recovery.topologyChanged();
-        Set<Node> members = new HashSet<>(cluster.members());
+
         for (Link link : connections.all()) {
             if (replaced.contains(link.node())) {
                 timers.schedule(link, timers.now() + REDIRECTION_TIME);
             }
-            if (!members.contains(link.node()) && !recovery.keeps(link)) {
+            if (!link.node().health().isMember() && !recovery.keeps(link)) {
                 connections.drain(link);
             }
         }

@@ -10,7 +10,7 @@ import io.clusterwire.client.internal.send.Job;
 import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
-import io.clusterwire.client.internal.state.Node;
+import io.clusterwire.client.internal.state.NodeHealth;
 import io.clusterwire.client.internal.state.Session;
 import io.clusterwire.client.internal.state.Timer;
 import io.clusterwire.client.internal.state.Timers;
@@ -29,8 +29,10 @@ import org.jspecify.annotations.Nullable;
  * them, except for those without an order, such as PING and SCRIPT KILL.
  */
 public final class Backlog extends Timer {
-    /** How long commands wait behind a command for all nodes while a node cannot be reached. */
-    private static final long LONGEST_STALL = 1_000;
+    /** The time between two checks for a failing node. */
+    private static final long INTERVAL = 100;
+    /** How long the topology is awaited if nodes refuse it, or if other commands wait and a node fails. */
+    private static final long LONGEST_STALL = NodeHealth.FAILING_AFTER;
 
     private final Timers timers;
     private final Cluster cluster;
@@ -39,6 +41,7 @@ public final class Backlog extends Timer {
     private final Endings endings;
     private final Dispatcher dispatcher;
     private final Refresh refresh;
+    private final Isolation isolation;
     private final KnownCommands known;
     private final Deque<Entry> ordered = new ArrayDeque<>();
     private final Deque<Entry> unordered = new ArrayDeque<>();
@@ -51,6 +54,7 @@ public final class Backlog extends Timer {
             Endings endings,
             Dispatcher dispatcher,
             Refresh refresh,
+            Isolation isolation,
             KnownCommands known) {
         this.timers = timers;
         this.cluster = cluster;
@@ -59,6 +63,7 @@ public final class Backlog extends Timer {
         this.endings = endings;
         this.dispatcher = dispatcher;
         this.refresh = refresh;
+        this.isolation = isolation;
         this.known = known;
     }
 
@@ -85,9 +90,10 @@ public final class Backlog extends Timer {
         Trouble undescribed;
 
         private long demand;
+        private long demandedAt;
 
         Entry(long submittedAt, int length, @Nullable Session session, Start start) {
-            super(Backlog.this.calls, endings);
+            super(Backlog.this.calls, Backlog.this.endings);
             this.submittedAt = submittedAt;
             this.length = length;
             this.session = session;
@@ -100,7 +106,10 @@ public final class Backlog extends Timer {
                 return false;
             }
             if (!refresh.satisfies(need)) {
-                demand = demand == 0 ? refresh.demand() : demand;
+                if (demand == 0) {
+                    demandedAt = timers.now();
+                    demand = refresh.demand();
+                }
                 if (!refresh.hasAnswered(demand)) {
                     return false;
                 }
@@ -192,7 +201,7 @@ public final class Backlog extends Timer {
             queue.addLast(entry);
         }
         if (!isScheduled()) {
-            timers.schedule(this, timers.now() + LONGEST_STALL);
+            timers.schedule(this, timers.now() + INTERVAL);
         }
     }
 
@@ -213,35 +222,50 @@ public final class Backlog extends Timer {
         return true;
     }
 
-    /** One node that is down must not stop the commands for all others: the commands for all nodes give way. */
+    /** A node has been found to be silent. */
+    public void checkNow() {
+        if (!ordered.isEmpty()) {
+            timers.schedule(this, timers.now());
+        }
+    }
+
     @Override
     protected void due() {
         failIfRefused(unordered);
         failIfRefused(ordered);
         Entry first = ordered.peek();
+        boolean hasChanged = first != null && cluster.isKnown() && giveWay(first);
         if (first != null || !unordered.isEmpty()) {
-            timers.schedule(this, timers.now() + LONGEST_STALL);
+            // The next command may have the same obstacle.
+            timers.schedule(this, timers.now() + (hasChanged ? 1 : INTERVAL));
         }
-        if (first == null
-                || ordered.stream()
-                        .allMatch(entry -> entry.scope.isWide() || timers.now() - entry.submittedAt < LONGEST_STALL)) {
-            return;
+    }
+
+    /** Removes what a failing node has put in the way of the waiting commands. Returns whether there was something. */
+    private boolean giveWay(Entry first) {
+        long now = timers.now();
+        boolean hasOthers = ordered.stream().anyMatch(entry -> !entry.scope.isWide());
+        if (isolation.confineParts(first.scope, hasOthers)) {
+            return true;
         }
-        Trouble trouble = null;
-        for (Call call : calls.select(one -> first.scope.excludes(one.scope()))) {
-            Node node = dispatcher.nodeOf(call);
-            if (node != null && node.health().isUnreachable()) {
-                trouble = Trouble.OVERTAKEN.after(node.health().trouble());
-                if (call.scope().isWide()) {
-                    endings.abort(call, trouble);
-                }
-            }
+        if (!hasOthers || !first.scope.isWide() || now - first.submittedAt < INTERVAL) {
+            return false;
         }
-        for (Entry entry : List.copyOf(ordered)) {
-            if (trouble != null && entry.scope.isWide()) {
-                entry.abort(trouble);
-            }
+        boolean hasFailingNode = isolation.hasFailingNode();
+        // A slot without an owner has no node that could fail.
+        Trouble why =
+                hasFailingNode || now - first.submittedAt >= LONGEST_STALL ? isolation.obstacle(first.scope) : null;
+        if (why == null
+                && hasFailingNode
+                && first.demand > 0
+                && now - first.demandedAt >= LONGEST_STALL
+                && !refresh.hasAnswered(first.demand)) {
+            why = Trouble.temporary("no node has reported the topology").after(cluster.trouble());
         }
+        if (why != null) {
+            first.abort(Trouble.OVERTAKEN.after(why));
+        }
+        return why != null;
     }
 
     /** Fails the commands that have waited in vain for a newer topology, which the nodes refuse to report. */

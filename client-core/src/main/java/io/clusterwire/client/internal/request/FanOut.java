@@ -1,7 +1,6 @@
 package io.clusterwire.client.internal.request;
 
 import io.clusterwire.client.ClientException.Reason;
-import io.clusterwire.client.ReplyMerge;
 import io.clusterwire.client.internal.recovery.CacheInvalidation;
 import io.clusterwire.client.internal.send.Dispatcher;
 import io.clusterwire.client.internal.send.Endings;
@@ -10,20 +9,22 @@ import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
 import io.clusterwire.client.internal.state.Node;
+import io.clusterwire.client.internal.state.NodeHealth;
 import io.clusterwire.client.internal.state.Shard;
+import io.clusterwire.client.internal.state.Timers;
 import io.clusterwire.client.internal.state.Trouble;
 import io.clusterwire.client.internal.wire.ReplyFrame;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A command of the host that is executed in parts, by several nodes or for several slots, and gets one reply. */
@@ -31,37 +32,89 @@ final class FanOut extends Job {
     /** One part: for the owner of a slot, for a node, or with both for a primary and then for its successor. */
     record Part(ByteBuf command, int slot, @Nullable Node node) {}
 
+    /** Makes the reply for the caller. */
+    interface Merge {
+        /** Takes the replies by part, with null for a replica that was left out. */
+        RespValue of(List<@Nullable RespValue> replies);
+    }
+
+    private static final long INTERVAL = 100;
+    /** How long a command that every node has to execute waits for a failing replica. */
+    private static final long REPLICA_TIME = 2 * NodeHealth.FAILING_AFTER;
+
+    private final Timers timers;
     private final Dispatcher dispatcher;
     private final CacheInvalidation cache;
     private final Cluster cluster;
     private final long longestReply;
-    private final ReplyMerge merge;
-    private final Function<RespValue, RespValue> finish;
+    private final Merge merge;
+    private final List<@Nullable RespValue> replies = new ArrayList<>();
     private final Set<Node> nodes = new HashSet<>();
     /** For a host that caches: the keys of each part that has its reply, and the invalidations until then. */
     private final Map<Long, List<String>> answered = new TreeMap<>();
 
     private @Nullable Trouble failure;
+    private boolean skipsReplicas;
+    private long startedAt;
+    private int missing;
     private boolean executed;
     private long length;
 
-    /** @param finish makes the reply for the host of the merged one */
     FanOut(
+            Timers timers,
             Calls calls,
             Endings endings,
             Dispatcher dispatcher,
             CacheInvalidation cache,
             Cluster cluster,
             long longestReply,
-            ReplyMerge merge,
-            Function<RespValue, RespValue> finish) {
+            Merge merge) {
         super(calls, endings);
         this.dispatcher = dispatcher;
         this.cache = cache;
         this.cluster = cluster;
         this.longestReply = longestReply;
         this.merge = merge;
-        this.finish = finish;
+        this.timers = timers;
+    }
+
+    /**
+     * Watches the replicas among the nodes.
+     *
+     * @param skips whether the reply is complete without a replica that is down
+     */
+    FanOut watchReplicas(boolean skips) {
+        skipsReplicas = skips;
+        startedAt = timers.now();
+        timers.schedule(this, startedAt + INTERVAL);
+        return this;
+    }
+
+    @Override
+    protected void due() {
+        long now = timers.now();
+        timers.schedule(this, now + INTERVAL);
+        for (Call call : unfinishedParts()) {
+            Node node = call.node();
+            if (node == null || node.isPrimary()) {
+                continue;
+            }
+            NodeHealth health = node.health();
+            if (skipsReplicas
+                    ? health.isFailing(now) || health.isUnreachable()
+                    : health.isFailing(now) && now - startedAt >= REPLICA_TIME) {
+                Trouble trouble = Trouble.temporary("the replica " + node + " does not answer")
+                        .after(dispatcher.troubleOf(call));
+                int part = call.part();
+                if (skipsReplicas) {
+                    call.takeHandler();
+                }
+                endings.abort(call, trouble);
+                if (skipsReplicas) {
+                    add(part, null);
+                }
+            }
+        }
     }
 
     /** Sends all parts, or none if a limit has no room for them. The limit of a node counts them as one command. */
@@ -77,6 +130,8 @@ final class FanOut extends Job {
                 return;
             }
         }
+        missing = parts.size();
+        replies.addAll(Collections.nCopies(missing, null));
         for (int i = 0; i < parts.size(); i++) {
             Part part = parts.get(i);
             Node node = cluster.nodeOf(part.slot, part.node);
@@ -125,7 +180,7 @@ final class FanOut extends Job {
             answered.computeIfAbsent(cache.invalidations(), key -> new ArrayList<>())
                     .addAll(cache.keys(call));
         }
-        add(call, reply.value());
+        add(call.part(), reply.value());
     }
 
     @Override
@@ -133,21 +188,21 @@ final class FanOut extends Job {
         executed |= call.mayBeExecuted();
         failure = failure == null ? trouble : failure;
         String message = String.valueOf(trouble.toFailure(call.mayBeExecuted()).getMessage());
-        add(call, RespText.error(message.replace('\r', ' ').replace('\n', ' ')));
+        add(call.part(), RespText.error(message.replace('\r', ' ').replace('\n', ' ')));
     }
 
-    private void add(Call call, RespValue reply) {
-        if (!merge.add(call.part(), reply)) {
+    private void add(int part, @Nullable RespValue reply) {
+        replies.set(part, reply);
+        if (--missing > 0) {
             return;
         }
-
-        RespValue merged = merge.reply();
+        RespValue merged = merge.of(replies);
         if (failure != null && merged.isError()) {
             int succeeded = merged.text().lastIndexOf(" (succeeded: ");
             String text = failure.text() + (succeeded < 0 ? "" : merged.text().substring(succeeded));
             calls.fail(this, new Trouble(failure.reason(), text, failure.cause(), failure.isOvertaken()));
         } else {
-            calls.answer(this, finish.apply(merged), (int) length);
+            calls.answer(this, merged, (int) length);
             // The host has seen these invalidations before the values that they may concern.
             answered.remove(cache.invalidations());
             cache.invalidate(answered.values().stream().flatMap(List::stream).toList());

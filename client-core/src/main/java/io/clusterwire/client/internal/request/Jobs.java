@@ -13,8 +13,10 @@ import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.Timers;
+import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.command.CommandCursor;
+import io.clusterwire.resp.command.CommandInfo;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
@@ -23,8 +25,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Starts the commands that need several calls: those for several slots, those for all nodes, and SCAN. */
 public final class Jobs {
@@ -72,7 +75,8 @@ public final class Jobs {
             split.writeTo(part, command);
             parts.add(new FanOut.Part(command, split.slot(part), null));
         }
-        fanOut(new ReplyMerge(split), reply -> reply).start(owner, parts, deadline, describe);
+        ReplyMerge merge = new ReplyMerge(split);
+        fanOut(replies -> merge(merge, replies)).start(owner, parts, deadline, describe);
     }
 
     /** Sends the command to all primaries or all nodes. */
@@ -92,15 +96,37 @@ public final class Jobs {
         List<FanOut.Part> parts = nodes.stream()
                 .map(node -> new FanOut.Part(bytes, primaries ? cluster.slotOf(node) : Call.NO_SLOT, node))
                 .toList();
-        ReplyMerge merge = new ReplyMerge(
-                Objects.requireNonNull(command.info()),
-                nodes.stream().map(Node::toString).toList());
+        CommandInfo info = Objects.requireNonNull(command.info());
         PubSubMerge pubSub = PubSubMerge.of(command);
-        fanOut(merge, reply -> pubSub == null ? reply : pubSub.apply(reply, nodes.size()))
-                .start(owner, parts, deadline, describe.andThen(call -> call.keepOrder(false)));
+        FanOut job = fanOut(replies -> {
+            List<String> names = IntStream.range(0, nodes.size())
+                    .filter(part -> replies.get(part) != null)
+                    .mapToObj(part -> nodes.get(part).toString())
+                    .toList();
+            if (names.isEmpty()) {
+                return RespText.error("CLUSTERDOWN no node has answered");
+            }
+            RespValue merged = merge(new ReplyMerge(info, names), replies);
+            return pubSub == null ? merged : pubSub.apply(merged, names.size());
+        });
+        if (!primaries) {
+            // A replica that is down has no subscribers, and gets a script that it lacks with the first EVALSHA.
+            job.watchReplicas(command.isWord(0, "script") || command.isWord(0, "pubsub"));
+        }
+        job.start(owner, parts, deadline, describe.andThen(call -> call.keepOrder(false)));
     }
 
-    private FanOut fanOut(ReplyMerge merge, Function<RespValue, RespValue> finish) {
-        return new FanOut(calls, endings, dispatcher, cache, cluster, longestReply, merge, finish);
+    private static RespValue merge(ReplyMerge merge, List<@Nullable RespValue> replies) {
+        int part = 0;
+        for (RespValue reply : replies) {
+            if (reply != null) {
+                merge.add(part++, reply);
+            }
+        }
+        return merge.reply();
+    }
+
+    private FanOut fanOut(FanOut.Merge merge) {
+        return new FanOut(timers, calls, endings, dispatcher, cache, cluster, longestReply, merge);
     }
 }

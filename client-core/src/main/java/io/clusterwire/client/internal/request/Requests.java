@@ -26,6 +26,7 @@ import io.clusterwire.client.internal.state.Trouble;
 import io.clusterwire.client.internal.wire.Confirmations;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.command.CommandCursor;
+import io.clusterwire.slot.ByteBufSlotHash;
 import io.clusterwire.slot.SlotHash;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -277,8 +278,7 @@ public final class Requests {
             call.traits().asTransaction(transaction.commands());
             call.makeBarrier(transaction.keys() > 1);
         } else if (use == Use.BLOCKING) {
-            long block = BlockingTime.millis(command);
-            call.traits().asBlocking(block <= 0 ? Timers.NEVER : since + block);
+            call.traits().asBlocking(since, BlockingTime.millis(command));
         } else if (use == Use.SUBSCRIPTION) {
             List<String> names = IntStream.range(1, command.argumentCount())
                     .mapToObj(i -> CommandParser.text(command, i))
@@ -288,6 +288,15 @@ public final class Requests {
                             Objects.requireNonNull(command.info()).name(), names));
             call.makeBarrier(true);
             call.keepOrder(options.isOrdered() && call.node() == null);
+        } else if (call.slot() == Call.NO_SLOT
+                && call.node() == null
+                && command.argumentCount() == 3
+                && command.isWord(0, "publish")) {
+            // Messages that take different ways through the cluster overtake each other.
+            call.address(ByteBufSlotHash.slot(command.buffer(), command.index(1), command.length(1)), null);
+            call.traits().asPublish();
+            call.allowReplica(false);
+            call.keepOrder(options.isOrdered());
         } else if (use == Use.TRANSACTION) {
             // No transaction is sent before its WATCH has succeeded.
             call.traits().asWatch();

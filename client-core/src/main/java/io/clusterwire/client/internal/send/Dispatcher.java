@@ -25,6 +25,7 @@ public final class Dispatcher implements SlotOrder.Outlet {
     private final Calls calls;
     private final Connections connections;
     private final SlotOrder order;
+    private final NodeOrder nodeOrder;
     private final Endings endings;
     private final CommandParser parser;
     private final SessionRouting sessions;
@@ -37,6 +38,7 @@ public final class Dispatcher implements SlotOrder.Outlet {
             Calls calls,
             Connections connections,
             SlotOrder order,
+            NodeOrder nodeOrder,
             Endings endings,
             CommandParser parser) {
         this.timers = timers;
@@ -46,6 +48,7 @@ public final class Dispatcher implements SlotOrder.Outlet {
         this.calls = calls;
         this.connections = connections;
         this.order = order;
+        this.nodeOrder = nodeOrder;
         this.endings = endings;
         this.parser = parser;
         sessions = new SessionRouting(timers, cluster, calls, connections, order, endings, this, parser);
@@ -92,6 +95,9 @@ public final class Dispatcher implements SlotOrder.Outlet {
             sendAgain(call, Timers.NEVER);
             return;
         }
+        if (holdsBack(call, node)) {
+            return;
+        }
         Link link = connections.link(node, call);
         if (link != null) {
             connections.add(link, call);
@@ -105,6 +111,15 @@ public final class Dispatcher implements SlotOrder.Outlet {
             }
             sendAgain(call, Math.max(node.health().retryAt(), timers.now() + 1));
         }
+    }
+
+    /** Lets a call wait if a node owes its part of an earlier command for all nodes. Returns whether it does. */
+    boolean holdsBack(Call call, Node node) {
+        boolean waits = nodeOrder.delays(call, node);
+        if (waits) {
+            delay(call, Timers.NEVER);
+        }
+        return waits;
     }
 
     /** {@return whether there is a node for a call that can be expected to serve it now} */
@@ -166,13 +181,17 @@ public final class Dispatcher implements SlotOrder.Outlet {
 
     /** Sends the calls again that wait for a node: slots may have new owners. */
     public void retryWaiting() {
-        for (Call call : calls.select(one -> one.state() == CallState.HOMELESS)) {
-            if (call.state() == CallState.HOMELESS) {
+        for (Call call : calls.select(one -> waitsAlone(one))) {
+            if (waitsAlone(call)) {
                 call.moveTo(CallState.LOOSE);
                 send(call);
             }
         }
         order.wakeAll();
+    }
+
+    private static boolean waitsAlone(Call call) {
+        return call.state() == CallState.HOMELESS || call.state() == CallState.DELAYED;
     }
 
     @Override
@@ -199,7 +218,7 @@ public final class Dispatcher implements SlotOrder.Outlet {
         }
         Link link = call.link();
         if (link != null && !link.isClosed()) {
-            return link.silence(timers.now()).after(last);
+            return link.describeSilence(timers.now()).after(last);
         }
         return last != null ? last : Trouble.temporary("an earlier command for its slot is unanswered at " + node);
     }

@@ -20,12 +20,14 @@ public final class Endings {
     private final Calls calls;
     private final Connections connections;
     private final SlotOrder order;
+    private final NodeOrder nodeOrder;
     private final Consumers consumers;
 
-    public Endings(Calls calls, Connections connections, SlotOrder order, Consumers consumers) {
+    public Endings(Calls calls, Connections connections, SlotOrder order, NodeOrder nodeOrder, Consumers consumers) {
         this.calls = calls;
         this.connections = connections;
         this.order = order;
+        this.nodeOrder = nodeOrder;
         this.consumers = consumers;
     }
 
@@ -45,6 +47,7 @@ public final class Endings {
             order.leave(call);
         }
         calls.leaveScope(call);
+        nodeOrder.leave(call);
     }
 
     /** Takes back a call that has its reply, or was given up, and is in no queue of a connection. */
@@ -62,6 +65,7 @@ public final class Endings {
             connections.releaseIfOver(session);
         }
         leaveLink(call);
+        nodeOrder.leave(call);
         calls.release(call);
     }
 

@@ -11,7 +11,7 @@ import java.util.List;
 /** A command of the host that is not one call: it has several, or none yet. */
 public abstract class Job extends Pending implements ReplyHandler, Endings.Abortable {
     protected final Calls calls;
-    private final Endings endings;
+    protected final Endings endings;
     /** Calls are reused: only those that still have this handler are unfinished parts. */
     private final List<Call> parts = new ArrayList<>();
 
@@ -23,6 +23,11 @@ public abstract class Job extends Pending implements ReplyHandler, Endings.Abort
     protected final void adopt(Call part, int number) {
         part.handleWith(this, number);
         parts.add(part);
+    }
+
+    /** {@return the parts that have not ended} */
+    protected final List<Call> unfinishedParts() {
+        return parts.stream().filter(part -> part.handler() == this).distinct().toList();
     }
 
     /** {@return whether a server may have executed a part} */

@@ -47,6 +47,9 @@ public final class NodeChoice {
         if (call.slot() == Call.NO_SLOT) {
             return call.traits().use() == Link.Use.SUBSCRIPTIONS ? forSubscriptions() : any(call.mayUseReplica());
         }
+        if (call.traits().isPublish()) {
+            return forPublish(call.slot());
+        }
         Shard owner = cluster.owner(call.slot());
         if (owner == null) {
             return null;
@@ -54,29 +57,59 @@ public final class NodeChoice {
         return call.mayUseReplica() ? forRead(owner, call.slot()) : owner.primary();
     }
 
-    private Node forSubscriptions() {
+    /** Only a member: a subscription at a seed would have to move as soon as the topology is known. */
+    private @Nullable Node forSubscriptions() {
+        if (!cluster.isKnown()) {
+            return null;
+        }
         Node node = subscriptions;
-        boolean isConnected = node != null && node.subscriptions() != null;
         if (node == null
-                || !cluster.members().contains(node)
-                || !(isConnected || node.health().isUsable(timers.now()))) {
+                || !node.health().isMember()
+                || !(isConnected(node) || node.health().isSound(timers.now()))) {
             node = any(true);
             subscriptions = node;
         }
         return node;
     }
 
-    /** A random node that can be connected to; if there is none, any. */
+    private static boolean isConnected(Node node) {
+        Link link = node.subscriptions();
+        return link != null && link.isReady() && !node.health().isSilent();
+    }
+
+    /** The primary of the channel's slot, which keeps the messages in order; while that is down, one other node. */
+    private @Nullable Node forPublish(int slot) {
+        Node primary = cluster.nodeOf(slot, null);
+        if (!cluster.isKnown() || (primary != null && !isDown(primary, slot))) {
+            return primary;
+        }
+        return best(cluster.members(), slot);
+    }
+
+    private boolean isDown(Node node, int slot) {
+        Link link = node.ordinary(node.placeOf(slot));
+        if (link == null) {
+            return node.health().retryAt() > timers.now() && node.health().isUnreachable();
+        }
+        return link.silence().hasLimit();
+    }
+
     private Node any(boolean read) {
         List<Node> nodes = read ? cluster.members() : cluster.primaries();
-        int first = random.nextInt(nodes.size());
+        return best(nodes, random.nextInt(nodes.size()));
+    }
+
+    /** From a position on, the first node that is sound, or else the first that is usable, or else the first. */
+    private Node best(List<Node> nodes, int first) {
+        Node usable = null;
         for (int i = 0; i < nodes.size(); i++) {
             Node node = nodes.get((first + i) % nodes.size());
-            if (node.health().isUsable(timers.now())) {
+            if (node.health().isSound(timers.now())) {
                 return node;
             }
+            usable = usable == null && node.health().isUsable(timers.now()) ? node : usable;
         }
-        return nodes.get(first);
+        return usable == null ? nodes.get(first % nodes.size()) : usable;
     }
 
     /** The same node each time for a slot, as long as it works, so that later reads do not return older values. */

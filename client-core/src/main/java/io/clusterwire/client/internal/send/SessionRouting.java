@@ -59,6 +59,10 @@ final class SessionRouting {
             order.hold(call.slot());
         }
         Node asked = call.asked();
+        Link link = session.link();
+        if (link != null && dispatcher.holdsBack(call, link.node())) {
+            return;
+        }
         if (asked != null) {
             session.follow(asked);
             session.moved(parser.footprint(call.command()).keys(), timers.now());

@@ -4,6 +4,7 @@ import io.clusterwire.client.ReadRule;
 import io.clusterwire.client.internal.command.Scope;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -159,6 +160,14 @@ public final class Call extends Pending {
         link = connection;
     }
 
+    /** Takes the place of a written call on its connection, and returns itself. */
+    Call standIn(Call written) {
+        enter(Objects.requireNonNull(written.link));
+        moveTo(CallState.WRITTEN);
+        skip = written.skip;
+        return this;
+    }
+
     /** Forgets the connection of the last attempt, and returns it. */
     public @Nullable Link leaveLink() {
         Link left = link;
@@ -255,6 +264,15 @@ public final class Call extends Pending {
     /** {@return whether later commands of the slot wait for its reply} A node may refuse it and execute them: it has several keys, or was refused before. */
     public boolean isBarrier() {
         return barrier;
+    }
+
+    /** {@return whether more than one node can serve the command} */
+    public boolean isMovable() {
+        return node == null
+                && asked == null
+                && session == null
+                && !once
+                && (slot == NO_SLOT || mayUseReplica || traits.isPublish());
     }
 
     /** {@return whether nobody waits for the reply} */

@@ -2,6 +2,7 @@ package io.clusterwire.client.internal.state;
 
 import io.clusterwire.nodes.Endpoint;
 import io.clusterwire.nodes.SlotEntry;
+import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotTable;
 import java.net.InetSocketAddress;
@@ -160,6 +161,17 @@ public final class Cluster {
         return isNew;
     }
 
+    /** Notes the ids in an entry of CLUSTER SLOTS. */
+    void identify(List<SlotEntry.Node> reported, Node reportedBy) {
+        for (SlotEntry.Node entry : reported) {
+            Node node = node(entry.endpoint(), reportedBy, 0);
+            NodeId id = entry.id();
+            if (node != null && id != null) {
+                node.identify(id);
+            }
+        }
+    }
+
     /** {@return the shard with the nodes of an entry of CLUSTER SLOTS, the primary first} */
     public Shard shard(List<SlotEntry.Node> reported, Node reportedBy) {
         List<Node> replicas = new ArrayList<>();
@@ -202,6 +214,7 @@ public final class Cluster {
 
         listed.addAll(primaries);
         members = List.copyOf(listed);
+        nodes.values().forEach(node -> node.health().listed(listed.contains(node)));
         List<Node> replaced = nodes.values().stream()
                 .filter(node -> node.isPrimary() && !slots.containsKey(node))
                 .toList();

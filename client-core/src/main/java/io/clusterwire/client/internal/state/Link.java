@@ -8,9 +8,13 @@ import io.clusterwire.client.internal.wire.ReplyStream;
 import io.clusterwire.resp.RespLimits;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +69,7 @@ public final class Link extends Timer {
     private final int place;
     private final Greeting greeting = new Greeting();
     private final ReplyStream replies;
+    private final Silence silence;
     private final Queue<Call> unanswered = new ArrayDeque<>();
     private final Queue<Call> unwritten = new ArrayDeque<>();
     private final Consumer<Link> check;
@@ -72,8 +77,7 @@ public final class Link extends Timer {
     private Stage stage = Stage.CONNECTING;
     private State state = State.IN_USE;
     private @Nullable Session session;
-    private long givenUpAt = Long.MIN_VALUE;
-    private long silentSince;
+
     private boolean offered;
 
     /**
@@ -87,6 +91,7 @@ public final class Link extends Timer {
         this.place = place;
         this.check = check;
         replies = new ReplyStream(limits);
+        silence = new Silence(node.health());
     }
 
     /**
@@ -165,34 +170,23 @@ public final class Link extends Timer {
         session = borrower;
     }
 
-    /** The connection has made progress. */
-    public void heard(long now) {
-        silentSince = now;
-        givenUpAt = Long.MIN_VALUE;
+    public Silence silence() {
+        return silence;
     }
 
-    /** {@return when the last bytes arrived, or the oldest unanswered call was written if that was later} */
-    public long silentSince() {
-        return silentSince;
-    }
-
-    /** {@return when the connection is closed if its long silence lasts; {@link Long#MIN_VALUE} without such a silence} */
-    public long givenUpAt() {
-        return givenUpAt;
-    }
-
-    public void giveUpAt(long time) {
-        givenUpAt = time;
+    /** {@return whether a newer connection takes the subscriptions of its node} */
+    public boolean isSuperseded() {
+        return use == Use.SUBSCRIPTIONS && node.subscriptions() != this;
     }
 
     /** {@return the description of a connection that owes something} */
-    public Trouble silence(long now) {
+    public Trouble describeSilence(long now) {
         String what = switch (stage) {
             case CONNECTING -> " has not accepted the connection for ";
             case GREETING -> " has not answered the setup of the connection for ";
             case READY -> " has sent nothing for ";
         };
-        return Trouble.temporary(node + what + (now - silentSince) + " ms");
+        return Trouble.temporary(node + what + (now - silence.since()) + " ms");
     }
 
     public void add(Call call) {
@@ -204,6 +198,18 @@ public final class Link extends Timer {
     public void withdraw(Call call) {
         unwritten.remove(call);
         call.moveTo(CallState.LOOSE);
+    }
+
+    /** Takes back calls. Stand-ins take the replies to those that were written. */
+    public List<Call> withdraw(Predicate<Call> property, Supplier<Call> standIns) {
+        List<Call> taken = calls().filter(property).toList();
+        Set<Call> lookup = new HashSet<>(taken);
+        for (int left = unanswered.size(); left > 0; left--) {
+            Call call = unanswered.remove();
+            unanswered.add(lookup.contains(call) ? standIns.get().standIn(call) : call);
+        }
+        unwritten.removeIf(lookup::contains);
+        return taken;
     }
 
     /** {@return the call that is answered next; null if no reply is owed} */
@@ -258,7 +264,7 @@ public final class Link extends Timer {
             return;
         }
         if (unanswered.isEmpty()) {
-            silentSince = now;
+            silence.restart(now);
         }
         for (Call call = unwritten.poll(); call != null; call = unwritten.poll()) {
             Traits traits = call.traits();

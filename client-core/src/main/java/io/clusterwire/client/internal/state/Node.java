@@ -1,5 +1,6 @@
 package io.clusterwire.client.internal.state;
 
+import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
@@ -36,6 +37,7 @@ public final class Node {
     private int losses;
     private int calls;
     private @Nullable String zone;
+    private @Nullable NodeId id;
 
     public Node(InetSocketAddress address, int connections) {
         this.address = address;
@@ -53,6 +55,15 @@ public final class Node {
 
     public NodeHealth health() {
         return health;
+    }
+
+    /** {@return the id that the cluster has reported for the address; null if there is none} */
+    public @Nullable NodeId id() {
+        return id;
+    }
+
+    void identify(NodeId reported) {
+        id = reported;
     }
 
     void assume(Role newRole) {
@@ -123,9 +134,14 @@ public final class Node {
         openLinks++;
         if (link.use() == Link.Use.ORDINARY) {
             ordinary[link.place()] = link;
-        } else if (link.use() == Link.Use.SUBSCRIPTIONS) {
+        } else if (link.use() == Link.Use.SUBSCRIPTIONS && subscriptions == null) {
             subscriptions = link;
         }
+    }
+
+    /** Makes a second connection for subscriptions the first one. */
+    public void prefer(Link link) {
+        subscriptions = link;
     }
 
     public void detach(Link link) {

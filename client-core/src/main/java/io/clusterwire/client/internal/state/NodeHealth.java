@@ -3,13 +3,23 @@ package io.clusterwire.client.internal.state;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** What is known about the state of a node. Other parts report evidence, and ask for verdicts. */
+/**
+ * The one judge of a node. Other parts report evidence: failed connections, temporary errors, overdue replies, and
+ * what topologies say. Routing, commands for all nodes, subscriptions and the choice of a cluster use the verdicts.
+ */
 public final class NodeHealth {
+    /** A node fails if it owes a reply for this time without sending a byte, or has only errors for this time. */
+    public static final long FAILING_AFTER = 1_000;
+
     /** The longest backoff after a refusal, so that each new command soon gets a current answer. */
     public static final long REFUSED_DELAY = 200;
 
+    private static final long NONE = Long.MIN_VALUE;
     private static final long FIRST_DELAY = 50;
     private static final long LONGEST_DELAY = 5_000;
+    /** An error says nothing any more after this time. A node that is needed is tried more often. */
+    private static final long ERROR_LIFETIME = LONGEST_DELAY + FAILING_AFTER;
+
     private static final long FIRST_EXCLUSION = 1_000;
     private static final long LONGEST_EXCLUSION = 30_000;
     private static final long SILENT_EXCLUSION = 5_000;
@@ -18,27 +28,57 @@ public final class NodeHealth {
     private @Nullable Trouble trouble;
     /** Connections that failed in a row, without a reply to a command in between. */
     private int failures;
+    /** The first and the last of the errors in a row. */
+    private long firstErrorAt = NONE;
+
+    private long lastErrorAt = NONE;
+    /** When it last turned out that nothing of this cluster listens at the address. */
+    private long absentAt = NONE;
+
+    private long lastSignAt = NONE;
+    private int overdueLinks;
     /** No connection is opened before this time. */
-    private long retryAt = Long.MIN_VALUE;
-    /** Before this time, other nodes are preferred for reads. */
-    private long excludedUntil = Long.MIN_VALUE;
+    private long retryAt = NONE;
+    /** Before this time, other nodes are preferred. */
+    private long excludedUntil = NONE;
     /** How often in a row it was excluded. */
     private int exclusions;
     /** Greetings in a row that took too long. */
     private int slowGreetings;
 
+    private boolean isMember;
+    /** How many addresses its name has, and how many connections have ended since its last topology. */
+    private int addresses = 1;
+
+    private int attempts;
+
     /** A connection could not be opened, or was lost while it was in use. */
     public void connectionFailed(Trouble cause, boolean wasReady, long now, RandomGenerator random) {
-        trouble = cause;
+        refused(cause, now);
         failures++;
         long limit = Math.min(FIRST_DELAY << Math.min(failures - 1, Byte.SIZE), LONGEST_DELAY);
-        long delay = wasReady && failures == 1 ? 0 : 1 + random.nextLong(limit);
+        long delay = (wasReady && failures == 1) || hasOtherAddress() ? 0 : 1 + random.nextLong(limit);
         retryAt = now + (cause.isRefusal() ? Math.min(delay, REFUSED_DELAY) : delay);
     }
 
     /** The node has replied with a temporary error. */
-    public void refused(Trouble cause) {
+    public void refused(Trouble cause, long now) {
         trouble = cause;
+        noteError(now, now);
+    }
+
+    private void noteError(long since, long now) {
+        firstErrorAt = hasErrors(now) ? Math.min(firstErrorAt, since) : since;
+        lastErrorAt = now;
+    }
+
+    private boolean hasErrors(long now) {
+        return firstErrorAt != NONE && now - lastErrorAt <= ERROR_LIFETIME;
+    }
+
+    /** The address refuses connections, or has a node that is not in this cluster. */
+    public void absent(long now) {
+        absentAt = now;
     }
 
     /** The node is loading, or has lost its primary. */
@@ -48,7 +88,14 @@ public final class NodeHealth {
         }
     }
 
-    public void silent(long now) {
+    /** A connection has become overdue, or is not any more. */
+    void countOverdue(int change) {
+        overdueLinks += change;
+    }
+
+    /** An overdue connection has ended without its reply. */
+    void stayedSilent(long since, long now) {
+        noteError(since, now);
         excludedUntil = Math.max(excludedUntil, now + SILENT_EXCLUSION);
     }
 
@@ -57,14 +104,55 @@ public final class NodeHealth {
     }
 
     /** The node has answered a command. */
-    public void answered(boolean ofCaller, boolean forReplicas) {
+    public void answered(boolean ofCaller, boolean forReplicas, long now) {
         failures = 0;
+        absentAt = NONE;
+        lastSignAt = now;
+        // A node that loads its data refuses commands, but reports the topology.
         if (ofCaller) {
             trouble = null;
+            firstErrorAt = NONE;
         }
         if (forReplicas) {
             exclusions = 0;
         }
+    }
+
+    /** Returns whether the node has to be asked for a sign of life. Only the first of several callers gets true. */
+    public boolean claimProbe(long interval, long now) {
+        boolean isDue = lastSignAt <= now - interval;
+        lastSignAt = isDue ? now : lastSignAt;
+        return isDue;
+    }
+
+    /** Says whether the last topology lists the node. */
+    void listed(boolean isListed) {
+        isMember = isListed;
+        absentAt = NONE;
+    }
+
+    /** The name of the node has this many addresses, which the driver tries in turn. */
+    public void resolved(int count) {
+        addresses = count;
+    }
+
+    /** A shared connection has ended. */
+    public void attemptEnded() {
+        attempts = Math.min(attempts + 1, addresses);
+    }
+
+    public void reportedTopology() {
+        attempts = 0;
+    }
+
+    /** {@return whether the node is a seed whose name has an address for the attempt after the current one} */
+    public boolean hasOtherAddress() {
+        return !isMember && attempts + 1 < addresses;
+    }
+
+    /** {@return whether the node is a seed without a connection, and its name has an address for the next one} */
+    public boolean hasUntriedAddress() {
+        return !isMember && attempts > 0 && attempts < addresses;
     }
 
     public @Nullable Trouble trouble() {
@@ -80,13 +168,37 @@ public final class NodeHealth {
         return slowGreetings;
     }
 
+    public boolean isMember() {
+        return isMember;
+    }
+
+    /** {@return whether a connection to the node is overdue} */
+    public boolean isSilent() {
+        return overdueLinks > 0;
+    }
+
     /** {@return whether more than one connection has failed in a row} */
     public boolean isUnreachable() {
         return failures > 1;
     }
 
-    /** {@return whether the node can be connected to, and serves reads} */
+    /** {@return whether commands for other nodes must not wait for this one} */
+    public boolean isFailing(long now) {
+        return isSilent() || (hasErrors(now) && now - firstErrorAt >= FAILING_AFTER);
+    }
+
+    /** {@return whether the node can be connected to, and can be expected to serve reads} */
     public boolean isUsable(long now) {
-        return retryAt <= now && excludedUntil <= now;
+        return retryAt <= now && excludedUntil <= now && !isSilent();
+    }
+
+    /** {@return whether the node is usable, and no connection has failed since its last reply} */
+    public boolean isSound(long now) {
+        return failures == 0 && isUsable(now);
+    }
+
+    /** {@return whether the address has recently had no node of this cluster} Silence does not show that. */
+    boolean isGone(long now) {
+        return absentAt != NONE && now - absentAt <= ERROR_LIFETIME;
     }
 }

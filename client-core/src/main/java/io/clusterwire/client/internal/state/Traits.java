@@ -10,9 +10,11 @@ public final class Traits {
     private boolean script;
     private boolean blocking;
     private boolean internal;
+    private boolean publish;
     private Link.Use use = Link.Use.ORDINARY;
     private int earlierReplies;
     private long blockedUntil = Timers.NEVER;
+    private long blockingTime;
     private ResendRule resendRule = ResendRule.NEVER;
     private @Nullable Confirmations confirmations;
 
@@ -21,6 +23,7 @@ public final class Traits {
         script = false;
         blocking = false;
         internal = false;
+        publish = false;
         use = Link.Use.ORDINARY;
         earlierReplies = 0;
         blockedUntil = Timers.NEVER;
@@ -48,8 +51,14 @@ public final class Traits {
         read = true;
     }
 
-    public void asBlocking(long until) {
-        blockedUntil = until;
+    public void asPublish() {
+        publish = true;
+    }
+
+    /** The command blocks for a number of milliseconds from its submission; for ever if that is not positive. */
+    public void asBlocking(long submittedAt, long millis) {
+        blockedUntil = millis <= 0 ? Timers.NEVER : submittedAt + millis;
+        blockingTime = millis;
         blocking = true;
         use = Link.Use.EXCLUSIVE;
     }
@@ -68,6 +77,11 @@ public final class Traits {
     /** {@return whether the command changes nothing} */
     public boolean isRead() {
         return read;
+    }
+
+    /** {@return whether a server that works answers the command without waiting for anything} */
+    public boolean isPlainRead() {
+        return read && !script && !blocking;
     }
 
     /** {@return whether it is EVAL, FCALL or the like, which choose their error codes themselves} */
@@ -98,6 +112,16 @@ public final class Traits {
     /** {@return when a blocking command gives up; {@link Timers#NEVER} for other commands, and for those that block for ever} */
     public long blockedUntil() {
         return blockedUntil;
+    }
+
+    /** {@return the longest time for which a server blocks the command} Valid if it gives up at all. */
+    public long blockingTime() {
+        return blockingTime;
+    }
+
+    /** {@return whether it is PUBLISH: its slot is that of its channel, but every node accepts it} */
+    public boolean isPublish() {
+        return publish;
     }
 
     /** {@return what may be sent again after a lost connection} */

@@ -52,4 +52,9 @@ public record Trouble(Reason reason, String text, @Nullable Throwable cause, boo
                 ? ClientException.overtaken(mayBeExecuted, text, cause)
                 : new ClientException(reason, mayBeExecuted, text, cause);
     }
+
+    /** {@return this trouble as one that another attempt may not have} */
+    public Trouble asTemporary() {
+        return isRefusal() ? new Trouble(Reason.CONNECTION_LOST, text, cause, false) : this;
+    }
 }

@@ -3,6 +3,9 @@ package io.clusterwire.client.internal.wire;
 import io.clusterwire.client.ClientOptions;
 import io.clusterwire.client.ErrorDecision;
 import io.clusterwire.client.ReadRule;
+import io.clusterwire.nodes.SlotEntry;
+import io.clusterwire.nodes.TopologyException;
+import io.clusterwire.nodes.reply.ReplyReader;
 import io.clusterwire.resp.ErrorReply;
 import io.clusterwire.resp.HelloReply;
 import io.clusterwire.resp.HelloRequest;
@@ -10,11 +13,14 @@ import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespType;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespWriter;
+import io.clusterwire.slot.NodeId;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +36,9 @@ public final class Greeting {
         /** The server has no room. Connect again later. */
         BUSY,
         /** The server does not accept the options; {@link #refusal()} is its error. */
-        REFUSED
+        REFUSED,
+        /** The node may belong to another cluster; {@link #topology()} shows whether it does. The greeting is over. */
+        UNKNOWN_NODE
     }
 
     /** What happens with the reply to a command. */
@@ -38,6 +46,8 @@ public final class Greeting {
         HELLO,
         CONNECTION_ID,
         ADDRESS,
+        NODE_ID,
+        TOPOLOGY,
         NAME,
         /** An error ends the connection. */
         NECESSARY,
@@ -45,6 +55,8 @@ public final class Greeting {
     }
 
     private static final Pattern ADDRESS = Pattern.compile("(?:^| )addr=(\\S+)");
+
+    private static final Pattern NODE_ID = Pattern.compile("[0-9a-f]{40}");
 
     private ClientOptions options = ClientOptions.DEFAULT;
     private final ByteBuf output = Unpooled.buffer();
@@ -59,6 +71,35 @@ public final class Greeting {
     private long connectionId = -1;
     private @Nullable String zone;
     private @Nullable String refusal;
+
+    private Set<NodeId> members = Set.of();
+    private boolean needsProof;
+    private boolean hasKnownId;
+    private @Nullable List<List<SlotEntry.Node>> topology;
+
+    /**
+     * Checks that the node is one of these members, with CLUSTER MYID and, for another id, with CLUSTER SLOTS.
+     *
+     * @param isSuspect whether to use CLUSTER SLOTS also if CLUSTER MYID is refused
+     */
+    public void expect(Set<NodeId> ids, boolean isSuspect) {
+        members = ids;
+        needsProof = isSuspect;
+    }
+
+    public boolean hasKnownId() {
+        return hasKnownId;
+    }
+
+    /** {@return the nodes of each shard that a node with an unknown id has reported} */
+    public List<List<SlotEntry.Node>> topology() {
+        return Objects.requireNonNull(topology);
+    }
+
+    /** The node has accepted other credentials since. */
+    public void authenticated(ClientOptions current) {
+        options = current;
+    }
 
     /** Starts with the credentials that are current when the connection is open. */
     public void start(ClientOptions current) {
@@ -116,7 +157,11 @@ public final class Greeting {
     public Result reply(RespValue reply) {
         Purpose purpose = unanswered.remove();
         ErrorReply error = ErrorReply.of(reply);
-        if (error == null) {
+        if (purpose == Purpose.NODE_ID) {
+            checkId(reply);
+        } else if (purpose == Purpose.TOPOLOGY) {
+            readTopology(reply);
+        } else if (error == null) {
             if (!read(reply, purpose)) {
                 refusal = "unexpected reply " + reply;
                 return Result.REFUSED;
@@ -143,7 +188,28 @@ public final class Greeting {
             setUp = true;
             setUp();
         }
-        return unanswered.isEmpty() ? Result.READY : Result.UNFINISHED;
+        return !unanswered.isEmpty() ? Result.UNFINISHED : topology == null ? Result.READY : Result.UNKNOWN_NODE;
+    }
+
+    private void checkId(RespValue reply) {
+        String id = !reply.isError() && reply.bare() instanceof RespText text ? text.text() : "";
+        boolean isId = NODE_ID.matcher(id).matches();
+        hasKnownId = isId && members.contains(NodeId.parse(id));
+        if (isId ? !hasKnownId : needsProof) {
+            command(Purpose.TOPOLOGY, "CLUSTER", "SLOTS");
+        }
+    }
+
+    private void readTopology(RespValue reply) {
+        try {
+            topology = reply.isError()
+                    ? null
+                    : ReplyReader.SLOTS.read(reply).stream()
+                            .map(SlotEntry::nodes)
+                            .toList();
+        } catch (TopologyException e) {
+            topology = null; // It proves nothing. The next refresh reports an invalid topology.
+        }
     }
 
     /** Whether the server may accept the same greeting later: it has no room, loads its data, or runs a script. */
@@ -218,6 +284,9 @@ public final class Greeting {
         options.optionalSetup().forEach(command -> command(Purpose.IGNORED, command.toArray(new String[0])));
         if (describes) {
             command(Purpose.ADDRESS, "CLIENT", "INFO");
+        }
+        if (!members.isEmpty()) {
+            command(Purpose.NODE_ID, "CLUSTER", "MYID");
         }
     }
 

@@ -54,6 +54,7 @@ final class Connection {
                 node,
                 found -> host.post(core -> {
                     addresses = host.addressOrder.sort(found);
+                    core.resolved(link, addresses.size());
                     connectNext(core);
                 }),
                 (failure, permanent) -> host.post(core -> report(core, failure, permanent)));

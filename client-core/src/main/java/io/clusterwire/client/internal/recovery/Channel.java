@@ -1,0 +1,32 @@
+package io.clusterwire.client.internal.recovery;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.clusterwire.client.internal.state.Call;
+import io.clusterwire.resp.Push;
+import io.clusterwire.resp.RespText;
+import io.clusterwire.slot.SlotHash;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A channel or pattern.
+ *
+ * @param kind the push that confirms its subscription: subscribe, psubscribe or ssubscribe
+ * @param name one character for each byte
+ */
+record Channel(String kind, String name) {
+    /** {@return the channel or pattern that a push names; null if it names none} */
+    static @Nullable String nameIn(Push push) {
+        return push.size() > 0 && push.get(0).bare() instanceof RespText text
+                ? new String(text.toByteArray(), ISO_8859_1)
+                : null;
+    }
+
+    int slot() {
+        return kind.equals(Push.SSUBSCRIBE) ? SlotHash.slot(name.getBytes(ISO_8859_1)) : Call.NO_SLOT;
+    }
+
+    String endKind() {
+        return kind.replace(Push.SUBSCRIBE, Push.UNSUBSCRIBE);
+    }
+}

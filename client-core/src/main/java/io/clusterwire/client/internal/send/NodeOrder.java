@@ -1,0 +1,76 @@
+package io.clusterwire.client.internal.send;
+
+import io.clusterwire.client.internal.command.Scope;
+import io.clusterwire.client.internal.state.Call;
+import io.clusterwire.client.internal.state.Calls;
+import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.Node;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Keeps the order behind a command for all nodes at one failing node only. The part for that node no longer delays
+ * commands for other shards. Later commands for its own shard wait until the part has ended.
+ */
+public final class NodeOrder {
+    private record Part(Call call, Scope scope, Node node) {}
+
+    private final Calls calls;
+    private final Cluster cluster;
+    private final Map<Call, Part> parts = new LinkedHashMap<>();
+    private boolean hasOpened;
+    /** The sequence number of the newest call when a slot last changed its owner. */
+    private long lastChange;
+
+    public NodeOrder(Calls calls, Cluster cluster) {
+        this.calls = calls;
+        this.cluster = cluster;
+    }
+
+    /** From now on, a call delays only the commands for a node and its shard. */
+    public void confine(Call call, Node node) {
+        parts.put(call, new Part(call, call.scope(), node));
+        calls.leaveScope(call);
+    }
+
+    /** Later commands need not wait for a call any more. */
+    void leave(Call call) {
+        hasOpened |= !parts.isEmpty() && parts.remove(call) != null;
+    }
+
+    /** {@return whether a call must not be sent to a node yet} */
+    boolean delays(Call call, Node node) {
+        if (parts.isEmpty()) {
+            return false;
+        }
+        Node primary = cluster.nodeOf(call.slot(), null);
+        return parts.values().stream()
+                .anyMatch(part -> (part.node == node || part.node == primary)
+                        && part.call.sequence() < call.sequence()
+                        && part.scope.excludes(call.scope()));
+    }
+
+    /** Returns true once after a call has left. */
+    public boolean takeOpened() {
+        boolean opened = hasOpened;
+        hasOpened = false;
+        return opened;
+    }
+
+    /** {@return whether later commands may reach the data of a call at another node than that of the call} */
+    public boolean isOutdated(Call call) {
+        return call.scope().isAllData() && call.sequence() <= lastChange;
+    }
+
+    /** A slot has another primary. Returns the awaited calls that later commands for it would overtake. */
+    public List<Call> ownerChanged() {
+        lastChange = calls.lastSequence();
+        return parts.isEmpty()
+                ? List.of()
+                : parts.values().stream()
+                        .filter(part -> part.scope.isAllData() && !part.call.isAbandoned())
+                        .map(Part::call)
+                        .toList();
+    }
+}
