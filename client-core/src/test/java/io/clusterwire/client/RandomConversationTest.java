@@ -48,7 +48,10 @@ class RandomConversationTest {
             throw new AssertionError(
                     "seeds " + errors.keySet(), errors.firstEntry().getValue());
         }
-        assertThat(outages).hasSize(RUNS < 100 ? outages.size() : Outage.Fault.values().length);
+        if (RUNS < 100) {
+            return; // The replay of a seed.
+        }
+        assertThat(outages).hasSize(Outage.Fault.values().length);
         assertThat(migrations).isGreaterThan(RUNS);
         assertThat(scans).isGreaterThan(RUNS / 10);
         assertThat(failures)

@@ -45,10 +45,13 @@ public final class NodeOrder {
             return false;
         }
         Node primary = cluster.nodeOf(call.slot(), null);
+        // A node that imports a slot, and is not known as a primary, may be the successor of the failing one.
+        boolean mayBeSuccessor = !node.isPrimary() && (call.asked() != null || call.session() != null);
         return parts.values().stream()
-                .anyMatch(part -> (part.node == node || part.node == primary)
-                        && part.call.sequence() < call.sequence()
-                        && part.scope.excludes(call.scope()));
+                .anyMatch(part ->
+                        (part.node == node || part.node == primary || (mayBeSuccessor && part.scope.isAllData()))
+                                && part.call.sequence() < call.sequence()
+                                && part.scope.excludes(call.scope()));
     }
 
     /** Returns true once after a call has left. */
