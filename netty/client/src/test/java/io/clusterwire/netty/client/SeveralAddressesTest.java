@@ -2,6 +2,7 @@ package io.clusterwire.netty.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.ClientOptions;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -9,6 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A name has several addresses, and only the last one leads to the cluster. */
 @Timeout(120)
@@ -27,10 +30,29 @@ class SeveralAddressesTest {
         assertThat(client.counters().get().closedLinks()).doesNotContainKey("silent");
     }
 
-    @Test
-    void shouldLeaveAnAddressThatLoadsItsData() throws Exception {
-        first.replies.put("HELLO", "-LOADING the dataset is being loaded\r\n");
+    @ParameterizedTest
+    @CsvSource({
+        "HELLO, -LOADING the dataset is being loaded",
+        "HELLO, -WRONGPASS invalid password",
+        "HELLO, HTTP/1.1 400 Bad Request",
+        "CLUSTER, *0",
+        "CLUSTER, -ERR This instance has cluster support disabled"
+    })
+    void shouldLeaveAnAddressThatGivesNoTopology(String command, String reply) throws Exception {
+        first.replies.put(command, reply + "\r\n");
         assertThat(connect().call("GET", "k").get().text()).isEqualTo("k");
+    }
+
+    @Test
+    void shouldLeaveAnAddressThatGreetsAndThenIsSilent() throws Exception {
+        first.replies.put("CLUSTER", "");
+        assertThat(connect().call("GET", "k").get().text()).isEqualTo("k");
+    }
+
+    @Test
+    void shouldReportARefusalOfAllAddresses() {
+        List.of(first, healthy).forEach(node -> node.replies.put("HELLO", "-WRONGPASS invalid password\r\n"));
+        assertThat(FakeNode.failure(connect().ready()).reason()).isEqualTo(Reason.REFUSED_CONNECTION);
     }
 
     @Test
