@@ -1,5 +1,9 @@
 /** A member of a Redis or Valkey cluster on Netty, around a store of your own. */
-@SuppressWarnings({"requires-automatic", "requires-transitive-automatic"}) // Netty 4.1 jars are automatic modules
+@SuppressWarnings({
+    "requires-automatic",
+    "requires-transitive-automatic", // Netty 4.1 jars are automatic modules
+    "module" // the test kit, which reads an internal package, is compiled later
+})
 module io.clusterwire.netty.node {
     requires transitive io.clusterwire.node;
     requires transitive io.netty.handler;
@@ -9,4 +13,6 @@ module io.clusterwire.netty.node {
     requires static transitive org.jspecify;
 
     exports io.clusterwire.netty.node;
+    exports io.clusterwire.netty.node.internal.rdb to
+            io.clusterwire.testkit;
 }

@@ -1,72 +1,79 @@
 package io.clusterwire.examples.store;
 
 import io.clusterwire.netty.node.CommandDescription;
+import io.clusterwire.netty.node.MigratingStore;
 import io.clusterwire.netty.node.Request;
-import io.clusterwire.netty.node.Store;
+import io.clusterwire.netty.node.StoredValue;
 import io.clusterwire.slot.SlotHash;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/** GET, SET and DEL on one map for each hash slot. */
-public final class MapStore implements Store {
-    private final Map<Integer, Map<ByteBuffer, byte[]>> slots = new HashMap<>();
+/** GET, SET and DEL on one map for each hash slot. It holds values of the other types too, and gives them back. */
+public final class MapStore implements MigratingStore {
+    private final Map<Integer, Map<ByteBuffer, StoredValue>> slots = new HashMap<>();
 
     /** Creates an empty store. */
     public MapStore() {}
 
     @Override
     public List<CommandDescription> commands() {
-        return CommandDescription.parse("""
-        get 2 readonly 1 1 1
-        set 3 write 1 1 1
-        del 2 write 1 1 1
-        """);
+        return CommandDescription.parse("get 2 readonly 1 1 1 \n set 3 write 1 1 1 \n del 2 write 1 1 1");
     }
 
     @Override
     public void execute(Request request) {
-        ByteBuffer key = ByteBuffer.wrap(request.bytes(1));
-        Map<ByteBuffer, byte[]> slot = slots.computeIfAbsent(SlotHash.slot(request.bytes(1)), none -> new HashMap<>());
-        switch (request.name()) {
-            case "get" -> {
-                byte[] value = slot.get(key);
-                if (value == null) {
-                    request.reply().nullValue();
-                } else {
-                    request.reply().bulkString(value);
-                }
+        byte[] key = request.bytes(1);
+        if (request.name().equals("set")) {
+            write(key, StoredValue.ofString(request.bytes(2)));
+            request.reply().simpleString("OK");
+        } else if (request.name().equals("del")) {
+            request.reply().integer(exists(key) ? 1 : 0);
+            delete(key);
+        } else {
+            StoredValue value = read(key);
+            if (value == null) {
+                request.reply().nullValue();
+            } else {
+                request.reply().bulkString(value.asString());
             }
-            case "set" -> {
-                slot.put(key, request.bytes(2));
-                request.reply().simpleString("OK");
-            }
-            case "del" -> request.reply().integer(slot.remove(key) == null ? 0 : 1);
-            default -> request.replyUnknown();
         }
     }
 
     @Override
-    public boolean exists(byte[] key) {
-        return slots.getOrDefault(SlotHash.slot(key), Map.of()).containsKey(ByteBuffer.wrap(key));
+    public @Nullable StoredValue read(byte[] key) {
+        StoredValue value = map(SlotHash.slot(key)).get(ByteBuffer.wrap(key));
+        return value == null || value.isExpired() ? null : value;
+    }
+
+    @Override
+    public void write(byte[] key, StoredValue value) {
+        map(SlotHash.slot(key)).put(ByteBuffer.wrap(key), value);
+    }
+
+    @Override
+    public void delete(byte[] key) {
+        map(SlotHash.slot(key)).remove(ByteBuffer.wrap(key));
     }
 
     @Override
     public long count(int slot) {
-        return slots.getOrDefault(slot, Map.of()).size();
+        return map(slot).size();
     }
 
     @Override
     public List<byte[]> keys(int slot, int limit) {
-        return slots.getOrDefault(slot, Map.of()).keySet().stream()
-                .limit(limit)
-                .map(ByteBuffer::array)
-                .toList();
+        return map(slot).keySet().stream().limit(limit).map(ByteBuffer::array).toList();
     }
 
     @Override
     public void drop(int slot) {
         slots.remove(slot);
+    }
+
+    private Map<ByteBuffer, StoredValue> map(int slot) {
+        return slots.computeIfAbsent(slot, none -> new HashMap<>());
     }
 }

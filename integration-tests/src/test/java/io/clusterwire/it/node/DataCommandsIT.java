@@ -7,7 +7,6 @@ import io.clusterwire.examples.Connection;
 import io.clusterwire.it.support.Live;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.resp.RespScalar;
-import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespType;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespValueReader;
@@ -16,7 +15,6 @@ import io.clusterwire.testkit.ClusterExtension;
 import io.clusterwire.testkit.internal.data.DataCommands;
 import io.clusterwire.testkit.internal.data.Entry;
 import io.clusterwire.testkit.internal.data.Keyspace;
-import io.clusterwire.testkit.internal.data.Payload;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
@@ -85,7 +83,6 @@ class DataCommandsIT {
             "renamenx K K",
             "copy K K | replace",
             "keys G",
-            "restore K R D | replace replace absttl",
             "flushall | sync async",
             "scan 0 | match:G count:C type:Y");
 
@@ -132,9 +129,7 @@ class DataCommandsIT {
                             "*", "{s}a", "*[a-c]", "*[^a]", "?s?b", "{s}\\a", "*[", "*[\\]a]", "*[c-a]*", "**s}?*",
                             "{s}[b-", "*a\\")),
             Map.entry('C', List.of("1000", "1000", "1000", "0", "-1", "x")),
-            Map.entry('Y', List.of("string", "STRING", "hash")),
-            Map.entry('R', List.of("0", "0", "4000000000000", "-1", "x")),
-            Map.entry('D', List.of(dump("x"), dump("5"), dump("y").replace('y', 'z'), "", "short")));
+            Map.entry('Y', List.of("string", "STRING", "hash")));
 
     private final Random random = new Random(Long.getLong("data.seed", 19));
     private int times;
@@ -146,10 +141,6 @@ class DataCommandsIT {
     private void replicate(byte[]... command) {
         String name = new String(command[0], ISO_8859_1).toLowerCase(Locale.ROOT);
         assertThat(run(replica, name, command, 0, 2).isError()).as(name).isFalse();
-    }
-
-    private static String dump(String value) {
-        return new String(Payload.dump(value.getBytes(ISO_8859_1)), ISO_8859_1);
     }
 
     private static RespValue run(DataCommands commands, String name, byte[][] arguments, long now, int protocol) {
@@ -174,45 +165,6 @@ class DataCommandsIT {
                     assertThat(content(copy)).isEqualTo(content(keyspace));
                 }
             }
-        }
-    }
-
-    @Test
-    void payloadsOfServerAreReadAndOursByServer() throws IOException {
-        List<String> values = List.of(
-                "",
-                "1",
-                "-5",
-                "300",
-                "-70000",
-                "3000000000",
-                "007",
-                "a".repeat(63),
-                "ab".repeat(40),
-                "abcdefghijklmnopqrstuvwxyz0123456789".repeat(500) + random.nextLong(),
-                "x".repeat(100_000));
-        try (Connection server = LiveServers.connect(LIVE.cluster().node(0))) {
-            for (String value : values) {
-                assertThat(server.text("SET", "k", value)).isEqualTo("OK");
-                RespText payload = (RespText) server.call("DUMP", "k");
-                byte[][] restore = {{}, {'k'}, {'0'}, payload.toByteArray(), "REPLACE".getBytes(ISO_8859_1)};
-                assertThat(run(commands, "restore", restore, 1, 2).text()).isEqualTo("OK");
-                assertThat(content(keyspace)).containsEntry("k", value + " until -1");
-                byte[] ours = ((RespText) run(commands, "dump", new byte[][] {{}, {'k'}}, 1, 2)).toByteArray();
-                server.ask(out -> out.command(5)
-                        .argument("RESTORE")
-                        .argument("k")
-                        .argument(0)
-                        .argument(ours)
-                        .argument("REPLACE"));
-                assertThat(server.text("GET", "k")).isEqualTo(value);
-            }
-            server.call("DEL", "k");
-            server.call("LPUSH", "k", "a");
-            byte[] list = ((RespText) server.call("DUMP", "k")).toByteArray();
-            assertThat(run(commands, "restore", new byte[][] {{}, {'l'}, {'0'}, list}, 1, 2)
-                            .text())
-                    .isEqualTo("ERR Bad data format: list (expected: string)");
         }
     }
 

@@ -12,16 +12,26 @@ import io.clusterwire.node.NodeOptions;
 import io.clusterwire.slot.HashTag;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.testing.Certificates;
+import io.clusterwire.testing.PlainClient;
 import io.clusterwire.testing.Programs;
 import io.clusterwire.testkit.ClusterBuilder;
 import io.clusterwire.testkit.TestCluster;
 import io.clusterwire.testkit.TestNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -79,6 +89,92 @@ class MapNodeIT {
                         "the node to serve",
                         () -> cli("-c -p " + serverPort + " GET " + key).equals("mine"));
             }
+        }
+    }
+
+    /** Counts up 300 keys in the slots 0 to 29, following redirections. Each key must have the last value that was confirmed. */
+    private static int writeUntil(AtomicBoolean stop, int seedPort, AtomicInteger rounds) {
+        Map<Integer, PlainClient> clients = new HashMap<>();
+        try {
+            while (!stop.get()) {
+                int round = rounds.get();
+                for (int i = 0; i < 300; i++) {
+                    String key = "{" + HashTag.forSlot(i % 30) + "}" + i;
+                    assertThat(call(clients, seedPort, "GET " + key))
+                            .as(key)
+                            .isEqualTo(round == 0 ? "nil" : "" + (round - 1));
+                    assertThat(call(clients, seedPort, "SET " + key + " " + round))
+                            .isEqualTo("+OK");
+                }
+                rounds.incrementAndGet();
+            }
+            for (PlainClient client : clients.values()) {
+                client.close();
+            }
+            return rounds.get();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String call(Map<Integer, PlainClient> clients, int seedPort, String line) throws IOException {
+        int port = seedPort;
+        String reply = "";
+        do {
+            if (!clients.containsKey(port)) {
+                clients.put(port, new PlainClient(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
+            }
+            if (reply.startsWith("-ASK")) {
+                clients.get(port).call("ASKING");
+            }
+            reply = clients.get(port).call(line);
+            port = reply.matches("-(MOVED|ASK) .*") ? Integer.parseInt(reply.substring(reply.lastIndexOf(':') + 1)) : 0;
+        } while (port != 0);
+        return reply;
+    }
+
+    @Test
+    void shouldTakeSlotsWithKeysAndGiveThemBackUnderWrites() throws Exception {
+        Programs.cli();
+        options.clear();
+        try (TestCluster cluster = LiveServers.direct(LiveServers.builder())
+                        .primaries(1)
+                        .replicas(0)
+                        .nodeTimeout(Duration.ofSeconds(15))
+                        .start();
+                NettyNode node = NettyNode.builder(new MapStore())
+                        .options(NodeOptions.of(cluster.node(0).version()))
+                        .start()) {
+            TestNode server = cluster.node(0);
+            String hash = "{" + HashTag.forSlot(3) + "}hash";
+            server.call("HSET", hash, "field", "value");
+            node.meet("127.0.0.1", server.port());
+            cluster.await(
+                    "the node to join", () -> server.view().node(node.id()).isPresent() && node.isServing());
+            AtomicBoolean stop = new AtomicBoolean();
+            AtomicInteger rounds = new AtomicInteger();
+            CompletableFuture<Integer> writer = CompletableFuture.supplyAsync(
+                    () -> writeUntil(stop, server.port(), rounds), task -> new Thread(task).start());
+            try {
+                for (List<NodeId> move : List.of(List.of(server.id(), node.id()), List.of(node.id(), server.id()))) {
+                    int before = rounds.get();
+                    cluster.await("writes", () -> rounds.get() > before || writer.isDone());
+                    cli("--cluster reshard 127.0.0.1:" + server.port()
+                            + " --cluster-slots 30 --cluster-yes --cluster-from " + move.get(0) + " --cluster-to "
+                            + move.get(1));
+                    assertThat(PlainClient.ask(node.address(), "DBSIZE"))
+                            .isEqualTo(move.get(1).equals(node.id()) ? ":301" : ":0");
+                }
+                int before = rounds.get();
+                cluster.await("a whole round", () -> rounds.get() > before + 1 || writer.isDone());
+            } finally {
+                stop.set(true);
+            }
+            assertThat(writer.get()).isGreaterThan(3);
+            assertThat(server.text("HGET", hash, "field")).isEqualTo("value");
+            assertThat(node.view().myself().orElseThrow().primaryId())
+                    .as("the primary of a store without replication")
+                    .isNull();
         }
     }
 

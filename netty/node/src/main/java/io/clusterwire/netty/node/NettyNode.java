@@ -18,6 +18,7 @@ import io.clusterwire.netty.node.internal.io.NodeLog;
 import io.clusterwire.netty.node.internal.io.Setup;
 import io.clusterwire.netty.node.internal.member.Member;
 import io.clusterwire.netty.node.internal.member.Pauses;
+import io.clusterwire.netty.node.internal.migration.ValueCommands;
 import io.clusterwire.node.NodeCommands;
 import io.clusterwire.node.NodeCore;
 import io.clusterwire.node.NodeOptions;
@@ -148,7 +149,9 @@ public final class NettyNode implements AutoCloseable {
             ClientPort port = new ClientPort(context, started.state(), network, setup.maxClients());
             clients = port;
             Settings settings = new Settings(setup, options, address().getPort(), passwords, started);
-            Dispatcher dispatcher = new Dispatcher(started, backend, catalog, settings, subscriptions, port, log);
+            ValueCommands values = new ValueCommands(backend, started, network, lifetime, setup);
+            Dispatcher dispatcher =
+                    new Dispatcher(started, backend, catalog, settings, subscriptions, port, values, log);
             store.start(this);
             lifetime.onEnd(store::stop);
             started.start();

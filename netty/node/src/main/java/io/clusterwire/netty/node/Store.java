@@ -11,6 +11,7 @@ import java.util.Map;
  *
  * <p>An exception during a request is logged, and its client gets an error. An exception at any other time ends the node.
  *
+ * @see MigratingStore
  * @see ReplicatingStore
  * @see TransactionalStore
  */

@@ -103,4 +103,24 @@ final class StoreAdapter implements Backend {
     public CompletionStage<Boolean> sendToReplicas(byte[][] command, long timeoutMillis) {
         return ((ReplicatingStore) store).sendToReplicas(command, timeoutMillis);
     }
+
+    @Override
+    public boolean migrates() {
+        return store instanceof MigratingStore;
+    }
+
+    @Override
+    public @Nullable StoredValue read(byte[] key) {
+        return ((MigratingStore) store).read(key);
+    }
+
+    @Override
+    public void write(byte[] key, StoredValue value) {
+        ((MigratingStore) store).write(key, value);
+    }
+
+    @Override
+    public void delete(byte[] key) {
+        ((MigratingStore) store).delete(key);
+    }
 }

@@ -17,10 +17,16 @@ import org.junit.jupiter.api.Test;
 /** Reads the sources, without their comments and texts. */
 class LayersTest {
     private static final Path SOURCES = Path.of("src/main/java/io/clusterwire/netty/node");
-    private static final List<String> BOTTOM_UP =
-            List.of("internal/io", "internal/member", "internal/client", "internal/command", "");
-    /** Public types that depend on no other type of the module, so that all layers can use them. */
-    private static final Set<String> VALUES = Set.of("CommandDescription", "CommandException", "Glob");
+    private static final List<String> BOTTOM_UP = List.of(
+            "internal/rdb",
+            "internal/io",
+            "internal/member",
+            "internal/client",
+            "internal/migration",
+            "internal/command",
+            "");
+    /** Public types that depend only on each other, so that all layers can use them. */
+    private static final Set<String> VALUES = Set.of("CommandDescription", "CommandException", "Glob", "StoredValue");
 
     private static final Map<String, Integer> LAYERS = new HashMap<>();
     private static final Map<String, Set<String>> USES = new HashMap<>();

@@ -1,11 +1,13 @@
 package io.clusterwire.testkit.internal.data;
 
 import io.clusterwire.netty.node.CommandException;
+import io.clusterwire.netty.node.StoredValue;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.resp.RespWriter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -134,6 +136,19 @@ public final class DataCommands {
             });
             expired.forEach(entry -> call.delete(entry.key()));
         }
+    }
+
+    /** Sets a key, here and at the replicas. */
+    public void write(byte[] key, StoredValue value) {
+        call.store(key, string(value), value.expiresAt());
+    }
+
+    static byte[] string(StoredValue value) {
+        if (value.type() != StoredValue.Type.STRING) {
+            String type = value.type().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+            throw new CommandException("ERR Bad data format: " + type + " (expected: string)");
+        }
+        return value.asString();
     }
 
     /**

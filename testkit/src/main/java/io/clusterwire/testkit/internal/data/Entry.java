@@ -1,11 +1,12 @@
 package io.clusterwire.testkit.internal.data;
 
+import io.clusterwire.netty.node.StoredValue;
 import org.jspecify.annotations.Nullable;
 
 /** A key with its value and expiry. Immutable, provided that the arrays are not changed: a write replaces the entry. */
 public final class Entry {
     /** Expiry of a key that does not expire. */
-    public static final long NO_EXPIRY = -1;
+    public static final long NO_EXPIRY = StoredValue.NO_EXPIRY;
 
     private final byte[] key;
     private final byte[] value;

@@ -1,7 +1,5 @@
 package io.clusterwire.testkit.internal.data;
 
-import static io.clusterwire.testkit.internal.data.Entry.NO_EXPIRY;
-
 import io.clusterwire.netty.node.CommandException;
 import io.clusterwire.netty.node.Glob;
 import io.clusterwire.testkit.internal.data.DataCommands.Registry;
@@ -28,9 +26,6 @@ final class KeyCommands {
         registry.add("rename", 3, call -> rename(call, false));
         registry.add("renamenx", 3, call -> rename(call, true));
         registry.add("copy", -3, KeyCommands::copy);
-        registry.add("dump", 2, KeyCommands::dump);
-        registry.add("restore", -4, KeyCommands::restore);
-        registry.add("restore-asking", -4, KeyCommands::restore);
     }
 
     private static void delete(Call call) {
@@ -183,58 +178,5 @@ final class KeyCommands {
         }
         call.store(call.arguments[2], entry.value(), entry.expiresAt());
         call.reply.integer(1);
-    }
-
-    private static void checkUsage(boolean isFrequency, long value) {
-        if (value < 0 || (isFrequency && value > 255)) {
-            throw new CommandException(
-                    isFrequency
-                            ? "ERR Invalid FREQ value, must be >= 0 and <= 255"
-                            : "ERR Invalid IDLETIME value, must be >= 0");
-        }
-    }
-
-    private static void dump(Call call) {
-        Entry entry = call.find(call.key());
-        if (entry == null) {
-            call.reply.nullValue();
-        } else {
-            call.reply.bulkString(Payload.dump(entry.value()));
-        }
-    }
-
-    /** RESTORE key ttl payload [REPLACE] [ABSTTL] [IDLETIME seconds | FREQ count]. The last two matter only for eviction. */
-    private static void restore(Call call) {
-        boolean replace = false;
-        boolean absolute = false;
-        String usage = "(?i)idletime|freq";
-        for (int i = 4; i < call.count(); i++) {
-            if (call.isWord(i, "replace")) {
-                replace = true;
-            } else if (call.isWord(i, "absttl")) {
-                absolute = true;
-            } else if (call.text(i).matches(usage) && i + 1 < call.count()) {
-                usage = "(?i)" + call.text(i);
-                checkUsage(call.isWord(i, "freq"), call.integer(++i));
-            } else {
-                throw Call.syntaxError();
-            }
-        }
-        boolean exists = call.find(call.key()) != null;
-        if (exists && !replace) {
-            throw new CommandException("BUSYKEY Target key name already exists.");
-        }
-        long time = call.integer(2);
-        if (time < 0) {
-            throw new CommandException("ERR Invalid TTL value, must be >= 0");
-        }
-        byte[] value = Payload.restore(call.arguments[3]);
-        long expiresAt = time == 0 ? NO_EXPIRY : absolute ? time : time + call.start();
-        if (time == 0 || expiresAt > call.now) {
-            call.store(call.key(), value, expiresAt);
-        } else if (exists) {
-            call.delete(call.key());
-        }
-        call.reply.simpleString("OK");
     }
 }

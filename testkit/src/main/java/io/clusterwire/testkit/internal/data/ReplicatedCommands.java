@@ -1,16 +1,20 @@
 package io.clusterwire.testkit.internal.data;
 
+import io.clusterwire.netty.node.internal.rdb.Payload;
 import io.clusterwire.testkit.internal.data.DataCommands.Registry;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /**
  * Writes to strings that only a primary may send. It has checked their arguments and conditions, and needs no reply. Whatever they do not understand is an
  * error, so that the replica does not go on with other data.
  */
 final class ReplicatedCommands {
+    private static final int MAX_VALUE = 512 << 20;
+
     private ReplicatedCommands() {}
 
     static void register(Registry registry) {
@@ -20,6 +24,16 @@ final class ReplicatedCommands {
         registry.add("setbit", 4, ReplicatedCommands::setBit);
         registry.add("bitfield", -2, ReplicatedCommands::setFields);
         registry.add("bitop", -4, ReplicatedCommands::combine);
+        registry.add("restore", -4, ReplicatedCommands::restore);
+        registry.add("restore-asking", -4, ReplicatedCommands::restore);
+    }
+
+    /** RESTORE key ttl payload [ABSTTL] …; the primary has checked the other options. Redis 8 can omit the checksum. */
+    private static void restore(Call call) {
+        long time = call.integer(2);
+        boolean isAbsolute = IntStream.range(4, call.count()).anyMatch(i -> call.isWord(i, "absttl"));
+        byte[] value = DataCommands.string(Payload.read(call.arguments[3], MAX_VALUE, false));
+        call.put(call.key(), value, time == 0 ? Entry.NO_EXPIRY : isAbsolute ? time : time + call.start());
     }
 
     /** MSETEX count key value… [NX|XX] [expiry]. */

@@ -1,10 +1,13 @@
 package io.clusterwire.testkit.internal.data;
 
-import static io.clusterwire.testkit.internal.data.SnapshotStrings.readLength;
-import static io.clusterwire.testkit.internal.data.SnapshotStrings.readString;
-import static io.clusterwire.testkit.internal.data.SnapshotStrings.require;
+import static io.clusterwire.netty.node.internal.rdb.RdbStrings.readLength;
+import static io.clusterwire.netty.node.internal.rdb.RdbStrings.readString;
+import static io.clusterwire.netty.node.internal.rdb.RdbStrings.require;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.clusterwire.netty.node.internal.rdb.Crc64;
+import io.clusterwire.netty.node.internal.rdb.RdbException;
+import io.clusterwire.netty.node.internal.rdb.RdbStrings;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
 import io.netty.buffer.ByteBuf;
@@ -57,7 +60,7 @@ public final class SnapshotReader {
      *
      * @param in its reader index moves over all complete records
      * @return whether the snapshot is complete; the bytes after it are not touched
-     * @throws SnapshotException if the snapshot is malformed or contains other values than strings
+     * @throws RdbException if the snapshot is malformed or contains other values than strings
      */
     public boolean read(ByteBuf in) {
         while (!complete) {
@@ -68,7 +71,7 @@ public final class SnapshotReader {
                 } else {
                     readHead(in);
                 }
-            } catch (SnapshotStrings.Incomplete e) {
+            } catch (RdbStrings.Incomplete e) {
                 in.readerIndex(start);
                 return false;
             }
@@ -82,7 +85,7 @@ public final class SnapshotReader {
                 .readCharSequence(HEAD_LENGTH, ISO_8859_1)
                 .toString();
         if (!head.matches("REDIS\\d{4}|VALKEY\\d{3}")) {
-            throw new SnapshotException(
+            throw new RdbException(
                     "start of a snapshot: " + printable(head) + " (expected: REDIS or VALKEY and a version)");
         }
         started = true;
@@ -95,7 +98,7 @@ public final class SnapshotReader {
             case FACT -> facts.put(text(in), text(in));
             case SIZES -> skipLengths(in, 2);
             case SLOT_SIZES -> skipLengths(in, 3);
-            case FUNCTIONS -> throw new SnapshotException("a library of functions (expected: only strings)");
+            case FUNCTIONS -> throw new RdbException("a library of functions (expected: only strings)");
             case IDLE -> skipLengths(in, 1);
             case FREQUENCY -> require(in, 1).skipBytes(1);
             case EXPIRY_MILLIS -> expiresAt = require(in, 8).readLongLE();
@@ -103,7 +106,7 @@ public final class SnapshotReader {
             case DATABASE -> {
                 long database = readLength(in);
                 if (database != 0) {
-                    throw new SnapshotException("database: " + database + " (expected: 0)");
+                    throw new RdbException("database: " + database + " (expected: 0)");
                 }
             }
             case END -> readChecksum(in);
@@ -113,7 +116,7 @@ public final class SnapshotReader {
                 } else if (type == SLOT_IMPORT && isValkey) {
                     readImport(in);
                 } else {
-                    throw new SnapshotException(
+                    throw new RdbException(
                             "record of type " + type + ", such as data of a module (expected: only strings)");
                 }
             }
@@ -126,8 +129,7 @@ public final class SnapshotReader {
             long first = readLength(in);
             long last = readLength(in);
             if (first < 0 || first > last || last >= SlotHash.SLOT_COUNT) {
-                throw new SnapshotException(
-                        "imported slots: " + first + "-" + last + " (expected: a range in 0..16383)");
+                throw new RdbException("imported slots: " + first + "-" + last + " (expected: a range in 0..16383)");
             }
             imported.addRange((int) first, (int) last);
         }
@@ -141,9 +143,9 @@ public final class SnapshotReader {
 
     private void readEntry(ByteBuf in, int type) {
         byte[] key = readString(in);
-        if (type != SnapshotStrings.STRING) {
-            throw new SnapshotException("key " + printable(new String(key, ISO_8859_1)) + ": "
-                    + SnapshotStrings.typeName(type) + " (expected: string)");
+        if (type != RdbStrings.STRING) {
+            throw new RdbException("key " + printable(new String(key, ISO_8859_1)) + ": " + RdbStrings.typeName(type)
+                    + " (expected: string)");
         }
         keyspace.put(new Entry(key, readString(in), expiresAt));
         expiresAt = Entry.NO_EXPIRY;
@@ -153,7 +155,7 @@ public final class SnapshotReader {
         long expected = Crc64.update(crc, in, in.readerIndex() - 1, in.readerIndex());
         long found = require(in, 8).readLongLE();
         if (found != 0 && found != expected) {
-            throw new SnapshotException(
+            throw new RdbException(
                     "checksum: " + Long.toHexString(found) + " (expected: " + Long.toHexString(expected) + ")");
         }
         complete = true;

@@ -1,5 +1,8 @@
 package io.clusterwire.testkit.internal.data;
 
+import io.clusterwire.netty.node.internal.rdb.Crc64;
+import io.clusterwire.netty.node.internal.rdb.Payload;
+import io.clusterwire.netty.node.internal.rdb.RdbStrings;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Map;
@@ -10,8 +13,6 @@ import java.util.Map;
  * <p>The format is version 9 without compression, which all servers since Redis 5 read.
  */
 public final class SnapshotWriter {
-    static final int VERSION = 9;
-
     private final Entry[] entries;
     private final int expiring;
     private final String replicationId;
@@ -47,7 +48,7 @@ public final class SnapshotWriter {
         long length = 1L + head.readableBytes() + Long.BYTES;
         for (Entry entry : entries) {
             length += (entry.expires() ? 1 + Long.BYTES : 0) + 1;
-            length += SnapshotStrings.length(entry.key()) + SnapshotStrings.length(entry.value());
+            length += RdbStrings.length(entry.key()) + RdbStrings.length(entry.value());
         }
         return length;
     }
@@ -85,29 +86,29 @@ public final class SnapshotWriter {
     }
 
     private void writeHead(ByteBuf out) {
-        out.writeBytes(Call.ascii("REDIS000" + VERSION));
+        out.writeBytes(Call.ascii("REDIS000" + Payload.VERSION));
         writeFact(out, "repl-stream-db", "0");
         writeFact(out, "repl-id", replicationId);
         writeFact(out, "repl-offset", Long.toString(offset));
         facts.forEach((name, value) -> writeFact(out, name, value));
         out.writeByte(SnapshotReader.DATABASE).writeByte(0);
         out.writeByte(SnapshotReader.SIZES);
-        SnapshotStrings.writeLength(out, entries.length);
-        SnapshotStrings.writeLength(out, expiring);
+        RdbStrings.writeLength(out, entries.length);
+        RdbStrings.writeLength(out, expiring);
     }
 
     private static void writeFact(ByteBuf out, String name, String value) {
         out.writeByte(SnapshotReader.FACT);
-        SnapshotStrings.writeString(out, Call.ascii(name));
-        SnapshotStrings.writeString(out, Call.ascii(value));
+        RdbStrings.writeString(out, Call.ascii(name));
+        RdbStrings.writeString(out, Call.ascii(value));
     }
 
     private static void write(ByteBuf out, Entry entry) {
         if (entry.expires()) {
             out.writeByte(SnapshotReader.EXPIRY_MILLIS).writeLongLE(entry.expiresAt());
         }
-        out.writeByte(SnapshotStrings.STRING);
-        SnapshotStrings.writeString(out, entry.key());
-        SnapshotStrings.writeString(out, entry.value());
+        out.writeByte(RdbStrings.STRING);
+        RdbStrings.writeString(out, entry.key());
+        RdbStrings.writeString(out, entry.value());
     }
 }

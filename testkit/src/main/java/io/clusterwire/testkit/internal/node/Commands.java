@@ -57,9 +57,6 @@ final class Commands {
             dbsize * readonly,fast
             flushall * write
             flushdb * write
-            dump * readonly 1 1 1
-            restore * write,denyoom 1 1 1
-            restore-asking * write,denyoom,asking 1 1 1
             copy * write,denyoom 1 2 1
             getrange * readonly 1 1 1
             incrbyfloat * write,denyoom,fast 1 1 1
@@ -67,7 +64,6 @@ final class Commands {
             renamenx * write,fast 1 2 1
             setrange * write,denyoom 1 1 1
             substr * readonly 1 1 1
-            migrate -6 write,movablekeys,no_multi 3 3 1
             config|resetstat 2 admin,noscript,loading,stale
             role 1 noscript,loading,stale,fast
             wait 3 blocking

@@ -1,6 +1,6 @@
 package io.clusterwire.testkit.internal.node;
 
-import io.clusterwire.testkit.internal.data.SnapshotException;
+import io.clusterwire.netty.node.internal.rdb.RdbException;
 import io.clusterwire.testkit.internal.data.SnapshotReader;
 import io.clusterwire.testkit.internal.data.SnapshotWriter;
 import io.netty.buffer.ByteBuf;
@@ -46,7 +46,7 @@ final class DumpFile {
             if (part.isReadable() || in.position() < in.size()) {
                 throw new IOException("bytes after the end of the snapshot");
             }
-        } catch (IOException | SnapshotException e) {
+        } catch (IOException | RdbException e) {
             throw new IOException(
                     "cannot load " + file + ": " + e.getMessage() + ". Restore it, or delete it to start without keys",
                     e);

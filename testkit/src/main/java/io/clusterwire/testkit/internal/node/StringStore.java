@@ -1,9 +1,11 @@
 package io.clusterwire.testkit.internal.node;
 
 import io.clusterwire.netty.node.CommandDescription;
+import io.clusterwire.netty.node.MigratingStore;
 import io.clusterwire.netty.node.NettyNode;
 import io.clusterwire.netty.node.ReplicatingStore;
 import io.clusterwire.netty.node.Request;
+import io.clusterwire.netty.node.StoredValue;
 import io.clusterwire.netty.node.TransactionalStore;
 import io.clusterwire.node.NodeCore;
 import io.clusterwire.nodes.ClusterNode;
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Strings with expiry, replicated with PSYNC and saved as dump.rdb. */
 @SuppressWarnings("NullAway.Init") // The host calls start() first.
-final class StringStore implements ReplicatingStore, TransactionalStore {
+final class StringStore implements MigratingStore, ReplicatingStore, TransactionalStore {
     private static final long TICK_PERIOD = 100;
     /** Number of keys that each tick checks for expiry. */
     private static final int EXPIRY_KEYS = 1000;
@@ -151,7 +153,6 @@ final class StringStore implements ReplicatingStore, TransactionalStore {
             return;
         }
         switch (request.name()) {
-            case "migrate" -> new Migration(node, request, this::find, this::deleteMoved).start();
             case "replconf" -> replicas.configure(request);
             case "wait" -> replicas.await(request);
             case "shutdown" -> shutdown.execute(request);
@@ -200,11 +201,20 @@ final class StringStore implements ReplicatingStore, TransactionalStore {
         return entry == null || entry.isExpired(System.currentTimeMillis()) ? null : entry;
     }
 
-    private boolean deleteMoved(byte[] key) {
-        if (mayChange()) {
-            data.delete(key);
-        }
-        return mayChange();
+    @Override
+    public @Nullable StoredValue read(byte[] key) {
+        Entry entry = find(key);
+        return entry == null ? null : StoredValue.ofString(entry.value()).withExpiry(entry.expiresAt());
+    }
+
+    @Override
+    public void write(byte[] key, StoredValue value) {
+        data.write(key, value);
+    }
+
+    @Override
+    public void delete(byte[] key) {
+        data.delete(key);
     }
 
     @Override

@@ -113,7 +113,7 @@ public final class PrimaryLink {
      * @param in its reader index moves over everything that is complete
      * @param out receives bytes for the primary
      * @throws ReplicationException if the primary refuses, or sends what this node cannot store
-     * @throws io.clusterwire.testkit.internal.data.SnapshotException if the snapshot is malformed or contains other values than strings
+     * @throws io.clusterwire.netty.node.internal.rdb.RdbException if the snapshot is malformed or contains other values than strings
      * @throws io.clusterwire.resp.RespException if the stream is malformed
      */
     public void receive(ByteBuf in, ByteBuf out) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterwire.netty.node.internal.rdb.RdbException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -97,14 +98,14 @@ class SnapshotTest {
         "524544495330303039 f7 81, 'record of type 247, such as data of a module (expected: only strings)'",
         "524544495330303039 c8 016b, key k: value of type 200 (expected: string)",
         "524544495330303039 fe03, 'database: 3 (expected: 0)'",
-        "524544495330303039 00 016b 80ffffffff, length: 4294967295 (expected: 0..536870912)",
+        "524544495330303039 00 016b 80ffffffff, a string of 4294967295 bytes (expected: at most 536870912)",
         "524544495330303039 00 016b c4, string: starts with 196 (expected: 0..195)",
-        "524544495330303039 00 016b c30241ff 2001, LZF data: malformed (expected: 511 bytes)",
+        "524544495330303039 00 016b c30204 2001, LZF data: malformed (expected: 4 bytes)",
         "524544495330303039 00 016b c302801fffffff 2001, LZF data: 2 bytes for 536870911",
     })
     void malformedSnapshotIsDescribed(String hex, String message) {
         assertThatThrownBy(() -> new SnapshotReader().read(bytes(hex)))
-                .isInstanceOf(SnapshotException.class)
+                .isInstanceOf(RdbException.class)
                 .hasMessage(message);
     }
 
@@ -120,7 +121,7 @@ class SnapshotTest {
             damaged.setByte(index, damaged.getByte(index) ^ 1 << random.nextInt(8));
             try {
                 assertThat(new SnapshotReader().read(damaged)).isFalse();
-            } catch (SnapshotException e) {
+            } catch (RdbException e) {
                 assertThat(e).hasMessageMatching("[ -~]+");
             }
         }

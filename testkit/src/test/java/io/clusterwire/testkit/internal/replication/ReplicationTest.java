@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterwire.netty.node.internal.rdb.RdbException;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.resp.RespRequestReader;
 import io.clusterwire.resp.RespWriter;
 import io.clusterwire.testkit.internal.data.DataCommands;
 import io.clusterwire.testkit.internal.data.Entry;
 import io.clusterwire.testkit.internal.data.Keyspace;
-import io.clusterwire.testkit.internal.data.SnapshotException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Arrays;
@@ -303,7 +303,7 @@ class ReplicationTest {
                 "+PONG\r\n+OK\r\n+OK\r\n+OK\r\n\n+FULLRESYNC " + "a".repeat(40) + " 5\r\n\n$30\r\nREDIS0010\1\4list",
                 ISO_8859_1);
         assertThatThrownBy(() -> link.receive(in, Unpooled.buffer()))
-                .isInstanceOf(SnapshotException.class)
+                .isInstanceOf(RdbException.class)
                 .hasMessage("key list: list (expected: string)");
     }
 }

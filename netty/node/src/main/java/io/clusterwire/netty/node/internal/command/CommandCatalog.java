@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.clusterwire.netty.node.CommandDescription;
 import io.clusterwire.netty.node.internal.client.Call;
 import io.clusterwire.netty.node.internal.client.Transaction;
+import io.clusterwire.netty.node.internal.migration.ValueCommands;
 import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespScalar;
 import io.clusterwire.resp.RespText;
@@ -33,6 +34,7 @@ public final class CommandCatalog {
         CHANNELS(ChannelCommands.COMMANDS),
         TRANSACTION(Transaction.COMMANDS),
         CLUSTER("cluster -2 loading"),
+        VALUES(ValueCommands.COMMANDS),
         STORE("");
 
         private final String table;
@@ -68,6 +70,7 @@ public final class CommandCatalog {
     public CommandCatalog(Backend store) {
         OWN.stream()
                 .filter(entry -> entry.group != Group.TRANSACTION || store.hasTransactions())
+                .filter(entry -> entry.group != Group.VALUES || store.migrates())
                 .forEach(this::add);
         List<CommandDescription> declared = store.commands();
         declared.forEach(command -> add(new Entry(command, Group.STORE)));

@@ -11,6 +11,7 @@ import io.clusterwire.netty.node.internal.io.HeapReserve;
 import io.clusterwire.netty.node.internal.io.NodeLog;
 import io.clusterwire.netty.node.internal.member.Member;
 import io.clusterwire.netty.node.internal.member.Pauses;
+import io.clusterwire.netty.node.internal.migration.ValueCommands;
 import io.clusterwire.node.RequestRouter;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.resp.RespRequestReader;
@@ -63,6 +64,7 @@ public final class Dispatcher implements RequestHandler {
             Settings settings,
             Subscriptions subscriptions,
             ClientPort clients,
+            ValueCommands values,
             NodeLog log) {
         this.store = store;
         this.log = log;
@@ -83,6 +85,7 @@ public final class Dispatcher implements RequestHandler {
                 Group.CLIENT,
                 new ClientCommands(clients.connections(), subscriptions, member.pauses(), version)::execute);
         handlers.put(Group.SERVER, new ServerCommands(info, settings, catalog, store)::execute);
+        handlers.put(Group.VALUES, values::execute);
         handlers.put(Group.CHANNELS, new ChannelCommands(member, subscriptions)::execute);
         handlers.put(Group.CLUSTER, new ClusterRequests(member, store)::execute);
         handlers.put(

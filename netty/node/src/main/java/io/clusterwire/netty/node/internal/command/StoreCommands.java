@@ -7,6 +7,7 @@ import io.clusterwire.netty.node.internal.client.ClientPort;
 import io.clusterwire.netty.node.internal.io.NodeLog;
 import io.clusterwire.netty.node.internal.member.LateWrites;
 import io.clusterwire.netty.node.internal.member.Member;
+import io.clusterwire.netty.node.internal.migration.ValueCommands;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.resp.RespValue;
 import java.util.Locale;
@@ -68,6 +69,13 @@ final class StoreCommands implements Backend.Services {
     /** Returns the error for an unknown command. */
     String unknown(Call request) {
         String explanation = store.explainUnknown(request.name());
+        if (ValueCommands.NAMES.contains(request.name())) {
+            // Tools print this error, and the arguments would hide the advice behind a payload.
+            return ("ERR unknown command '" + request.quoted(0)
+                            + "': the store of this node cannot move keys. Let it implement"
+                            + " io.clusterwire.netty.node.MigratingStore. " + explanation)
+                    .stripTrailing();
+        }
         String error;
         if (request.name().contains("|")) {
             error = "ERR unknown subcommand '" + request.quoted(1) + "'. Try "

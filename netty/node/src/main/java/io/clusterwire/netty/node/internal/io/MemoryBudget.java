@@ -19,6 +19,10 @@ public final class MemoryBudget {
 
     /** The size of the largest request, reply or frame. While a buffer grows, it exists twice. */
     public int maxBuffer() {
+        return maxBuffer(limit);
+    }
+
+    public static int maxBuffer(long limit) {
         return (int) Math.min(limit / 2, MAX_BUFFER);
     }
 

@@ -1,9 +1,9 @@
-package io.clusterwire.testkit.internal.data;
+package io.clusterwire.netty.node.internal.rdb;
 
 import io.netty.buffer.ByteBuf;
 
 /** The checksum of snapshots and DUMP payloads: polynomial ad93d23594c935a9, bits reflected, start 0, no final xor. */
-final class Crc64 {
+public final class Crc64 {
     private static final long REFLECTED_POLYNOMIAL = Long.reverse(0xad93d23594c935a9L);
     private static final long[] TABLE = new long[256];
 
@@ -20,7 +20,7 @@ final class Crc64 {
     private Crc64() {}
 
     /** Continues a checksum, which is 0 at the start, with the bytes from one index to another. */
-    static long update(long crc, ByteBuf bytes, int from, int to) {
+    public static long update(long crc, ByteBuf bytes, int from, int to) {
         long sum = crc;
         for (int i = from; i < to; i++) {
             sum = TABLE[(int) (sum ^ bytes.getByte(i)) & 0xff] ^ sum >>> 8;

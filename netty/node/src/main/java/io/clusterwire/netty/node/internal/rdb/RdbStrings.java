@@ -1,4 +1,6 @@
-package io.clusterwire.testkit.internal.data;
+package io.clusterwire.netty.node.internal.rdb;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.netty.buffer.ByteBuf;
 
@@ -14,18 +16,18 @@ import io.netty.buffer.ByteBuf;
  *        / C3 length length bytes         ; packed length, plain length, LZF data
  * </pre>
  */
-final class SnapshotStrings {
+public final class RdbStrings {
     /** The type of a string value; the others are in {@link #TYPES}. */
-    static final int STRING = 0;
+    public static final int STRING = 0;
 
-    private static final int MAX_LENGTH = 512 << 20;
+    static final int MAX_LENGTH = 512 << 20;
     private static final String[] TYPES =
             ("string,list,set,sorted set,hash,sorted set,module value,module value,,hash,list,set,"
                             + "sorted set,hash,list,stream,hash,sorted set,list,stream,set,stream")
                     .split(",", -1);
 
     /** Thrown if bytes are missing. Reading starts again when more have arrived. */
-    static final class Incomplete extends RuntimeException {
+    public static final class Incomplete extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         private Incomplete() {
@@ -33,20 +35,20 @@ final class SnapshotStrings {
         }
     }
 
-    private SnapshotStrings() {}
+    private RdbStrings() {}
 
-    static ByteBuf require(ByteBuf in, long bytes) {
+    public static ByteBuf require(ByteBuf in, long bytes) {
         if (in.readableBytes() < bytes) {
             throw new Incomplete();
         }
         return in;
     }
 
-    static String typeName(int type) {
+    public static String typeName(int type) {
         return type < TYPES.length ? TYPES[type] : "value of type " + type;
     }
 
-    static void writeLength(ByteBuf out, int length) {
+    public static void writeLength(ByteBuf out, int length) {
         if (length < 64) {
             out.writeByte(length);
         } else if (length < 1 << 14) {
@@ -56,17 +58,17 @@ final class SnapshotStrings {
         }
     }
 
-    static void writeString(ByteBuf out, byte[] text) {
+    public static void writeString(ByteBuf out, byte[] text) {
         writeLength(out, text.length);
         out.writeBytes(text);
     }
 
     /** The length of a string with the length before it. */
-    static long length(byte[] text) {
+    public static long length(byte[] text) {
         return text.length + (text.length < 64 ? 1L : text.length < 1 << 14 ? 2 : 5);
     }
 
-    static long readLength(ByteBuf in) {
+    public static long readLength(ByteBuf in) {
         int first = require(in, 1).readUnsignedByte();
         return switch (first >> 6) {
             case 0 -> first;
@@ -75,36 +77,45 @@ final class SnapshotStrings {
                 switch (first) {
                     case 0x80 -> require(in, 4).readUnsignedInt();
                     case 0x81 -> require(in, 8).readLong();
-                    default -> throw new SnapshotException("length: starts with " + first + " (expected: 0..129)");
+                    default -> throw new RdbException("length: starts with " + first + " (expected: 0..129)");
                 };
         };
     }
 
-    private static int readSize(ByteBuf in) {
+    static byte[] decimal(long number) {
+        return Long.toString(number).getBytes(ISO_8859_1);
+    }
+
+    private static int readSize(ByteBuf in, int limit) {
         long size = readLength(in);
-        if (size < 0 || size > MAX_LENGTH) {
-            throw new SnapshotException(
-                    "length: " + Long.toUnsignedString(size) + " (expected: 0.." + MAX_LENGTH + ")");
+        if (size < 0 || size > limit) {
+            throw new RdbException(
+                    "a string of " + Long.toUnsignedString(size) + " bytes (expected: at most " + limit + ")");
         }
         return (int) size;
     }
 
-    static byte[] readString(ByteBuf in) {
+    public static byte[] readString(ByteBuf in) {
+        return readString(in, MAX_LENGTH);
+    }
+
+    /** Reads a string of at most so many bytes, after it has been unpacked. */
+    static byte[] readString(ByteBuf in, int limit) {
         int first = require(in, 1).getUnsignedByte(in.readerIndex());
         if (first < 0xc0) {
-            return readBytes(in, readSize(in));
+            return readBytes(in, readSize(in, limit));
         }
         in.skipBytes(1);
         return switch (first) {
-            case 0xc0 -> Call.ascii(require(in, 1).readByte());
-            case 0xc1 -> Call.ascii(require(in, 2).readShortLE());
-            case 0xc2 -> Call.ascii(require(in, 4).readIntLE());
+            case 0xc0 -> decimal(require(in, 1).readByte());
+            case 0xc1 -> decimal(require(in, 2).readShortLE());
+            case 0xc2 -> decimal(require(in, 4).readIntLE());
             case 0xc3 -> {
-                int packed = readSize(in);
-                int plain = readSize(in);
+                int packed = readSize(in, MAX_LENGTH);
+                int plain = readSize(in, limit);
                 yield unpack(readBytes(in, packed), plain);
             }
-            default -> throw new SnapshotException("string: starts with " + first + " (expected: 0..195)");
+            default -> throw new RdbException("string: starts with " + first + " (expected: 0..195)");
         };
     }
 
@@ -124,8 +135,8 @@ final class SnapshotStrings {
      * </pre>
      */
     private static byte[] unpack(byte[] in, int length) {
-        if (length > 264L * in.length) { // More than the format can express: do not allocate it.
-            throw new SnapshotException("LZF data: " + in.length + " bytes for " + length);
+        if (length > 88L * in.length) { // More than the format can express: do not allocate it.
+            throw new RdbException("LZF data: " + in.length + " bytes for " + length);
         }
         byte[] out = new byte[length];
         int from = 0;
@@ -150,7 +161,7 @@ final class SnapshotStrings {
             to = -1;
         }
         if (to != length) {
-            throw new SnapshotException("LZF data: malformed (expected: " + length + " bytes)");
+            throw new RdbException("LZF data: malformed (expected: " + length + " bytes)");
         }
         return out;
     }

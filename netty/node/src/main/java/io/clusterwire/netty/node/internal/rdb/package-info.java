@@ -1,0 +1,5 @@
+/** The parts of the RDB format that DUMP payloads use. The test kit reads and writes its snapshots with them too. */
+@NullMarked
+package io.clusterwire.netty.node.internal.rdb;
+
+import org.jspecify.annotations.NullMarked;
