@@ -5,40 +5,24 @@ import io.clusterwire.cli.capture.Loss;
 import io.clusterwire.cli.capture.Losses;
 import io.clusterwire.cli.capture.Protocol;
 import io.clusterwire.cli.capture.Stamp;
+import io.clusterwire.cli.resp.Recognition.Held;
 import io.clusterwire.resp.RespException;
-import io.clusterwire.resp.RespText;
-import io.clusterwire.resp.RespType;
 import io.netty.buffer.ByteBuf;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out whether a connection is RESP and which side is its client. Messages are held back until then. */
+/** Splits both directions of a connection into messages, and passes them on: to its recognition first, then to its pairing. */
 final class RespConnection implements Protocol.Decoder, MessageSplitter.Listener {
-    private static final int UNKNOWN = -1;
-    private static final int MAX_HELD = 1024;
-    private static final int FIRST_EPHEMERAL_PORT = 32768;
-
-    private static final int FIRST_UNPRIVILEGED_PORT = 1024;
-
-    /** A message, the position of its end, and the number of the other side's bytes that its sender had received. */
-    private record Held(int side, Message message, boolean inline, long end, long received) {}
-
     private final RespCapture capture;
     private final Flow flow;
     private final boolean fromStart;
     private final Losses losses;
     private final List<MessageSplitter> splitters;
-    private final boolean[] started = new boolean[2];
-    private final List<Held> held = new ArrayList<>();
-    private long heldMemory;
-    private boolean droppedHeld;
+    private final Recognition recognition;
     private int client;
     private @Nullable Pairing pairing;
-    private boolean foreign;
+
     private boolean replication;
-    /** Whether the side that opened the connection has sent something that is no command. */
-    private boolean junk;
 
     private boolean requestsOnly;
     private long unreceived;
@@ -49,7 +33,8 @@ final class RespConnection implements Protocol.Decoder, MessageSplitter.Listener
         this.flow = flow;
         this.fromStart = fromStart;
         this.losses = losses;
-        client = fromStart ? 0 : UNKNOWN;
+        recognition = new Recognition(capture, flow, fromStart);
+        client = fromStart ? 0 : Recognition.UNKNOWN;
         splitters = List.of(
                 new MessageSplitter(capture, this, 0, fromStart), new MessageSplitter(capture, this, 1, fromStart));
     }
@@ -58,13 +43,13 @@ final class RespConnection implements Protocol.Decoder, MessageSplitter.Listener
     public void data(int side, ByteBuf bytes, Stamp stamp) {
         last = stamp;
         splitters.get(side).data(bytes, stamp);
-        started[side] = true;
+        recognition.start(side);
         if (pairing != null) {
             pairing.flush();
         }
         if (isIgnored()) {
             splitters.forEach(MessageSplitter::loseAlignment);
-            dropHeld();
+            recognition.drop();
         }
     }
 
@@ -94,18 +79,8 @@ final class RespConnection implements Protocol.Decoder, MessageSplitter.Listener
             losses.add(Loss.REPLICATION, flow(side).toString());
         } else if (pairing != null) {
             pass(pairing, seen);
-        } else if (inline && message.word(2).startsWith("http/")) {
-            foreign = true;
         } else {
-            junk |= inline && message.hasCommandShape() && !isCommand(seen);
-            held.add(seen);
-            heldMemory += message.memory();
-            int found = clientShownBy(side, message, inline);
-            if (found != UNKNOWN) {
-                recognise(found);
-            } else if (held.size() > MAX_HELD) {
-                guessClient();
-            }
+            recognise(recognition.add(seen));
         }
     }
 
@@ -120,121 +95,41 @@ final class RespConnection implements Protocol.Decoder, MessageSplitter.Listener
                         || message.is("cluster", "syncslots"));
     }
 
-    private int clientShownBy(int side, Message message, boolean inline) {
-        if (message.hasCommandShape() && !Evidence.isPush(message) && !isClient(1 - side)) {
-            // Other protocols have lines like inline commands, and a reply can look like a command.
-            return !inline && (fromStart ? !junk : capture.isCommand(message.word(0)) && !hasServerPort(side))
-                    ? side
-                    : UNKNOWN;
-        }
-        if (isClient(side)) {
-            return UNKNOWN;
-        }
-        if (fromStart && !started[0] && message.value().type() == RespType.SIMPLE_STRING) {
-            foreign = true; // a greeting, as in POP3
-        }
-        return answers(side, message) || Evidence.isPush(message) || Evidence.isServerError(message)
-                ? 1 - side
-                : UNKNOWN;
-    }
-
-    /** Whether a message is the reply to a held command. Single lines count only on a port that no other protocol owns. */
-    private boolean answers(int side, Message reply) {
-        boolean lines = flow(side).from().port() >= FIRST_UNPRIVILEGED_PORT;
-        return held.stream()
-                .anyMatch(each -> each.side != side
-                        && each.message.hasCommandShape()
-                        && (!each.inline
-                                || Evidence.hasLengths(reply)
-                                || (lines
-                                        && isCommand(each)
-                                        && Evidence.canAnswer(each.message.word(0), reply.value()))));
-    }
-
-    private boolean isCommand(Held seen) {
-        return seen.message.hasCommandShape() && capture.isCommand(seen.message.word(0));
-    }
-
-    private boolean hasServerPort(int side) {
-        return flow(side).from().port() < FIRST_EPHEMERAL_PORT
-                && flow(side).to().port() >= FIRST_EPHEMERAL_PORT;
-    }
-
-    /** Decides by the ports where the content has not, as in a capture of one direction. */
-    private void guessClient() {
-        int guess = client != UNKNOWN ? client : hasServerPort(0) ? 1 : hasServerPort(1) ? 0 : UNKNOWN;
-        if (guess != UNKNOWN && (hasReplies(1 - guess) || (!started[1 - guess] && hasOnlyCommands(guess)))) {
-            recognise(guess);
-        }
-        dropHeld();
-    }
-
-    private boolean hasReplies(int side) {
-        boolean lines = flow(side).from().port() >= FIRST_UNPRIVILEGED_PORT && !started[1 - side];
-        return held.stream()
-                .anyMatch(each -> each.side == side
-                        && (Evidence.hasLengths(each.message)
-                                || (lines && each.message.value().equals(RespText.simple("OK")))
-                                || (hasDefaultPort(side)
-                                        && each.message.value().type() == RespType.SIMPLE_STRING
-                                        && each.message.whole()
-                                        && !started[1 - side])));
-    }
-
-    private boolean hasOnlyCommands(int side) {
-        List<Held> commands =
-                held.stream().filter(each -> each.message.hasCommandShape()).toList();
-        return commands.stream().anyMatch(each -> !each.inline && !junk)
-                || (hasDefaultPort(1 - side)
-                        ? commands.stream().anyMatch(this::isCommand)
-                        : !junk
-                                && flow(side).to().port() >= FIRST_UNPRIVILEGED_PORT
-                                && commands.stream().anyMatch(each -> Evidence.isDistinct(each.message)));
-    }
-
-    private boolean hasDefaultPort(int side) {
-        return flow(side).from().port() == capture.defaultPort();
-    }
-
     private void recognise(int clientSide) {
+        if (clientSide == Recognition.UNKNOWN) {
+            return;
+        }
         client = clientSide;
         Pairing pairs = new Pairing(flow(client), fromStart, capture.output, losses);
         pairing = pairs;
-        if (fromStart && droppedHeld) {
+        if (fromStart && recognition.hasDropped()) {
             pairs.lostReplies();
         }
-        for (Held each : held) {
+        for (Held each : recognition.take()) {
             // After a late start, anything else from the client is the tail of a command.
-            if (each.side != client || fromStart || each.message.hasCommandShape()) {
+            if (each.side() != client || fromStart || each.message().hasCommandShape()) {
                 pass(pairs, each);
             }
         }
-        dropHeld();
-    }
-
-    private void dropHeld() {
-        droppedHeld = true;
-        held.clear();
-        heldMemory = 0;
     }
 
     private void pass(Pairing pairs, Held seen) {
-        Message message = seen.message;
-        if (seen.side != client) {
-            pairs.reply(message, seen.received);
+        Message message = seen.message();
+        if (seen.side() != client) {
+            pairs.reply(message, seen.received());
         } else if (message.hasCommandShape() || !message.whole()) {
-            pairs.command(message, seen.end);
+            pairs.command(message, seen.end());
         } else if (message.isPlaceholder()) {
             pairs.command(message, 0);
         } else if (!message.words().isEmpty()) {
-            losses.add(Loss.MALFORMED, flow(seen.side), message.stamp());
+            losses.add(Loss.MALFORMED, flow(seen.side()), message.stamp());
             pairs.command(Message.placeholder(true, message.stamp()), 0);
         }
     }
 
     @Override
     public void gap(int side, long length, boolean cut, Stamp stamp) {
-        started[side] = true;
+        recognition.start(side);
         unreceived = 0;
         boolean bothAligned = splitters.stream().allMatch(MessageSplitter::isAligned);
         Message start = splitters.get(side).interrupt(stamp);
@@ -251,8 +146,7 @@ final class RespConnection implements Protocol.Decoder, MessageSplitter.Listener
 
     @Override
     public void skipped(int side, Stamp stamp) {
-        if (!started[side]) {
-            started[side] = true;
+        if (recognition.start(side)) {
             losses.add(Loss.LATE_START, flow(side), stamp);
         }
         lost(side);
@@ -260,7 +154,7 @@ final class RespConnection implements Protocol.Decoder, MessageSplitter.Listener
 
     private void lost(int side) {
         if (pairing == null) {
-            dropHeld();
+            recognition.drop();
         } else if (!replication && isClient(side)) {
             pairing.lostCommands();
         } else if (!replication) {
@@ -281,11 +175,9 @@ final class RespConnection implements Protocol.Decoder, MessageSplitter.Listener
                 "packet " + stamp.packet() + ", " + flow(side) + ": error:"
                         + cause.kind().code());
         if (pairing == null && !isClient(side)) {
-            foreign = fromStart;
-            dropHeld();
+            recognition.malformed(side);
         } else if (isClient(side)) {
-            // The reply of the server shows whether this is a faulty client or another protocol.
-            junk = true;
+
             message(side, Message.placeholder(true, stamp), false);
             if (pairing != null) {
                 lost(side);
@@ -312,9 +204,9 @@ final class RespConnection implements Protocol.Decoder, MessageSplitter.Listener
             }
         }
         if (pairing == null && !isIgnored()) {
-            guessClient();
+            recognise(recognition.guessClient());
         }
-        if (requestsOnly && !started[1 - client]) {
+        if (requestsOnly && !recognition.hasStarted(1 - client)) {
             losses.add(Loss.ONE_DIRECTION, flow(client).toString());
         }
         closed();
@@ -327,7 +219,7 @@ final class RespConnection implements Protocol.Decoder, MessageSplitter.Listener
 
     @Override
     public boolean isIgnored() {
-        return foreign || replication;
+        return recognition.isForeign() || replication;
     }
 
     @Override
@@ -337,7 +229,7 @@ final class RespConnection implements Protocol.Decoder, MessageSplitter.Listener
 
     @Override
     public long memory() {
-        return heldMemory
+        return recognition.memory()
                 + splitters.get(0).memory()
                 + splitters.get(1).memory()
                 + (pairing == null ? 0 : pairing.memory());

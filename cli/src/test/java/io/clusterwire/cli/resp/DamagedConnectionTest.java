@@ -244,4 +244,16 @@ class DamagedConnectionTest {
         }
         assertThat(pairs()).endsWith("GET 17 = (no reply captured)", "GET 18 = :18", "GET 19 = :19");
     }
+
+    @Test
+    void shouldGoOnAfterAMalformedFirstReplyOnTheDefaultPort() {
+        recording
+                .link(40000, 6379)
+                .open()
+                .client("PING\r\n")
+                .server("?\r\n")
+                .client("PING\r\n")
+                .server("+PONG\r\n");
+        assertThat(pairs()).singleElement().asString().endsWith("PING = +\"PONG\"");
+    }
 }
