@@ -143,8 +143,9 @@ final class Pairing {
         while (!refused
                 && !waiting.isEmpty()
                 && ReplyMode.asksForSilence(waiting.element().command)
-                && !Subscriptions.mayBePush(message.value())) {
-            ReplyMode.Verdict verdict = ReplyMode.isReplyTo(message.value(), waiting.size() == 1 && complete);
+                && !subscriptions.isUnsolicited(message.value())) {
+            ReplyMode.Verdict verdict =
+                    mode.isReplyTo(message.value(), waiting.size() == 1 && complete, subscriptions.isSubscribed());
             refused = verdict != ReplyMode.Verdict.NO;
             uncertain |= verdict == ReplyMode.Verdict.PROBABLY;
             if (!refused) {
@@ -163,7 +164,9 @@ final class Pairing {
         if (first == null || (!complete && first.end > reply.received)) {
             // After a pair, a further reply shows that the pairs before it were shifted. A server also says why it
             // closes a connection.
-            if (first == null && paired && !(complete && message.value().isError())) {
+            if (first == null
+                    && paired
+                    && !(message.value().isError() && message.value().text().startsWith("ERR Protocol error"))) {
                 uncertain = true;
                 sequential = -1;
                 report();
@@ -175,7 +178,8 @@ final class Pairing {
         uncertain = (uncertain && sequential < SEQUENTIAL_PAIRS) || (!complete && !settled && waiting.size() > 1);
         paired = true;
         Message command = remove();
-        if (!refused) {
+        uncertain |= mode.isUnclearAfter(command);
+        if (!refused || message.value().equals(RespText.simple("QUEUED"))) {
             mode.ran(command);
         }
         subscriptions.answered(command, message.value());
@@ -223,6 +227,10 @@ final class Pairing {
 
     private void unanswered() {
         Message command = remove();
+        uncertain |= mode.isUnclearAfter(command);
+        if (mode.silences(command)) {
+            subscriptions.unconfirmed(command);
+        }
         mode.ran(command);
         output.unanswered(flow, command);
     }

@@ -182,7 +182,7 @@ final class Passwords {
     private RespValue inReply(@Nullable Message command, RespValue value) {
         if (value.isError()) {
             // Servers quote the arguments of commands that they reject.
-            String[] parts = value.text().split("['`]", 2);
+            String[] parts = value.text().split("(?<![A-Za-z])['`]", 2);
             return parts.length > 1 && (command == null || concerns(command))
                     ? RespText.error(parts[0].replaceAll("[\r\n]", " ") + MASK)
                     : value;

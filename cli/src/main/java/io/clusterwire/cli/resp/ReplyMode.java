@@ -24,13 +24,16 @@ final class ReplyMode {
 
     private boolean off;
     private boolean skipNext;
+    private boolean inTransaction;
+    private boolean changesInTransaction;
 
     private static String mode(Message command) {
         return command.is("client", "reply") && command.words().size() == 3 ? command.word(2) : "";
     }
 
     private boolean turnsOn(Message command) {
-        return mode(command).equals("on") || (command.word(0).equals("reset") && !skipNext);
+        return (mode(command).equals("on") && !inTransaction)
+                || (command.word(0).equals("reset") && !skipNext);
     }
 
     /** Whether the next command gets no reply, whatever the server thinks of it. */
@@ -44,20 +47,36 @@ final class ReplyMode {
     }
 
     /** Judges the first reply after a command that {@link #asksForSilence}; {@code last} if no other command waits. */
-    static Verdict isReplyTo(RespValue reply, boolean last) {
-        if (last || reply.equals(RespText.simple("QUEUED"))) {
+    Verdict isReplyTo(RespValue reply, boolean last, boolean subscribed) {
+        if ((last && reply.isError()) || (inTransaction && reply.equals(RespText.simple("QUEUED")))) {
             return Verdict.YES;
         }
         String error = reply.isError() ? reply.text().toLowerCase(Locale.ROOT) : "";
         if (NAMES_IT.matcher(error).find()) {
-            return Verdict.YES;
+            // These two refusals depend on a state that a command without a reply can have started.
+            boolean later = (error.contains("inside a transaction") && !inTransaction)
+                    || (error.contains("only (p") && !subscribed);
+            return later ? Verdict.NO : Verdict.YES;
         }
         return !NAMES_ANOTHER.matcher(error).find() && REFUSAL.matcher(error).matches() ? Verdict.PROBABLY : Verdict.NO;
     }
 
-    /** Notes that the server has run the next command. */
+    /** Whether a transaction that the command runs has CLIENT REPLY. Its effect on the reply of EXEC differs between releases. */
+    boolean isUnclearAfter(Message command) {
+        return changesInTransaction && command.word(0).equals("exec");
+    }
+
+    /** Notes that the server has run or queued the next command. */
     void ran(Message command) {
-        off = !turnsOn(command) && (off || mode(command).equals("off"));
-        skipNext = !off && mode(command).equals("skip");
+        String mode = inTransaction ? "" : mode(command);
+        changesInTransaction =
+                inTransaction && (changesInTransaction || !mode(command).isEmpty());
+        inTransaction = switch (command.word(0)) {
+            case "multi" -> true;
+            case "exec", "discard", "reset" -> false;
+            default -> inTransaction;
+        };
+        off = !turnsOn(command) && (off || mode.equals("off"));
+        skipNext = !off && mode.equals("skip");
     }
 }

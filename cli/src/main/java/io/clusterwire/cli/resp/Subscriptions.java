@@ -16,6 +16,10 @@ final class Subscriptions {
     private boolean subscribed;
     /** Confirmations that the last command for several channels still gets. */
     private int confirmations;
+    /** The last command if it unsubscribes from everything: its confirmations follow while their count falls. Otherwise empty. */
+    private String leaving = "";
+
+    private long count;
 
     /** Whether a value can be a push, whatever command waits. */
     static boolean mayBePush(RespValue value) {
@@ -44,8 +48,11 @@ final class Subscriptions {
             return false;
         }
         subscribed = push.value().type() == RespType.ARRAY && !push.get(1).equals(RespScalar.of(0L));
-        if (confirmations > 0) {
-            confirmations--;
+        long before = count;
+        count = push.get(1).type() == RespType.INTEGER ? ((RespScalar) push.get(1)).longValue() : 0;
+        leaving = leaving.equals(push.kind()) && count < before ? leaving : "";
+        if (confirmations > 0 || !leaving.isEmpty()) {
+            confirmations = Math.max(0, confirmations - 1);
             return false;
         }
         if (command == null
@@ -54,6 +61,7 @@ final class Subscriptions {
             return false;
         }
         confirmations = Math.max(0, command.words().size() - 2);
+        leaving = command.words().size() == 1 ? push.kind() : "";
         return true;
     }
 
@@ -64,8 +72,26 @@ final class Subscriptions {
 
     /** Notes the reply to a command. A transaction can subscribe too: the confirmations that do not fit into its reply follow it. */
     void answered(Message command, RespValue reply) {
-        subscribed = (subscribed && !command.word(0).equals("reset"))
-                || (command.word(0).endsWith("subscribe") && reply.type() == RespType.SIMPLE_STRING);
+        subscribed &= !command.word(0).equals("reset");
+        if (reply.type() == RespType.SIMPLE_STRING) {
+            unconfirmed(command);
+        }
+    }
+
+    /** Notes a command that has no confirmation as its reply. If it subscribes, its confirmations come as pushes, even with replies turned off. */
+    void unconfirmed(Message command) {
+        subscribed |= command.word(0).endsWith("subscribe");
+    }
+
+    /** Whether a value is a push that says nothing about the waiting commands. */
+    boolean isUnsolicited(RespValue value) {
+        Push push = subscribed ? Push.ofSubscriber(value) : Push.of(value);
+        return push != null ? !push.isSubscription() || confirmations > 0 : isMonitorLine(value);
+    }
+
+    /** Whether the connection is in the subscriber mode of RESP2, in which servers refuse other commands. */
+    boolean isSubscribed() {
+        return subscribed;
     }
 
     /** Notes that replies are missing. */

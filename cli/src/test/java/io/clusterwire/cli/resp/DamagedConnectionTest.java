@@ -90,7 +90,6 @@ class DamagedConnectionTest {
             value = {
                 "SKIP;-NOPERM User u has no permissions to run the 'client|reply' command;false",
                 "OFF;-ERR unknown command 'CLIENT';false",
-                "OFF;+QUEUED;false",
                 "SKIP;-NOPERM not for this user;true"
             })
     void shouldPairAllRepliesIfClientReplyIsRefused(String mode, String reply, boolean uncertain) {
@@ -255,5 +254,47 @@ class DamagedConnectionTest {
                 .client("PING\r\n")
                 .server("+PONG\r\n");
         assertThat(pairs()).singleElement().asString().endsWith("PING = +\"PONG\"");
+    }
+
+    @Test
+    void shouldTakeConfirmationsForPushesWhileRepliesAreOff() {
+        String confirmation = "*3\r\n$9\r\nsubscribe\r\n$1\r\na\r\n:1\r\n";
+        link.open()
+                .client(command("CLIENT REPLY SKIP") + "SUBSCRIBE a a\r\nGET 1\r\n")
+                .server(confirmation + confirmation + "-ERR no\r\n");
+        assertThat(pairs())
+                .map(pair -> pair.split(" ", 2)[0])
+                .containsExactly("CLIENT", "SUBSCRIBE", "(push)", "(push)", "GET");
+    }
+
+    @Test
+    void shouldFollowClientReplyInATransaction() {
+        link.open()
+                .client(command("MULTI") + "CLIENT REPLY OFF\r\nDISCARD\r\nCLIENT REPLY SKIP\r\nMULTI\r\nGET 1\r\n")
+                .server("+OK\r\n+QUEUED\r\n+OK\r\n+QUEUED\r\n");
+        assertThat(pairs())
+                .contains("CLIENT REPLY OFF = +\"QUEUED\"")
+                .endsWith("MULTI = (no reply captured)", "GET 1 = +\"QUEUED\"");
+    }
+
+    @Test
+    void shouldGiveAllItsConfirmationsToAnUnsubscribeWithoutChannels() {
+        link.open().client(command("SUBSCRIBE a b") + "UNSUBSCRIBE\r\nUNSUBSCRIBE\r\nGET 1\r\n");
+        for (String push : List.of("subscribe a:1", "subscribe b:2", "unsubscribe a:1", "unsubscribe b:0")) {
+            link.server(
+                    "*3" + command(push.split(":", 2)[0]).substring(2) + push.substring(push.indexOf(':')) + "\r\n");
+        }
+        link.server("*3\r\n$11\r\nunsubscribe\r\n$-1\r\n:0\r\n:1\r\n");
+        assertThat(pairs())
+                .map(pair -> pair.split(" ", 2)[0])
+                .containsExactly("SUBSCRIBE", "(push)", "UNSUBSCRIBE", "(push)", "UNSUBSCRIBE", "GET");
+    }
+
+    @Test
+    void shouldNotTurnRepliesOnByAQueuedCommand() {
+        link.open()
+                .client(command("CLIENT REPLY OFF") + "MULTI\r\nCLIENT REPLY ON\r\nRESET\r\nGET 1\r\n")
+                .server("+RESET\r\n:1\r\n");
+        assertThat(pairs()).endsWith("RESET = +\"RESET\"", "GET 1 = :1");
     }
 }
