@@ -1,5 +1,6 @@
 package io.clusterwire.node;
 
+import io.clusterwire.nodes.reply.ReplyWriter;
 import io.clusterwire.bus.ExtensionType;
 import io.clusterwire.node.internal.Assembly;
 import io.clusterwire.node.internal.ViewBuilder;
@@ -98,12 +99,17 @@ public final class ClientView {
 
     /** {@return a copy of the cluster for CLUSTER NODES, REPLICAS and SLOTS, with the ports that this client uses} */
     public ClusterView view() {
-        return views.view(this::address, tls);
+        return withoutIpv4(views.view(this::address, tls), tls);
     }
 
     /** {@return a copy of the cluster for CLUSTER SHARDS, with the plain ports and the field {@code tls-port}} */
     public ClusterView shardsView() {
-        return views.view(this::shardsAddress, false);
+        return withoutIpv4(views.view(this::shardsAddress, false), false);
+    }
+
+    /** By default the writers of replies prefer an announced IPv4 address. */
+    private ClusterView withoutIpv4(ClusterView view, boolean tlsFirst) {
+        return ipv6 ? ReplyWriter.forClient(view, settings.version, tlsFirst, true) : view;
     }
 
     private String redirect(boolean ask, int slot, KnownNode to) {

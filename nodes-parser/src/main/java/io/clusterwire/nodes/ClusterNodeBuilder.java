@@ -84,13 +84,23 @@ public final class ClusterNodeBuilder {
     /**
      * Sets the IP or the name in its place. Default: null.
      *
-     * @param value no blank, comma or control character; IPv6 without brackets; null or empty for none
+     * @param value no blank, comma or control character; brackets around an IPv6 address are removed; null or empty for none
      * @return this
      * @throws IllegalArgumentException if the text has characters that an address cannot contain
      */
     public ClusterNodeBuilder host(@Nullable String value) {
-        host = value == null || value.isEmpty() ? null : word("host", value, ',', ',');
+        host = value == null || value.isEmpty() ? null : word("host", withoutBrackets(value), ',', ',');
         return this;
+    }
+
+    private static String withoutBrackets(String host) {
+        int pairs = 0;
+        while (host.length() > 2 * pairs + 2
+                && host.charAt(pairs) == '['
+                && host.charAt(host.length() - 1 - pairs) == ']') {
+            pairs++;
+        }
+        return host.substring(pairs, host.length() - pairs);
     }
 
     /**

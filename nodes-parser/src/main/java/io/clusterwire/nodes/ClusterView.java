@@ -1,5 +1,7 @@
 package io.clusterwire.nodes;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import io.clusterwire.nodes.internal.NodeIndex;
 import io.clusterwire.nodes.internal.Numbers;
 import io.clusterwire.slot.NodeId;
@@ -27,6 +29,9 @@ public final class ClusterView {
     private @Nullable NodeIndex byId;
     /** Found on first use, in the same way. */
     private @Nullable ClusterNode myself;
+
+    private @Nullable SlotOwners owners;
+    private volatile @Nullable Map<@Nullable NodeId, List<ClusterNode>> replicas;
 
     private ClusterView(TopologyFormat format, List<ClusterNode> nodes, Map<String, String> vars) {
         this.format = Objects.requireNonNull(format, "format");
@@ -134,23 +139,35 @@ public final class ClusterView {
     }
 
     /**
-     * {@return the first member that owns the slot}
+     * {@return the first member that owns the slot} The first call builds an index of 32 KiB; later calls take constant time.
      *
      * @param slot 0..16383
      */
     public Optional<ClusterNode> owner(int slot) {
-        return nodes.stream().filter(node -> node.slots().contains(slot)).findFirst();
+        SlotOwners index = owners;
+        if (index == null) {
+            index = new SlotOwners(nodes);
+            owners = index;
+        }
+        return Optional.ofNullable(index.owner(slot));
     }
 
     /**
-     * {@return the replicas of a node, in the reported order}
+     * {@return the replicas of a node, in the reported order; unmodifiable} The first call builds an index; later calls take constant time.
      *
      * @param primary id of their primary
      */
     public List<ClusterNode> replicasOf(NodeId primary) {
-        return nodes.stream()
-                .filter(node -> Objects.equals(primary, node.primaryId()))
-                .toList();
+        Map<@Nullable NodeId, List<ClusterNode>> index = replicas;
+        if (index == null) {
+            index = new HashMap<>();
+            for (ClusterNode node : nodes) {
+                index.computeIfAbsent(node.primaryId(), none -> new ArrayList<>(2)).add(node);
+            }
+            index.replaceAll((id, list) -> Collections.unmodifiableList(list));
+            replicas = index;
+        }
+        return index.getOrDefault(primary, Collections.emptyList());
     }
 
     /** {@return the slots that some member owns} */

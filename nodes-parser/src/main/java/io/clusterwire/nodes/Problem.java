@@ -31,7 +31,7 @@ public record Problem(String code, int line, String place, String detail, String
     public static final String BAD_NUMBER = "bad-number";
     /** A link state other than {@code connected} and {@code disconnected}. */
     public static final String BAD_LINK_STATE = "bad-link-state";
-    /** A flag that no known release prints, or a replica's beside a primary's. */
+    /** A flag, role or health that no known release prints, or the flag of a replica beside that of a primary. */
     public static final String UNKNOWN_FLAG = "unknown-flag";
     /** A slot, slot range or open slot that cannot be read. */
     public static final String BAD_SLOT = "bad-slot";
@@ -59,6 +59,8 @@ public record Problem(String code, int line, String place, String detail, String
     public static final String SHORTENED = "shortened";
     /** A part of a reply that has another type or shape than the command's replies have. That part is not used. */
     public static final String BAD_REPLY = "bad-reply";
+    /** A shard of CLUSTER SHARDS has slots, but no single primary. Its slots have no owner in the view. */
+    public static final String NO_SINGLE_PRIMARY = "no-single-primary";
     /** An input that is empty or contains only blanks. */
     public static final String EMPTY_INPUT = "empty-input";
     /** The bytes are not RESP. */

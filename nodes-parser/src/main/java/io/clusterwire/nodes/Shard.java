@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One shard of CLUSTER SHARDS.
  *
- * @param id the shard id; null before Valkey 9.0
+ * @param id the shard id; null before Valkey 9.1
  * @param slots the printed pairs in their order
  * @param nodes its nodes; from 7.2 on in any order
  */
@@ -75,18 +75,14 @@ public record Shard(@Nullable String id, List<SlotRange> slots, List<Node> nodes
             Objects.requireNonNull(health, "health");
         }
 
-        /** {@return whether the health is {@code fail}} */
+        /** {@return whether the health is {@code fail}, or {@code failed} as the documentation of the servers has it; in any case} */
         public boolean hasFailed() {
-            return health.equals("fail");
+            return health.equalsIgnoreCase("fail") || health.equalsIgnoreCase("failed");
         }
 
-        /** {@return the role that the role word names} */
+        /** {@return the role that the role word names, in any case} */
         public NodeRole role() {
-            return switch (roleWord) {
-                case "master", "primary" -> NodeRole.PRIMARY;
-                case "replica", "slave" -> NodeRole.REPLICA;
-                default -> NodeRole.UNKNOWN;
-            };
+            return NodeRole.ofFlag(roleWord);
         }
     }
 }

@@ -32,6 +32,13 @@ final class Arguments {
         }
     }
 
+    /** Refuses what only some releases of one family have. */
+    static void require(boolean supported, String what, ServerVersion version, String since) {
+        if (!supported) {
+            throw new IllegalArgumentException(what + ": " + version + " (expected: " + since + " or later)");
+        }
+    }
+
     static void checkAddress(String host, int port) {
         if (host.isEmpty()) {
             throw new IllegalArgumentException("host: empty (expected: an address)");

@@ -1,5 +1,7 @@
 package io.clusterwire.nodes.command;
 
+import io.clusterwire.slot.SlotHash;
+import io.clusterwire.slot.SlotRange;
 import static io.clusterwire.nodes.command.Arguments.check;
 import static io.clusterwire.nodes.command.Arguments.checkAddress;
 import static io.clusterwire.nodes.command.Arguments.cluster;
@@ -240,5 +242,36 @@ public final class ClusterCommands {
     public void setConfigEpoch(RespWriter out, long epoch) {
         check("config epoch", epoch, 0, Long.MAX_VALUE);
         cluster(out, 1, "SET-CONFIG-EPOCH").argument(epoch);
+    }
+
+    /**
+     * CLUSTER SLOT-STATS SLOTSRANGE (Valkey 8.0, Redis 8.2): asks for the metrics of those slots in a range that the shard of the node owns.
+     * {@link io.clusterwire.nodes.reply.ReplyReader#SLOT_STATS} reads the reply.
+     *
+     * @param out written to
+     * @param slots the range
+     */
+    public void slotStats(RespWriter out, SlotRange slots) {
+        Objects.requireNonNull(slots, "slots");
+        slotStats(out, 2, "SLOTSRANGE").argument(slots.first()).argument(slots.last());
+    }
+
+    /**
+     * CLUSTER SLOT-STATS ORDERBY (Valkey 8.0, Redis 8.2): asks for the slots with the greatest values of a metric, the greatest first.
+     *
+     * @param out written to
+     * @param metric such as {@link io.clusterwire.nodes.SlotStats#KEY_COUNT}
+     * @param limit how many slots, 1..16384
+     */
+    public void topSlots(RespWriter out, String metric, int limit) {
+        Objects.requireNonNull(metric, "metric");
+        Arguments.check("limit", limit, 1, SlotHash.SLOT_COUNT);
+        slotStats(out, 4, "ORDERBY").argument(metric).argument("LIMIT").argument(limit).argument("DESC");
+    }
+
+    private RespWriter slotStats(RespWriter out, int more, String selection) {
+        boolean supported = version.isValkey(8, 0) || version.isRedis(8, 2);
+        Arguments.require(supported, "CLUSTER SLOT-STATS", version, "valkey-8.0.0 or redis-8.2.0");
+        return Arguments.cluster(out, 1 + more, "SLOT-STATS").argument(selection);
     }
 }

@@ -124,10 +124,7 @@ public final class SlotCommands {
      * @param timeout how long to wait, ms, 0 or more
      */
     public void setSlotNode(RespWriter out, int slot, NodeId owner, long timeout) {
-        if (!version.isValkey(8, 0)) {
-            throw new IllegalArgumentException(
-                    "CLUSTER SETSLOT with TIMEOUT: " + version + " (expected: valkey-8.0.0 or later)");
-        }
+        Arguments.require(version.isValkey(8, 0), "CLUSTER SETSLOT with TIMEOUT", version, "valkey-8.0.0");
         check("timeout", timeout, 0, Long.MAX_VALUE);
         arguments.id(setSlot(out, slot, "NODE", 3), owner).argument("TIMEOUT").argument(timeout);
     }
@@ -216,6 +213,62 @@ public final class SlotCommands {
         }
     }
 
+    /**
+     * CLUSTER MIGRATESLOTS (Valkey 9.0, not Redis): starts an atomic migration. Send it to the node that owns the slots.
+     *
+     * @param out written to
+     * @param slots at least one
+     * @param target the primary that receives them
+     */
+    public void migrateSlots(RespWriter out, SlotSet slots, NodeId target) {
+        Objects.requireNonNull(target, "target");
+        Arguments.require(version.isValkey(9, 0), "CLUSTER MIGRATESLOTS", version, "valkey-9.0.0");
+        check("number of slots", slots.size(), 1, SlotHash.SLOT_COUNT);
+        bounds(cluster(out, 3 + 2 * slots.rangeCount(), "MIGRATESLOTS").argument("SLOTSRANGE"), slots);
+        arguments.id(out.argument("NODE"), target);
+    }
+
+    /**
+     * CLUSTER MIGRATION IMPORT (Redis 8.4, not Valkey): starts an atomic migration. Send it to the primary that receives the slots.
+     *
+     * @param out written to
+     * @param slots at least one, all of one owner
+     */
+    public void importSlots(RespWriter out, SlotSet slots) {
+        Arguments.require(version.isRedis(8, 4), "CLUSTER MIGRATION IMPORT", version, "redis-8.4.0");
+        check("number of slots", slots.size(), 1, SlotHash.SLOT_COUNT);
+        bounds(cluster(out, 1 + 2 * slots.rangeCount(), "MIGRATION").argument("IMPORT"), slots);
+    }
+
+    /**
+     * CLUSTER GETSLOTMIGRATIONS (Valkey 9.0) or CLUSTER MIGRATION STATUS ALL (Redis 8.4): asks either node for its atomic migrations.
+     * {@link io.clusterwire.nodes.reply.ReplyReader#MIGRATIONS} reads the reply.
+     *
+     * @param out written to
+     */
+    public void migrationStatus(RespWriter out) {
+        allMigrations(out, "GETSLOTMIGRATIONS", "STATUS");
+    }
+
+    /**
+     * CLUSTER CANCELSLOTMIGRATIONS (Valkey 9.0) or CLUSTER MIGRATION CANCEL ALL (Redis 8.4): cancels the atomic migrations that a node has started. If
+     * there is none, Valkey replies with an error and Redis with 0.
+     *
+     * @param out written to
+     */
+    public void cancelMigrations(RespWriter out) {
+        allMigrations(out, "CANCELSLOTMIGRATIONS", "CANCEL");
+    }
+
+    private void allMigrations(RespWriter out, String valkey, String redis) {
+        if (version.isValkey(9, 0)) {
+            cluster(out, 0, valkey);
+        } else {
+            Arguments.require(version.isRedis(8, 4), "atomic slot migration", version, "valkey-9.0.0 or redis-8.4.0");
+            cluster(out, 2, "MIGRATION").argument(redis).argument("ALL");
+        }
+    }
+
     private RespWriter target(
             RespWriter out, int more, String host, int port, byte[] key, long timeout, MigrateOptions options) {
         checkAddress(host, port);
@@ -247,7 +300,10 @@ public final class SlotCommands {
     private void ranges(RespWriter out, String subcommand, SlotSet slots) {
         Arguments.require(version, subcommand, 7, 0, 0);
         check("number of slots", slots.size(), 1, SlotHash.SLOT_COUNT);
-        cluster(out, 2 * slots.rangeCount(), subcommand);
+        bounds(cluster(out, 2 * slots.rangeCount(), subcommand), slots);
+    }
+
+    private static void bounds(RespWriter out, SlotSet slots) {
         for (int first = slots.nextSet(0); first < SlotHash.SLOT_COUNT; ) {
             int end = slots.nextClear(first);
             out.argument(first).argument(end - 1);

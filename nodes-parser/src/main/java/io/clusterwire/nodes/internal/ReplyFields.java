@@ -11,7 +11,7 @@ import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotRange;
 import io.clusterwire.slot.internal.Escaped;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -52,6 +52,11 @@ public final class ReplyFields {
 
     public void report(String code, String field, RespValue found, String expected) {
         problems.add(code, problems.lineOf(found), place() + ", " + field, describe(found), expected);
+    }
+
+    /** Reports what a strict reader accepts, because servers can send it. */
+    public void reportUnusual(String code, String field, RespValue found, String expected) {
+        problems.addUnknown(code, problems.lineOf(found), place() + ", " + field, describe(found), expected);
     }
 
     public void reportMissing(String field) {
@@ -97,11 +102,12 @@ public final class ReplyFields {
         if (pairs == null) {
             return null;
         }
-        Map<String, RespValue> members = new HashMap<>();
+        Map<String, RespValue> members = new LinkedHashMap<>();
         for (int i = 0; i < pairs.size(); i += 2) {
             String key = text(pairs.get(i), "key");
-            if (key != null) {
-                members.put(key, pairs.get(i + 1));
+            RespValue earlier = key == null ? null : members.put(key, pairs.get(i + 1));
+            if (earlier != null && !earlier.equals(pairs.get(i + 1))) {
+                report(Problem.BAD_REPLY, "key", pairs.get(i), "one value for each key");
             }
         }
         return members;

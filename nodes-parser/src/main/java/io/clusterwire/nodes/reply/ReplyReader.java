@@ -1,5 +1,7 @@
 package io.clusterwire.nodes.reply;
 
+import io.clusterwire.nodes.SlotMigration;
+import io.clusterwire.nodes.SlotStats;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.clusterwire.nodes.ClusterInfo;
@@ -25,7 +27,7 @@ import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 
 /**
- * Reads the replies to CLUSTER SLOTS, SHARDS, LINKS, INFO and NODES of every release, in RESP2 and RESP3. Stateless and safe to share.
+ * Reads the replies to CLUSTER SLOTS, SHARDS, LINKS, INFO, NODES and SLOT-STATS and the status of slot migrations, of every release, in RESP2 and RESP3. Stateless and safe to share.
  *
  * <p>The strict method throws a {@link TopologyException} for the first problem. The lenient one leaves out the smallest part that cannot be
  * used, an entry, node, pair of slots or link, and lists the problem. Both accept unknown members, which newer releases may add.
@@ -41,6 +43,12 @@ public final class ReplyReader<T> {
 
     /** CLUSTER LINKS: maps or flat arrays. */
     public static final ReplyReader<List<ClusterLink>> LINKS = new ReplyReader<>(LinksReply::read);
+
+    /** CLUSTER SLOT-STATS, in the order of the reply. */
+    public static final ReplyReader<List<SlotStats>> SLOT_STATS = new ReplyReader<>(SlotStatsReply::read);
+
+    /** The atomic slot migrations of a node: CLUSTER GETSLOTMIGRATIONS of Valkey, and CLUSTER MIGRATION STATUS of Redis. */
+    public static final ReplyReader<List<SlotMigration>> MIGRATIONS = new ReplyReader<>(MigrationsReply::read);
 
     /** CLUSTER INFO: a bulk string, or in RESP3 a verbatim string. */
     public static final ReplyReader<ClusterInfo> INFO =
@@ -110,7 +118,7 @@ public final class ReplyReader<T> {
     }
 
     /**
-     * The view of CLUSTER SHARDS. The slots of a shard belong to {@link Shard#primary()}. Shard id, TLS port and availability zone become
+     * The view of CLUSTER SHARDS. The slots of a shard belong to {@link Shard#primary()}. A node with an unknown role has the flag {@code noflags}. Shard id, TLS port and availability zone become
      * auxiliary fields of the node.
      *
      * @param shards the reply

@@ -1,5 +1,6 @@
 package io.clusterwire.nodes.reply;
 
+import io.clusterwire.nodes.internal.ClientAddresses;
 import io.clusterwire.nodes.ClusterInfo;
 import io.clusterwire.nodes.ClusterLink;
 import io.clusterwire.nodes.ClusterView;
@@ -17,6 +18,9 @@ import java.util.Map;
  * is that of the {@link RespWriter}. Stateless.
  *
  * <p>SLOTS and SHARDS omit what the release omits. A replica without a replication offset, as in a view from CLUSTER NODES, counts as synchronised.
+ *
+ * <p>Addresses and ports depend on the client that asks. By default the client uses IPv4, and the kind of port that the addresses of the view have,
+ * which is the plain port in the nodes.conf of a server. If the reporting node has only a TLS port, the client uses TLS. {@link #forClient} selects another client.
  */
 public final class ReplyWriter {
     /** The endpoint that a node offers to clients: its {@code cluster-preferred-endpoint-type} (7.0). A closed set. */
@@ -33,6 +37,22 @@ public final class ReplyWriter {
     private static final String CRLF = "\r\n";
 
     private ReplyWriter() {}
+
+    /**
+     * Returns a view for which the writers, also {@link NodesTextWriter#writeNodes}, print what one kind of client gets. A TLS client gets TLS ports.
+     * Valkey replaces addresses (since 8.0) and ports (since 9.0) by those that a node announces with {@code cluster-announce-client-…}.
+     *
+     * @param view the cluster, with the auxiliary fields of nodes.conf
+     * @param version the release of the server
+     * @param tls whether the client is connected with TLS
+     * @param ipv6 whether the client is connected over IPv6
+     * @return the view to write replies from; it is not suitable for a nodes.conf
+     */
+    public static ClusterView forClient(ClusterView view, ServerVersion version, boolean tls, boolean ipv6) {
+        return view.withNodes(view.nodes().stream()
+                .map(node -> ClientAddresses.forClient(node, version, tls, ipv6))
+                .toList());
+    }
 
     /**
      * Writes the reply of CLUSTER NODES: a bulk string, with protocol 3 a verbatim string.
@@ -79,7 +99,7 @@ public final class ReplyWriter {
      *
      * @param view the cluster
      * @param version the release of the server: one shard for each primary in 7.0, for each {@code shard-id} from 7.2 on; nodes whose shard id
-     *     is unspecified are in the shard of their primary
+     *     is unspecified are in the shard of their primary; the id is printed from Valkey 9.1 on
      * @param preferred the kind of address that clients are to use
      * @param out written to
      * @throws IllegalArgumentException if the release has no such command

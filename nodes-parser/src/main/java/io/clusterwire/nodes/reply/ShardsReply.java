@@ -1,5 +1,7 @@
 package io.clusterwire.nodes.reply;
 
+import java.util.Locale;
+import io.clusterwire.nodes.NodeRole;
 import io.clusterwire.nodes.Endpoint;
 import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.Shard;
@@ -20,13 +22,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * reply = *[ shard … ]
- * shard = %{ "slots" =&gt; *[ first, last, … ], "nodes" =&gt; *[ node … ], "id" =&gt; string }       ; id from Valkey 9.0
+ * shard = %{ "slots" =&gt; *[ first, last, … ], "nodes" =&gt; *[ node … ], "id" =&gt; string }       ; id from Valkey 9.1
  * node  = %{ "id", "port", "tls-port", "ip", "endpoint", "hostname", "role", "replication-offset", "health", "availability-zone" }
  * </pre>
  *
  * <p>In RESP2 the maps are flat arrays. Order and number of the keys do not matter, and unknown ones are ignored. In 7.0.0 slots are texts.
+ * Older releases of Garnet print roles in upper case, and {@code address} in place of {@code ip} and {@code endpoint}.
  */
 final class ShardsReply {
+    private static final List<String> HOST_KEYS = List.of("endpoint", "ip", "address", "hostname");
+    private static final List<String> HEALTH_WORDS = List.of("", "online", "loading", "fail", "failed");
+
     private final ReplyFields fields;
 
     private ShardsReply(Problems problems) {
@@ -50,7 +56,21 @@ final class ShardsReply {
         }
         RespValue slots = members.get("slots");
         String id = fields.text(members.get("id"), "id");
-        return new Shard(id, slots == null ? List.of() : slots(slots), nodes(nodes));
+        if (slots == null) {
+            fields.reportUnusual(Problem.BAD_REPLY, "keys", value, "slots");
+        }
+        Shard shard = new Shard(id, slots == null ? List.of() : slots(slots), nodes(nodes));
+        if (!shard.slots().isEmpty() && shard.primary().isEmpty()) {
+            fields.atNode(0);
+            String expected = "one primary that owns the slots";
+            // Servers can list two primaries or none during a failover. An unknown role is no such passing state.
+            if (shard.nodes().stream().anyMatch(node -> node.role() == NodeRole.UNKNOWN)) {
+                fields.report(Problem.NO_SINGLE_PRIMARY, "nodes", nodes, expected);
+            } else {
+                fields.reportUnusual(Problem.NO_SINGLE_PRIMARY, "nodes", nodes, expected);
+            }
+        }
+        return shard;
     }
 
     private List<SlotRange> slots(RespValue value) {
@@ -93,8 +113,10 @@ final class ShardsReply {
         int port = fields.port(members.get("port"), "port");
         int tlsPort = fields.port(members.get("tls-port"), "tls-port");
         String ip = text(members, "ip");
-        String endpoint = text(members, "endpoint");
         String hostname = text(members, "hostname");
+        // Without any of these keys the node would seem to be on the host that was asked.
+        String hostKey = HOST_KEYS.stream().filter(members::containsKey).findFirst().orElse(null);
+        String endpoint = hostKey == null ? null : text(members, hostKey);
         String role = fields.text(members.get("role"), "role");
         long offset = fields.number(members.get("replication-offset"), "replication-offset", Long.MAX_VALUE);
         String health = Objects.requireNonNullElse(fields.text(members.get("health"), "health"), "");
@@ -102,6 +124,16 @@ final class ShardsReply {
         if (id == null || role == null || port < 0 || tlsPort < 0 || offset < 0) {
             fields.reportMissing("at least id and role, and numbers that can be used");
             return null;
+        }
+        if (hostKey == null) {
+            fields.reportUnusual(Problem.BAD_ADDRESS, "keys", value, "endpoint, ip or hostname");
+        }
+        if (NodeRole.ofFlag(role) == NodeRole.UNKNOWN) {
+            fields.reportUnusual(Problem.UNKNOWN_FLAG, "role", members.getOrDefault("role", value), "master or replica");
+        }
+        if (!HEALTH_WORDS.contains(health.toLowerCase(Locale.ROOT))) {
+            fields.reportUnusual(
+                    Problem.UNKNOWN_FLAG, "health", members.getOrDefault("health", value), "online, loading or fail");
         }
         Endpoint where = Endpoint.of(endpoint, port).withPorts(port, tlsPort).withNames(ip, hostname);
         return new Shard.Node(id, where, role, offset, health, zone);

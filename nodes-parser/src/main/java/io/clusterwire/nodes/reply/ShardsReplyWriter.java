@@ -1,5 +1,6 @@
 package io.clusterwire.nodes.reply;
 
+import io.clusterwire.nodes.internal.ClientAddresses;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.NodeRole;
@@ -35,7 +36,7 @@ final class ShardsReplyWriter {
         Collection<List<ClusterNode>> shards = shards();
         out.array(shards.size());
         for (List<ClusterNode> shard : shards) {
-            String id = version.isValkey(9, 0) ? shardId(shard.get(0)) : null;
+            String id = version.isValkey(9, 1) ? shardId(shard.get(0)) : null;
             out.map(id == null ? 2 : 3);
             out.bulkString("slots");
             slots(shard);
@@ -103,30 +104,31 @@ final class ShardsReplyWriter {
     }
 
     private void node(ClusterNode node) {
-        int tlsPort = node.tlsPort();
+        int port = ClientAddresses.shardsPort(node, version, false);
+        int tlsPort = ClientAddresses.shardsPort(node, version, true);
         String hostname = node.hostname();
         // 7.0.0 to 7.0.5 print an empty hostname too.
         boolean always = version.isAtLeast(7, 0, 0) && !version.isAtLeast(7, 0, 6);
         boolean withHostname = hostname != null || always;
         String zone = SlotsReplyWriter.zone(node, version);
         out.map(6
-                + (node.port() > 0 ? 1 : 0)
+                + (port > 0 ? 1 : 0)
                 + (tlsPort > 0 ? 1 : 0)
                 + (withHostname ? 1 : 0)
                 + (zone == null ? 0 : 1));
         out.bulkString("id").bulkString(node.id().toByteArray());
-        if (node.port() > 0) {
-            out.bulkString("port").integer(node.port());
+        if (port > 0) {
+            out.bulkString("port").integer(port);
         }
         if (tlsPort > 0) {
             out.bulkString("tls-port").integer(tlsPort);
         }
-        out.bulkString("ip").bulkString(SlotsReplyWriter.ip(node));
+        out.bulkString("ip").bulkString(ClientAddresses.ip(node, version));
         out.bulkString("endpoint");
         if (preferred == PreferredEndpoint.UNKNOWN_ENDPOINT) {
             out.bulkString(""); // Servers send null only in CLUSTER SLOTS.
         } else {
-            SlotsReplyWriter.endpoint(node, preferred, out);
+            SlotsReplyWriter.endpoint(node, version, preferred, out);
         }
         if (withHostname) {
             out.bulkString("hostname").bulkString(Objects.requireNonNullElse(hostname, ""));

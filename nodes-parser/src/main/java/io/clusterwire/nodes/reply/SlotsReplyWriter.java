@@ -1,5 +1,6 @@
 package io.clusterwire.nodes.reply;
 
+import io.clusterwire.nodes.internal.ClientAddresses;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.NodeRole;
@@ -21,6 +22,7 @@ final class SlotsReplyWriter {
     private final ServerVersion version;
     private final PreferredEndpoint preferred;
     private final RespWriter out;
+    private final boolean otherPorts;
 
     /** A run of slots and its owner. */
     private record Run(int first, int last, ClusterNode owner) {}
@@ -30,6 +32,7 @@ final class SlotsReplyWriter {
         this.version = version;
         this.preferred = version.isAtLeast(7, 0, 0) ? preferred : PreferredEndpoint.IP;
         this.out = out;
+        otherPorts = ClientAddresses.usesOtherPorts(view);
     }
 
     void write() {
@@ -72,8 +75,8 @@ final class SlotsReplyWriter {
         boolean ids = version.isAtLeast(3, 2, 0);
         boolean metadata = version.isAtLeast(7, 0, 0);
         out.array(metadata ? 4 : ids ? 3 : 2);
-        endpoint(node, preferred, out);
-        out.integer(node.port());
+        endpoint(node, version, preferred, out);
+        out.integer(ClientAddresses.shownPort(node, version, otherPorts));
         if (ids) {
             out.bulkString(node.id().toByteArray());
         }
@@ -88,7 +91,7 @@ final class SlotsReplyWriter {
         String zone = zone(node, version);
         out.map((ip ? 1 : 0) + (hostname == null ? 0 : 1) + (zone == null ? 0 : 1));
         if (ip) {
-            out.bulkString("ip").bulkString(ip(node));
+            out.bulkString("ip").bulkString(ClientAddresses.ip(node, version));
         }
         if (hostname != null) {
             out.bulkString("hostname").bulkString(hostname);
@@ -105,17 +108,12 @@ final class SlotsReplyWriter {
     }
 
     /** Writes the preferred endpoint; null if there is none. */
-    static void endpoint(ClusterNode node, PreferredEndpoint preferred, RespWriter out) {
+    static void endpoint(ClusterNode node, ServerVersion version, PreferredEndpoint preferred, RespWriter out) {
         String hostname = node.hostname();
         switch (preferred) {
-            case IP -> out.bulkString(ip(node));
+            case IP -> out.bulkString(ClientAddresses.ip(node, version));
             case HOSTNAME -> out.bulkString(hostname == null ? "?" : hostname);
             case UNKNOWN_ENDPOINT -> out.nullValue();
         }
-    }
-
-    static String ip(ClusterNode node) {
-        String host = node.host();
-        return host == null ? "" : host;
     }
 }

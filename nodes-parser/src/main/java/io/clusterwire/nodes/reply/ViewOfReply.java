@@ -30,6 +30,8 @@ final class ViewOfReply {
         private final SlotSet.Builder slots = SlotSet.builder();
         private boolean primary;
         private boolean failed;
+        /** The flag of a node that is no primary. */
+        private String otherRole = ClusterNode.SLAVE;
 
         Member(NodeId id) {
             this.id = id;
@@ -38,7 +40,7 @@ final class ViewOfReply {
 
         ClusterNode build() {
             List<String> flags = new ArrayList<>(2);
-            flags.add(primary ? ClusterNode.MASTER : ClusterNode.SLAVE);
+            flags.add(primary ? ClusterNode.MASTER : otherRole);
             if (failed) {
                 flags.add(ClusterNode.FAIL);
             }
@@ -76,16 +78,20 @@ final class ViewOfReply {
             Shard.Node owner = shard.primary().orElse(null);
             for (Shard.Node reported : shard.nodes()) {
                 Member member = view.member(reported.endpoint(), reported.id());
-                member.primary = reported.role() == NodeRole.PRIMARY;
+                member.primary |= reported.role() == NodeRole.PRIMARY; // Proxies list one node in several shards.
+                if (reported.role() == NodeRole.UNKNOWN) {
+                    member.otherRole = ClusterNode.NOFLAGS;
+                }
                 member.failed = reported.hasFailed();
                 member.node.replicationOffset(reported.replicationOffset());
                 member.node.aux(aux(shard, reported));
                 if (owner == null) {
                     continue;
                 }
-                if (!member.primary) {
+                if (!member.primary && reported.role() == NodeRole.REPLICA) {
                     member.node.primaryId(owner.id());
                 } else if (reported.id().equals(owner.id())) {
+                    member.node.primaryId(null);
                     for (SlotRange slots : shard.slots()) {
                         member.slots.addRange(slots.first(), slots.last());
                     }

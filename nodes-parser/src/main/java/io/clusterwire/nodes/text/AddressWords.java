@@ -56,7 +56,7 @@ final class AddressWords {
                     Problem.BAD_ADDRESS, line, PLACE, Escaped.of(in, from, to), "host:port@bus-port, ports 0..65535");
             return false;
         }
-        target.host(host(from, portColon)).port(port).busPort(busAt < 0 ? -1 : busPort);
+        target.host(text(from, portColon)).port(port).busPort(busAt < 0 ? -1 : busPort);
         auxFrom = comma + 1;
         auxEnd = to;
         return true;
@@ -66,11 +66,6 @@ final class AddressWords {
     private int skipDigitsAndDots(int from, int to) {
         long others = Words.outside(Words.getPadded(in, from), '-', '9');
         return Math.min(to, from + (Long.numberOfTrailingZeros(others) >>> 3));
-    }
-
-    private String host(int from, int to) {
-        boolean brackets = to - from > 2 && in[from] == '[' && in[to - 1] == ']';
-        return brackets ? text(from + 1, to - 1) : text(from, to);
     }
 
     /** Reads hostname and auxiliary fields of the address that {@link #parse} has accepted. */
@@ -96,8 +91,15 @@ final class AddressWords {
                     problems.addUnknown(
                             Problem.UNKNOWN_AUX, line, PLACE, Escaped.of(name), "a field of Redis or Valkey");
                 }
+                String value = text(equals + 1, stop);
+                long max = AuxFields.maxOf(name);
+                long number = max < 0 ? 0 : Numbers.unsigned(value).orElse(-1);
+                if (max >= 0 && (number < 0 || number > max)) {
+                    // The field is kept as text, so a strict reader loses nothing.
+                    problems.addUnknown(Problem.BAD_NUMBER, line, PLACE, Escaped.of(in, start, stop), "0.." + max);
+                }
                 aux = aux.isEmpty() ? new LinkedHashMap<>() : aux;
-                aux.put(name, text(equals + 1, stop));
+                aux.put(name, value);
             }
             start = stop + 1;
         }

@@ -131,7 +131,7 @@ final class ConfWords {
         return new String(in, from, to - from, ISO_8859_1).replace("\\'", "'").getBytes(ISO_8859_1);
     }
 
-    private static boolean isBlank(byte b) {
+    static boolean isBlank(byte b) {
         return b == ' ' || (b >= '\t' && b <= '\r');
     }
 }

@@ -1,5 +1,6 @@
 package io.clusterwire.nodes.text;
 
+import io.clusterwire.nodes.internal.ClientAddresses;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterNode.OpenSlot;
 import io.clusterwire.nodes.ClusterView;
@@ -27,11 +28,17 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>{@code vars} line</td><td>never</td><td>last</td></tr>
  * </table>
  *
- * <p>An unspecified bus port is written as client port + 10000, as servers assume it. Lines are in the order of
+ * <p>CLUSTER NODES has the addresses and ports that a client gets: see {@link io.clusterwire.nodes.reply.ReplyWriter#forClient}.
+ *
+ * <p>What is written is read back as it was. So all methods throw {@link IllegalArgumentException}, and write nothing, for a node that a reader would
+ * take for something else: an id with a blank, or a field that starts with a quote. No server has such nodes.
+ *
+ * <p>An unspecified bus port is written as client port + 10000, as servers assume it, or as 0 if that is no port. Lines are in the order of
  * the view. Writing a CLUSTER NODES text allocates nothing. Stateless.
  */
 public final class NodesTextWriter {
     private static final int BUS_PORT_OFFSET = 10_000;
+    private static final int MAX_PORT = 65_535;
 
     private NodesTextWriter() {}
 
@@ -44,8 +51,10 @@ public final class NodesTextWriter {
      */
     public static void writeNodes(ClusterView view, ServerVersion version, ByteBuf out) {
         List<ClusterNode> nodes = view.nodes();
+        WritableWords.check(nodes, version, false);
+        boolean other = ClientAddresses.usesOtherPorts(view);
         for (int i = 0; i < nodes.size(); i++) {
-            writeNode(nodes.get(i), version, out);
+            writeForClient(nodes.get(i), version, other, out);
             out.writeByte('\n');
         }
     }
@@ -59,10 +68,11 @@ public final class NodesTextWriter {
      */
     public static void writeConf(ClusterView view, ServerVersion version, ByteBuf out) {
         List<ClusterNode> nodes = view.nodes();
+        WritableWords.check(nodes, version, true);
         for (int i = 0; i < nodes.size(); i++) {
             ClusterNode node = nodes.get(i);
             if (!node.hasFlag(ClusterNode.HANDSHAKE)) {
-                writeLine(node, version, true, out);
+                writeLine(node, node.host(), node.port(), version, true, out);
                 out.writeByte('\n');
             }
         }
@@ -81,12 +91,22 @@ public final class NodesTextWriter {
      * @param out appended to; its reader index is not moved
      */
     public static void writeNode(ClusterNode node, ServerVersion version, ByteBuf out) {
-        writeLine(node, version, false, out);
+        WritableWords.check(node, version, false);
+        writeForClient(node, version, false, out);
     }
 
-    private static void writeLine(ClusterNode node, ServerVersion version, boolean conf, ByteBuf out) {
+    private static void writeForClient(ClusterNode node, ServerVersion version, boolean otherPort, ByteBuf out) {
+        int port = ClientAddresses.shownPort(node, version, otherPort);
+        writeLine(node, ClientAddresses.ip(node, version), port, version, false, out);
+    }
+
+    private static void writeLine(
+            ClusterNode node, @Nullable String host, int port, ServerVersion version, boolean conf, ByteBuf out) {
         id(node.id(), out);
         out.writeByte(' ');
+        ByteBufUtil.writeUtf8(out, host == null ? "" : host);
+        out.writeByte(':');
+        unsigned(out, port);
         address(node, version, conf, out);
         out.writeByte(' ');
         flags(node.flags(), version, out);
@@ -112,16 +132,12 @@ public final class NodesTextWriter {
         openSlots(node, out);
     }
 
+    /** Writes what follows the client port. */
     private static void address(ClusterNode node, ServerVersion version, boolean conf, ByteBuf out) {
-        String host = node.host();
-        if (host != null) {
-            ByteBufUtil.writeUtf8(out, host);
-        }
-        out.writeByte(':');
-        unsigned(out, node.port());
         if (version.isAtLeast(4, 0, 0)) {
             out.writeByte('@');
-            int assumed = node.port() == 0 ? 0 : node.port() + BUS_PORT_OFFSET;
+            int port = node.port() == 0 && node.busPort() < 0 ? node.tlsPort() : node.port();
+            int assumed = port == 0 || port > MAX_PORT - BUS_PORT_OFFSET ? 0 : port + BUS_PORT_OFFSET;
             unsigned(out, node.busPort() < 0 ? assumed : node.busPort());
         }
         String hostname = version.isAtLeast(7, 0, 0) ? node.hostname() : null;

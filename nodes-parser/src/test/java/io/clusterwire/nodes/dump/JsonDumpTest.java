@@ -177,7 +177,7 @@ class JsonDumpTest {
 
     @Test
     void shouldUseTheBeginningOfAnArrayInAnObject() {
-        Dump dump = read("[{'nodes':[{'id':'" + ID + "','role':'master'}],'slots':[0,5,");
+        Dump dump = read("[{'nodes':[{'id':'" + ID + "','role':'master','ip':'h'}],'slots':[0,5,");
 
         assertThat(dump.problems()).hasSize(1);
         assertThat(dump.view().orElseThrow().nodes().get(0).slots()).hasToString("0-5");

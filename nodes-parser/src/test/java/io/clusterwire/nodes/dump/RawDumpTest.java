@@ -1,5 +1,6 @@
 package io.clusterwire.nodes.dump;
 
+import io.clusterwire.nodes.Problem;
 import static io.clusterwire.nodes.dump.Dumps.entries;
 import static io.clusterwire.nodes.dump.Dumps.problems;
 import static io.clusterwire.nodes.dump.Dumps.read;
@@ -70,7 +71,7 @@ class RawDumpTest {
                 "slots 0 5 nodes id A role master port 1 id B role slave port 2 id C slots  nodes id A role master port 3"
                         + " slots 6 7 8 8 nodes id B role master nodes id A role master id D");
 
-        assertThat(dump.problems()).isEmpty();
+        assertThat(dump.problems()).extracting(Problem::expected).containsOnly("endpoint, ip or hostname", "slots");
         assertThat(dump.format()).isEqualTo("shards-raw2");
         assertThat(((Dump.Shards) dump.content()).shards())
                 .extracting(RawDumpTest::describe)
@@ -83,8 +84,8 @@ class RawDumpTest {
 
     @ParameterizedTest
     @CsvSource({
-        "slots 0 5 what nodes id A role x,'4 element 4 what | slots, nodes or id'",
-        "slots 0 5 nodes id A What role x,7 element 7 What | the name of a member",
+        "slots 0 5 what nodes id A role master ip h,'4 element 4 what | slots, nodes or id'",
+        "slots 0 5 nodes id A What role master ip h,7 element 7 What | the name of a member",
     })
     void shouldReportUnknownMembersOfAShard(String elements, String problem) {
         Dump dump = raw(elements);
@@ -92,7 +93,7 @@ class RawDumpTest {
         assertThat(problems(dump)).containsExactly(problem);
         assertThat(((Dump.Shards) dump.content()).shards())
                 .extracting(RawDumpTest::describe)
-                .containsExactly("[0-5] null [" + A + " :0]");
+                .containsExactly("[0-5] null [" + A + " h:0]");
     }
 
     @Test
@@ -110,7 +111,7 @@ class RawDumpTest {
                 The end
                 """.formatted(A, B));
 
-        assertThat(problems(dump)).containsExactly("10 The end | a line of the listing");
+        assertThat(problems(dump)).filteredOn(problem -> !problem.endsWith("endpoint, ip or hostname")).containsExactly("10 The end | a line of the listing");
         assertThat(dump.format()).isEqualTo("shards-raw3");
         assertThat(((Dump.Shards) dump.content()).shards())
                 .extracting(RawDumpTest::describe)

@@ -60,13 +60,13 @@ class ReplyProblemsTest {
                         + "shard 1, slots: \":2\" (expected: a last slot for each first one) [bad-reply]",
                 "*[%{$'slots' => *[:2, :1, :0, :1], $'nodes' => *[]}]|1|"
                         + "shard 1, slots: \":2\" (expected: at most 1) [slot-range-reversed]",
-                "*[%{$'slots' => *[:0, :1], $'nodes' => *[%{$'id' => ID, $'role' => $'x'}, :1]}]|1|"
+                "*[%{$'slots' => *[:0, :1], $'nodes' => *[%{$'id' => ID, $'role' => $'master', $'ip' => $'h'}, :1]}]|1|"
                         + "shard 1, node 2, node: \":1\" (expected: a map, or an array of keys and values) [bad-reply]",
             })
     void shouldNameThePartOfShards(String notation, int shards, String message) {
         Reading<List<Shard>> reading = ReplyReader.SHARDS.readLenient(reply(notation));
 
-        assertThat(messages(reading)).containsExactly(message);
+        assertThat(messages(reading)).filteredOn(each -> !each.endsWith("[no-single-primary]")).containsExactly(message);
         assertThat(reading.value())
                 .hasSize(shards)
                 .allMatch(shard -> shard.slots().toString().equals("[0-1]"));

@@ -369,7 +369,8 @@ class ReplyWriterTest {
                 .contains("*[:0, :1]")
                 .doesNotContain("hostname");
         assertThat(shards(view, ServerVersion.redis(8, 0, 0))).doesNotContain("sss");
-        assertThat(shards(view, ServerVersion.valkey(9, 0, 0))).contains("$\"id\" => $\"sss");
+        assertThat(shards(view, ServerVersion.valkey(9, 0, 3))).doesNotContain("sss");
+        assertThat(shards(view, ServerVersion.valkey(9, 1, 0))).contains("$\"id\" => $\"sss");
         assertThatThrownBy(() -> shards(view, ServerVersion.redis(6, 2, 16)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("7.0.0 or later");

@@ -57,6 +57,8 @@ public final class ShardsReplyFuzz implements FuzzTarget {
         check(ReplyReader.SHARDS, reply, shards -> checkView(ReplyReader.viewOfShards(shards)));
         check(ReplyReader.SLOTS, reply, entries -> checkView(ReplyReader.viewOfSlots(entries)));
         check(ReplyReader.NODES, reply, ShardsReplyFuzz::checkView);
+        check(ReplyReader.SLOT_STATS, reply, stats -> {});
+        check(ReplyReader.MIGRATIONS, reply, migrations -> {});
         check(
                 ReplyReader.LINKS,
                 reply,
@@ -89,7 +91,12 @@ public final class ShardsReplyFuzz implements FuzzTarget {
     }
 
     private static void checkView(ClusterView view) {
-        ReplyReader.NODES.readLenient(written(out -> ReplyWriter.writeNodes(view, NEWEST, out)));
+        try {
+            RespValue text = written(out -> ReplyWriter.writeNodes(view, NEWEST, out));
+            assertThat(ReplyReader.NODES.readLenient(text).value().nodes()).hasSameSizeAs(view.nodes());
+        } catch (IllegalArgumentException refused) {
+            assertThat(refused).hasMessageContaining("read back");
+        }
         ReplyReader.SLOTS.readLenient(written(out -> ReplyWriter.writeSlots(view, NEWEST, PreferredEndpoint.IP, out)));
         ReplyReader.SHARDS.readLenient(
                 written(out -> ReplyWriter.writeShards(view, NEWEST, PreferredEndpoint.HOSTNAME, out)));

@@ -1,5 +1,6 @@
 package io.clusterwire.nodes.text;
 
+import io.clusterwire.nodes.ClusterNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.nodes.ClusterView;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** CLUSTER NODES texts and nodes.conf files: strict and lenient readers agree, and what is written of a view is read as that view. */
 public final class NodesTextFuzz implements FuzzTarget {
-    private static final ServerVersion NEWEST = ServerVersion.valkey(9, 1, 0);
+    private static final ServerVersion NEWEST = ServerVersion.valkey(9, 2, 0);
     private static final int BYTES_PER_BYTE = 300;
     private static final int LONGEST_SEED = 1500;
     private static final List<BufferShape> SHAPES = List.of(BufferShape.values());
@@ -56,7 +57,7 @@ public final class NodesTextFuzz implements FuzzTarget {
             } else {
                 assertThat(reading.problems()).isNotEmpty();
             }
-            checkWritten(reader, reading.value());
+            checkWritten(reader, reading);
         }
         Cost.assertLinear(input, BYTES_PER_BYTE, NodesTextReader.NODES_CONF::parseLenient);
     }
@@ -70,10 +71,25 @@ public final class NodesTextFuzz implements FuzzTarget {
         }
     }
 
-    /** A text that we wrote is written again as it is. Ids that no server has are in it as they were. */
-    private static void checkWritten(NodesTextReader reader, ClusterView view) {
-        byte[] written = write(view);
-        assertThat(write(reader.parseLenient(written).value())).isEqualTo(written);
+    /** A text that we wrote is written again as it is, with the same ids. Only a view with problems or quotes may be refused. */
+    private static void checkWritten(NodesTextReader reader, Reading<ClusterView> reading) {
+        byte[] written;
+        try {
+            written = write(reading.value());
+        } catch (IllegalArgumentException refused) {
+            assertThat(refused).hasMessageContaining("read back");
+            if (reading.problems().isEmpty()) {
+                assertThat(refused).hasMessageMatching("(?s)(host|flag): \"\\W.*");
+            }
+            return;
+        }
+        ClusterView again = reader.parseLenient(written).value();
+        assertThat(write(again)).isEqualTo(written);
+        assertThat(again.nodes().stream().map(ClusterNode::id))
+                .isEqualTo(reading.value().nodes().stream()
+                        .filter(node -> reader == NodesTextReader.NODES || !node.hasFlag(ClusterNode.HANDSHAKE))
+                        .map(ClusterNode::id)
+                        .toList());
     }
 
     private static byte[] write(ClusterView view) {

@@ -109,11 +109,11 @@ class NodesTextWriterTest {
                 "redis-6.2.16|192.0.2.1:7000@17000|192.0.2.1:7000@17000",
                 "redis-7.0.0|192.0.2.1:7000@17000,a.example|192.0.2.1:7000@17000,a.example",
                 "redis-7.2.0|192.0.2.1:7000@17000,a.example|192.0.2.1:7000@17000,a.example,tls-port=0,shard-id=" + ID,
-                "valkey-8.0.1|192.0.2.1:7000@17000,a.example|192.0.2.1:7000@17000,a.example,client-ipv4=1.2.3.4,tls-port=0,shard-id="
+                "valkey-8.0.1|1.2.3.4:7000@17000,a.example|192.0.2.1:7000@17000,a.example,client-ipv4=1.2.3.4,tls-port=0,shard-id="
                         + ID,
-                "valkey-9.0.0|192.0.2.1:7000@17000,a.example|192.0.2.1:7000@17000,a.example,client-ipv4=1.2.3.4,client-tcp-port=7,tls-port=0,shard-id="
+                "valkey-9.0.0|1.2.3.4:7@17000,a.example|192.0.2.1:7000@17000,a.example,client-ipv4=1.2.3.4,client-tcp-port=7,tls-port=0,shard-id="
                         + ID,
-                "valkey-9.1.0|192.0.2.1:7000@17000,a.example|192.0.2.1:7000@17000,a.example,client-ipv4=1.2.3.4,client-tcp-port=7,availability-zone=z,tls-port=0,shard-id="
+                "valkey-9.1.0|1.2.3.4:7@17000,a.example|192.0.2.1:7000@17000,a.example,client-ipv4=1.2.3.4,client-tcp-port=7,availability-zone=z,tls-port=0,shard-id="
                         + ID,
                 "redis-8.4.0|192.0.2.1:7000@17000,a.example|192.0.2.1:7000@17000,a.example,tls-port=0,shard-id=" + ID
             })
