@@ -1,6 +1,5 @@
 package io.clusterwire.node;
 
-import io.clusterwire.nodes.reply.ReplyWriter;
 import io.clusterwire.bus.ExtensionType;
 import io.clusterwire.node.internal.Assembly;
 import io.clusterwire.node.internal.ViewBuilder;
@@ -12,6 +11,7 @@ import io.clusterwire.node.internal.state.ServingState;
 import io.clusterwire.node.internal.state.Settings;
 import io.clusterwire.node.internal.state.SlotOwners;
 import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.reply.ReplyWriter;
 import io.clusterwire.nodes.reply.ReplyWriter.PreferredEndpoint;
 import io.clusterwire.slot.SlotHash;
 import java.util.Arrays;

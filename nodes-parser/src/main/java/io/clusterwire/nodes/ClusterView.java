@@ -1,12 +1,12 @@
 package io.clusterwire.nodes;
 
-import java.util.ArrayList;
-import java.util.HashMap;
 import io.clusterwire.nodes.internal.NodeIndex;
 import io.clusterwire.nodes.internal.Numbers;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -162,7 +162,8 @@ public final class ClusterView {
         if (index == null) {
             index = new HashMap<>();
             for (ClusterNode node : nodes) {
-                index.computeIfAbsent(node.primaryId(), none -> new ArrayList<>(2)).add(node);
+                index.computeIfAbsent(node.primaryId(), none -> new ArrayList<>(2))
+                        .add(node);
             }
             index.replaceAll((id, list) -> Collections.unmodifiableList(list));
             replicas = index;

@@ -21,7 +21,9 @@ final class SlotOwners {
             int position = owners.size() + 1;
             for (int range = 0; range < node.slotRangeCount(); range++) {
                 int end = node.lastSlot(range) + 1;
-                for (int from = owned.nextClearBit(node.firstSlot(range)); from < end; from = owned.nextClearBit(from)) {
+                for (int from = owned.nextClearBit(node.firstSlot(range));
+                        from < end;
+                        from = owned.nextClearBit(from)) {
                     int next = owned.nextSetBit(from);
                     int to = next < 0 ? end : Math.min(next, end);
                     Arrays.fill(positions, from, to, (char) position);

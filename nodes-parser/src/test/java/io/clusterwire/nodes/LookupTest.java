@@ -55,7 +55,9 @@ class LookupTest {
         ClusterView view = ClusterView.of(TopologyFormat.NODES, nodes);
         assertThat(Allocation.bytesOf(() -> kept = view.owner(1))).isLessThan(1 << 20);
         assertThat(view.owner(1)).contains(nodes.get(69_999));
-        assertThat(view.replicasOf(id(7))).containsExactly(nodes.get(14), nodes.get(15)).isSameAs(view.replicasOf(id(7)));
+        assertThat(view.replicasOf(id(7)))
+                .containsExactly(nodes.get(14), nodes.get(15))
+                .isSameAs(view.replicasOf(id(7)));
         assertThat(Allocation.bytesPerCall(() -> kept = view.owner(1))).isLessThanOrEqualTo(24);
     }
 

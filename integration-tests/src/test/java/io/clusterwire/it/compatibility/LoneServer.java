@@ -91,7 +91,9 @@ final class LoneServer implements AutoCloseable {
     }
 
     static ServerVersion version() {
-        try (InputStream in = new ProcessBuilder(Programs.server().toString(), "--version").start().getInputStream()) {
+        try (InputStream in = new ProcessBuilder(Programs.server().toString(), "--version")
+                .start()
+                .getInputStream()) {
             return ServerVersion.parse(
                     new String(in.readAllBytes(), UTF_8).replaceFirst("(?s)(\\w+) server v=(\\S+).*", "$1-$2"));
         } catch (IOException e) {
@@ -121,7 +123,7 @@ final class LoneServer implements AutoCloseable {
     }
 
     private static String freePort(String host) throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName(host))) {
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getAllByName(host)[0])) {
             return Integer.toString(free.getLocalPort());
         }
     }
@@ -149,7 +151,8 @@ final class LoneServer implements AutoCloseable {
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
         try (InputStream in = Files.newInputStream(certificates.certificate())) {
-            store.setCertificateEntry("server", CertificateFactory.getInstance("X.509").generateCertificate(in));
+            store.setCertificateEntry(
+                    "server", CertificateFactory.getInstance("X.509").generateCertificate(in));
         }
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(store);

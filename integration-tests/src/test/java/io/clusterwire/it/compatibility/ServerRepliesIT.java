@@ -68,10 +68,12 @@ class ServerRepliesIT {
             assertThat(peer.ask(LONG, "ZADD #z 1.5 a inf b")).isEqualTo(2);
             assertThat(peer.ask(DOUBLE, "ZSCORE #z b")).isInfinite();
             assertThat(peer.ask(listOf(STRING), "ZRANGE #z 0 -1 WITHSCORES")).containsExactly("a", "1.5", "b", "inf");
-            assertThat(peer.ask(mapOf(STRING, DOUBLE), "ZRANGE #z 0 0 WITHSCORES")).isEqualTo(Map.of("a", 1.5));
+            assertThat(peer.ask(mapOf(STRING, DOUBLE), "ZRANGE #z 0 0 WITHSCORES"))
+                    .isEqualTo(Map.of("a", 1.5));
             assertThat(peer.ask(BOOLEAN, "HSET #h f v")).isTrue();
             assertThat(peer.ask(mapOf(STRING, STRING), "HGETALL #h")).isEqualTo(Map.of("f", "v"));
-            assertThat(peer.ask(mapOf(STRING, STRING), "HRANDFIELD #h 1 WITHVALUES")).isEqualTo(Map.of("f", "v"));
+            assertThat(peer.ask(mapOf(STRING, STRING), "HRANDFIELD #h 1 WITHVALUES"))
+                    .isEqualTo(Map.of("f", "v"));
             assertThat(peer.ask(STRING, "XADD #s 1-1 f v")).isEqualTo("1-1");
             assertThat(peer.ask(mapOf(STRING, mapOf(STRING, mapOf(STRING, STRING))), "XREAD STREAMS #s 0"))
                     .isEqualTo(Map.of(tag + "s", Map.of("1-1", Map.of("f", "v"))));
@@ -99,19 +101,28 @@ class ServerRepliesIT {
                 Peer to = new Peer(target, protocol, "")) {
             Peer starter = valkey ? from : to;
             RespValue started = starter.send(
-                    valkey ? out -> commands.migrateSlots(out, slots, target.id()) : out -> commands.importSlots(out, slots));
+                    valkey
+                            ? out -> commands.migrateSlots(out, slots, target.id())
+                            : out -> commands.importSlots(out, slots));
             assertThat(started.isError()).as("%s", started).isFalse();
             for (Peer peer : List.of(from, to)) {
-                LIVE.cluster().await("the migration", () -> peer.migrations(commands, slots).anyMatch(SlotMigration::hasSucceeded));
-                assertThat(peer.migrations(commands, slots)).allMatch(each -> each.isImport() == peer.equals(to)
-                        && source.id().equals(each.source())
-                        && target.id().equals(each.target()));
+                LIVE.cluster()
+                        .await(
+                                "the migration",
+                                () -> peer.migrations(commands, slots).anyMatch(SlotMigration::hasSucceeded));
+                assertThat(peer.migrations(commands, slots))
+                        .allMatch(each -> each.isImport() == peer.equals(to)
+                                && source.id().equals(each.source())
+                                && target.id().equals(each.target()));
             }
-            assertThat(starter.send(commands::cancelMigrations)).hasToString(valkey ? "-\"ERR No migrations ongoing\"" : ":0");
+            assertThat(starter.send(commands::cancelMigrations))
+                    .hasToString(valkey ? "-\"ERR No migrations ongoing\"" : ":0");
 
             ClusterCommands stats = new ClusterCommands(version);
-            assertThat(ReplyReader.SLOT_STATS.read(to.send(out -> stats.slotStats(out, new SlotRange(slot + 2, slot + 3)))))
-                    .extracting(each -> each.slot() - slot + ":" + each.metrics().get(SlotStats.KEY_COUNT))
+            assertThat(ReplyReader.SLOT_STATS.read(
+                            to.send(out -> stats.slotStats(out, new SlotRange(slot + 2, slot + 3)))))
+                    .extracting(
+                            each -> each.slot() - slot + ":" + each.metrics().get(SlotStats.KEY_COUNT))
                     .containsExactly("2:1", "3:0");
             assertThat(ReplyReader.SLOT_STATS.read(to.send(out -> stats.topSlots(out, SlotStats.KEY_COUNT, 1))))
                     .singleElement()
@@ -130,12 +141,16 @@ class ServerRepliesIT {
             socket = new Socket(node.host(), node.port());
             socket.setSoTimeout(60_000);
             replies = new ReplyStream(socket.getInputStream());
-            assertThat(ask(mapOf(STRING, VALUE), "HELLO " + protocol).get("proto").longValue()).isEqualTo(protocol);
+            assertThat(ask(mapOf(STRING, VALUE), "HELLO " + protocol)
+                            .get("proto")
+                            .longValue())
+                    .isEqualTo(protocol);
         }
 
         /** A number sign in the command stands for the hash tag. */
         <T> T ask(ReplyDecoder<T> decoder, String command) throws IOException {
-            RespWriter.writeCommand(socket.getOutputStream(), command.replace("#", tag).split(" ", -1));
+            RespWriter.writeCommand(
+                    socket.getOutputStream(), command.replace("#", tag).split(" ", -1));
             return replies.read(decoder);
         }
 

@@ -1,7 +1,5 @@
 package io.clusterwire.it.compatibility;
 
-import org.junit.jupiter.api.Tag;
-import java.util.Comparator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -32,11 +30,13 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,7 +113,7 @@ class TopologyWritersIT {
     @ParameterizedTest
     @EnumSource
     void shouldWriteWhatAServerSaysOfItsPeers(Ports ports) throws Exception {
-        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getAllByName("127.0.0.1")[0])) {
             ByteBuf conf = Unpooled.buffer();
             NodesTextWriter.writeConf(peers(ports.isTlsCluster(), silent.getLocalPort()), version, conf);
             Files.write(folder.resolve("nodes.conf"), ByteBufUtil.getBytes(conf));
@@ -171,8 +171,10 @@ class TopologyWritersIT {
             for (Client client : server.clients()) {
                 for (String command : List.of("NODES", "SLOTS", "SHARDS")) {
                     List<String> theirs = parts(client.call("CLUSTER", command));
-                    // Older servers apply some settings with a delay, so a difference counts only if the state is stable.
-                    for (boolean stable = false; !stable && (view == null || !theirs.equals(ours(view, client, type, command))); ) {
+                    // Older servers apply some settings with a delay, so a difference counts only if the state is
+                    // stable.
+                    for (boolean stable = false;
+                            !stable && (view == null || !theirs.equals(ours(view, client, type, command))); ) {
                         view = saved(server);
                         List<String> again = parts(client.call("CLUSTER", command));
                         stable = again.equals(theirs);
@@ -193,7 +195,8 @@ class TopologyWritersIT {
     private ClusterView saved(LoneServer server) throws IOException {
         server.call("CLUSTER", "SAVECONFIG");
         ClusterView view = NodesTextReader.NODES_CONF.parse(Files.readAllBytes(folder.resolve("nodes.conf")));
-        // The file has no offsets, and nothing has been replicated. A shard lists its nodes in the order in which the server learned of them.
+        // The file has no offsets, and nothing has been replicated. A shard lists its nodes in the order in which the
+        // server learned of them.
         return view.withNodes(view.nodes().stream()
                 .sorted(Comparator.comparing(ClusterNode::id))
                 .map(node -> node.toBuilder().replicationOffset(0).build())
@@ -201,14 +204,14 @@ class TopologyWritersIT {
     }
 
     private List<String> ours(ClusterView saved, Client client, PreferredEndpoint type, String command) {
-        boolean isDefault = !client.ipv6() && client.tls() == (saved.myself().orElseThrow().port() == 0);
+        boolean isDefault =
+                !client.ipv6() && client.tls() == (saved.myself().orElseThrow().port() == 0);
         ClusterView view = isDefault ? saved : ReplyWriter.forClient(saved, version, client.tls(), client.ipv6());
-        Consumer<RespWriter> reply =
-                switch (command) {
-                    case "NODES" -> out -> ReplyWriter.writeNodes(view, version, out);
-                    case "SLOTS" -> out -> ReplyWriter.writeSlots(view, version, type, out);
-                    default -> out -> ReplyWriter.writeShards(view, version, type, out);
-                };
+        Consumer<RespWriter> reply = switch (command) {
+            case "NODES" -> out -> ReplyWriter.writeNodes(view, version, out);
+            case "SLOTS" -> out -> ReplyWriter.writeSlots(view, version, type, out);
+            default -> out -> ReplyWriter.writeShards(view, version, type, out);
+        };
         ByteBuf bytes = Unpooled.buffer();
         reply.accept(new RespWriter().wrap(bytes).protocol(client.protocol()));
         return parts(ReplyDecoder.VALUE.decode(bytes.nioBuffer()));
@@ -217,7 +220,10 @@ class TopologyWritersIT {
     /** The lines or elements, sorted, because servers list them in the order of a hash table. Ping times and link states change at any time. */
     private static List<String> parts(RespValue reply) {
         if (reply instanceof RespAggregate elements) {
-            return elements.children().stream().map(RespValue::toString).sorted().toList();
+            return elements.children().stream()
+                    .map(RespValue::toString)
+                    .sorted()
+                    .toList();
         }
         return reply.text()
                 .lines()

@@ -1,7 +1,5 @@
 package io.clusterwire.nodes.command;
 
-import io.clusterwire.slot.SlotHash;
-import io.clusterwire.slot.SlotRange;
 import static io.clusterwire.nodes.command.Arguments.check;
 import static io.clusterwire.nodes.command.Arguments.checkAddress;
 import static io.clusterwire.nodes.command.Arguments.cluster;
@@ -9,6 +7,8 @@ import static io.clusterwire.nodes.command.Arguments.cluster;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.resp.RespWriter;
 import io.clusterwire.slot.NodeId;
+import io.clusterwire.slot.SlotHash;
+import io.clusterwire.slot.SlotRange;
 import java.util.Objects;
 
 /**
@@ -266,7 +266,11 @@ public final class ClusterCommands {
     public void topSlots(RespWriter out, String metric, int limit) {
         Objects.requireNonNull(metric, "metric");
         Arguments.check("limit", limit, 1, SlotHash.SLOT_COUNT);
-        slotStats(out, 4, "ORDERBY").argument(metric).argument("LIMIT").argument(limit).argument("DESC");
+        slotStats(out, 4, "ORDERBY")
+                .argument(metric)
+                .argument("LIMIT")
+                .argument(limit)
+                .argument("DESC");
     }
 
     private RespWriter slotStats(RespWriter out, int more, String selection) {

@@ -46,7 +46,9 @@ public final class AuxFields {
 
     /** The greatest value of a field that is a number; -1 for any other field. */
     public static long maxOf(String name) {
-        return !isKnown(name) ? -1 : name.endsWith("-port") ? 65_535 : name.equals("replica-priority") ? 0xffff_ffffL : -1;
+        return !isKnown(name)
+                ? -1
+                : name.endsWith("-port") ? 65_535 : name.equals("replica-priority") ? 0xffff_ffffL : -1;
     }
 
     /** Whether a release has a field. Of unknown ones only unstable builds do: other servers refuse a nodes.conf with them. */

@@ -47,7 +47,10 @@ final class MigrationsReply {
         }
         if (!List.of("import", "export", "migrate").contains(operation.toLowerCase(Locale.ROOT))) {
             fields.report(
-                    Problem.BAD_REPLY, "operation", members.getOrDefault("operation", value), "import, export or migrate");
+                    Problem.BAD_REPLY,
+                    "operation",
+                    members.getOrDefault("operation", value),
+                    "import, export or migrate");
             return null;
         }
         return new SlotMigration(

@@ -1,7 +1,5 @@
 package io.clusterwire.nodes.reply;
 
-import io.clusterwire.nodes.SlotMigration;
-import io.clusterwire.nodes.SlotStats;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.clusterwire.nodes.ClusterInfo;
@@ -11,6 +9,8 @@ import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.Reading;
 import io.clusterwire.nodes.Shard;
 import io.clusterwire.nodes.SlotEntry;
+import io.clusterwire.nodes.SlotMigration;
+import io.clusterwire.nodes.SlotStats;
 import io.clusterwire.nodes.TopologyException;
 import io.clusterwire.nodes.internal.InfoText;
 import io.clusterwire.nodes.internal.Problems;

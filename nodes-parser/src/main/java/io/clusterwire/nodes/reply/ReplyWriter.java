@@ -1,10 +1,10 @@
 package io.clusterwire.nodes.reply;
 
-import io.clusterwire.nodes.internal.ClientAddresses;
 import io.clusterwire.nodes.ClusterInfo;
 import io.clusterwire.nodes.ClusterLink;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.ServerVersion;
+import io.clusterwire.nodes.internal.ClientAddresses;
 import io.clusterwire.nodes.text.NodesTextWriter;
 import io.clusterwire.resp.RespWriter;
 import io.netty.buffer.ByteBuf;

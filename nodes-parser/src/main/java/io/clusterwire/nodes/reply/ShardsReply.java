@@ -1,8 +1,7 @@
 package io.clusterwire.nodes.reply;
 
-import java.util.Locale;
-import io.clusterwire.nodes.NodeRole;
 import io.clusterwire.nodes.Endpoint;
+import io.clusterwire.nodes.NodeRole;
 import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.Shard;
 import io.clusterwire.nodes.internal.AuxFields;
@@ -13,6 +12,7 @@ import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotRange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -115,7 +115,8 @@ final class ShardsReply {
         String ip = text(members, "ip");
         String hostname = text(members, "hostname");
         // Without any of these keys the node would seem to be on the host that was asked.
-        String hostKey = HOST_KEYS.stream().filter(members::containsKey).findFirst().orElse(null);
+        String hostKey =
+                HOST_KEYS.stream().filter(members::containsKey).findFirst().orElse(null);
         String endpoint = hostKey == null ? null : text(members, hostKey);
         String role = fields.text(members.get("role"), "role");
         long offset = fields.number(members.get("replication-offset"), "replication-offset", Long.MAX_VALUE);
@@ -129,7 +130,8 @@ final class ShardsReply {
             fields.reportUnusual(Problem.BAD_ADDRESS, "keys", value, "endpoint, ip or hostname");
         }
         if (NodeRole.ofFlag(role) == NodeRole.UNKNOWN) {
-            fields.reportUnusual(Problem.UNKNOWN_FLAG, "role", members.getOrDefault("role", value), "master or replica");
+            fields.reportUnusual(
+                    Problem.UNKNOWN_FLAG, "role", members.getOrDefault("role", value), "master or replica");
         }
         if (!HEALTH_WORDS.contains(health.toLowerCase(Locale.ROOT))) {
             fields.reportUnusual(

@@ -1,11 +1,11 @@
 package io.clusterwire.nodes.reply;
 
-import io.clusterwire.nodes.internal.ClientAddresses;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.NodeRole;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.nodes.internal.AuxFields;
+import io.clusterwire.nodes.internal.ClientAddresses;
 import io.clusterwire.nodes.reply.ReplyWriter.PreferredEndpoint;
 import io.clusterwire.resp.RespWriter;
 import io.clusterwire.slot.NodeId;
@@ -111,11 +111,7 @@ final class ShardsReplyWriter {
         boolean always = version.isAtLeast(7, 0, 0) && !version.isAtLeast(7, 0, 6);
         boolean withHostname = hostname != null || always;
         String zone = SlotsReplyWriter.zone(node, version);
-        out.map(6
-                + (port > 0 ? 1 : 0)
-                + (tlsPort > 0 ? 1 : 0)
-                + (withHostname ? 1 : 0)
-                + (zone == null ? 0 : 1));
+        out.map(6 + (port > 0 ? 1 : 0) + (tlsPort > 0 ? 1 : 0) + (withHostname ? 1 : 0) + (zone == null ? 0 : 1));
         out.bulkString("id").bulkString(node.id().toByteArray());
         if (port > 0) {
             out.bulkString("port").integer(port);

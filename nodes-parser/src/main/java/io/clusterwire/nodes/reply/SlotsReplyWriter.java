@@ -1,11 +1,11 @@
 package io.clusterwire.nodes.reply;
 
-import io.clusterwire.nodes.internal.ClientAddresses;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.NodeRole;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.nodes.internal.AuxFields;
+import io.clusterwire.nodes.internal.ClientAddresses;
 import io.clusterwire.nodes.reply.ReplyWriter.PreferredEndpoint;
 import io.clusterwire.resp.RespWriter;
 import io.clusterwire.slot.NodeId;

@@ -289,7 +289,9 @@ final class NodesTextParser {
 
     private boolean isVars(int from) {
         int to = from + VARS.length;
-        return format == TopologyFormat.NODES_CONF && startsWith(VARS, from, end) && (to == end || ConfWords.isBlank(in[to]));
+        return format == TopologyFormat.NODES_CONF
+                && startsWith(VARS, from, end)
+                && (to == end || ConfWords.isBlank(in[to]));
     }
 
     private boolean contains(char c, int from, int to) {

@@ -1,11 +1,11 @@
 package io.clusterwire.nodes.text;
 
-import io.clusterwire.nodes.internal.ClientAddresses;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterNode.OpenSlot;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.nodes.internal.AuxFields;
+import io.clusterwire.nodes.internal.ClientAddresses;
 import io.clusterwire.slot.NodeId;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;

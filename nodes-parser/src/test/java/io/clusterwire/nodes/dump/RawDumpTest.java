@@ -1,12 +1,12 @@
 package io.clusterwire.nodes.dump;
 
-import io.clusterwire.nodes.Problem;
 import static io.clusterwire.nodes.dump.Dumps.entries;
 import static io.clusterwire.nodes.dump.Dumps.problems;
 import static io.clusterwire.nodes.dump.Dumps.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.nodes.ClusterLink;
+import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.Shard;
 import io.clusterwire.slot.NodeId;
 import org.junit.jupiter.api.Test;
@@ -111,7 +111,9 @@ class RawDumpTest {
                 The end
                 """.formatted(A, B));
 
-        assertThat(problems(dump)).filteredOn(problem -> !problem.endsWith("endpoint, ip or hostname")).containsExactly("10 The end | a line of the listing");
+        assertThat(problems(dump))
+                .filteredOn(problem -> !problem.endsWith("endpoint, ip or hostname"))
+                .containsExactly("10 The end | a line of the listing");
         assertThat(dump.format()).isEqualTo("shards-raw3");
         assertThat(((Dump.Shards) dump.content()).shards())
                 .extracting(RawDumpTest::describe)

@@ -46,10 +46,15 @@ class MigrationsAndStatsTest {
         SlotMigration valkey = ReplyReader.MIGRATIONS.read(reply(VALKEY)).get(0);
         SlotMigration redis = ReplyReader.MIGRATIONS.read(reply(REDIS)).get(0);
         assertThat(valkey).isEqualTo(new SlotMigration("m", false, SLOTS, A, B, "success", "", valkey.fields()));
-        assertThat(redis).isEqualTo(new SlotMigration("m", true, SLOTS, A, B, "canceled", "by request", redis.fields()));
+        assertThat(redis)
+                .isEqualTo(new SlotMigration("m", true, SLOTS, A, B, "canceled", "by request", redis.fields()));
         assertThat(valkey.fields()).containsEntry("create_time", "7");
         assertThat(redis.fields()).containsEntry("end_time", "-1");
-        assertThat(ReplyReader.MIGRATIONS.read(reply(REDIS.replace("'A'", "'\\x00\\x00'"))).get(0).source()).isNull();
+        assertThat(ReplyReader.MIGRATIONS
+                        .read(reply(REDIS.replace("'A'", "'\\x00\\x00'")))
+                        .get(0)
+                        .source())
+                .isNull();
     }
 
     @ParameterizedTest
@@ -62,7 +67,9 @@ class MigrationsAndStatsTest {
         "handoff, false, false, false"
     })
     void shouldKnowTheFinalStates(String state, boolean succeeded, boolean failed, boolean cancelled) {
-        SlotMigration read = ReplyReader.MIGRATIONS.read(reply(VALKEY.replace("success", state))).get(0);
+        SlotMigration read = ReplyReader.MIGRATIONS
+                .read(reply(VALKEY.replace("success", state)))
+                .get(0);
         assertThat(List.of(read.hasSucceeded(), read.hasFailed(), read.isCancelled()))
                 .containsExactly(succeeded, failed, cancelled);
     }
@@ -78,7 +85,8 @@ class MigrationsAndStatsTest {
     @Test
     void shouldReadSlotStats() {
         Reading<List<SlotStats>> reading = ReplyReader.SLOT_STATS.readLenient(
-                reply("*[*[:9, *['key-count', :1, 'cpu-usec', :60]], *[:0, %{'new' => :2, 'rate' => ,0.5}], *[:16384, %{}], *[:1]]"));
+                reply(
+                        "*[*[:9, *['key-count', :1, 'cpu-usec', :60]], *[:0, %{'new' => :2, 'rate' => ,0.5}], *[:16384, %{}], *[:1]]"));
         assertThat(reading.value()).extracting(SlotStats::slot).containsExactly(9, 0);
         assertThat(reading.value().get(0).metrics()).containsExactly(entry("key-count", 1L), entry("cpu-usec", 60L));
         assertThat(reading.value().get(1).metric("new")).hasValue(2);
@@ -92,7 +100,8 @@ class MigrationsAndStatsTest {
     void shouldWriteTheCommandsOfEachServer() {
         SlotCommands valkey = new SlotCommands(ServerVersion.valkey(9, 0, 0));
         SlotCommands redis = new SlotCommands(ServerVersion.redis(8, 4, 0));
-        assertThat(words(out -> valkey.migrateSlots(out, SLOTS, B))).isEqualTo("MIGRATESLOTS SLOTSRANGE 0 5 9 9 NODE " + B);
+        assertThat(words(out -> valkey.migrateSlots(out, SLOTS, B)))
+                .isEqualTo("MIGRATESLOTS SLOTSRANGE 0 5 9 9 NODE " + B);
         assertThat(words(valkey::migrationStatus)).isEqualTo("GETSLOTMIGRATIONS");
         assertThat(words(valkey::cancelMigrations)).isEqualTo("CANCELSLOTMIGRATIONS");
         assertThat(words(out -> redis.importSlots(out, SLOTS))).isEqualTo("MIGRATION IMPORT 0 5 9 9");
@@ -100,7 +109,8 @@ class MigrationsAndStatsTest {
         assertThat(words(redis::cancelMigrations)).isEqualTo("MIGRATION CANCEL ALL");
         ClusterCommands stats = new ClusterCommands(ServerVersion.redis(8, 2, 0));
         assertThat(words(out -> stats.slotStats(out, new SlotRange(1, 2)))).isEqualTo("SLOT-STATS SLOTSRANGE 1 2");
-        assertThat(words(out -> stats.topSlots(out, SlotStats.CPU_USEC, 3))).isEqualTo("SLOT-STATS ORDERBY cpu-usec LIMIT 3 DESC");
+        assertThat(words(out -> stats.topSlots(out, SlotStats.CPU_USEC, 3)))
+                .isEqualTo("SLOT-STATS ORDERBY cpu-usec LIMIT 3 DESC");
 
         List<Consumer<RespWriter>> refused = List.of(
                 out -> redis.migrateSlots(out, SLOTS, B),
@@ -119,6 +129,9 @@ class MigrationsAndStatsTest {
         RespWriter out = new RespWriter().wrap(bytes);
         command.accept(out);
         out.finish();
-        return bytes.toString(UTF_8).replaceAll("(\r\n)?[*$]\\d+\r\n", " ").strip().replaceFirst("CLUSTER ", "");
+        return bytes.toString(UTF_8)
+                .replaceAll("(\r\n)?[*$]\\d+\r\n", " ")
+                .strip()
+                .replaceFirst("CLUSTER ", "");
     }
 }

@@ -66,7 +66,9 @@ class ReplyProblemsTest {
     void shouldNameThePartOfShards(String notation, int shards, String message) {
         Reading<List<Shard>> reading = ReplyReader.SHARDS.readLenient(reply(notation));
 
-        assertThat(messages(reading)).filteredOn(each -> !each.endsWith("[no-single-primary]")).containsExactly(message);
+        assertThat(messages(reading))
+                .filteredOn(each -> !each.endsWith("[no-single-primary]"))
+                .containsExactly(message);
         assertThat(reading.value())
                 .hasSize(shards)
                 .allMatch(shard -> shard.slots().toString().equals("[0-1]"));

@@ -46,7 +46,9 @@ class ShardRolesTest {
     void shouldReportWhatItCannotTakeAsItIs(String first, String second, String codes, boolean strictAccepts) {
         RespValue reply = RespAggregate.array(shard(0, first, second));
         Reading<List<Shard>> reading = ReplyReader.SHARDS.readLenient(reply);
-        assertThat(String.join(" ", reading.problems().stream().map(Problem::code).toList())).isEqualTo(codes);
+        assertThat(String.join(
+                        " ", reading.problems().stream().map(Problem::code).toList()))
+                .isEqualTo(codes);
         if (strictAccepts) {
             assertThat(ReplyReader.SHARDS.read(reply)).isEqualTo(reading.value());
         } else {
@@ -58,7 +60,8 @@ class ShardRolesTest {
     void shouldNotTurnAnyNodeIntoAReplica() {
         String primary = "id a ip h role master";
         ClusterView view = ReplyReader.viewOfShards(ReplyReader.SHARDS.read(RespAggregate.array(
-                shard(0, primary, "id b ip h role learner"), shard(1, "id c ip h role master", "id a ip h role replica"))));
+                shard(0, primary, "id b ip h role learner"),
+                shard(1, "id c ip h role master", "id a ip h role replica"))));
         assertThat(view.nodes())
                 .extracting(ClusterNode::role)
                 .containsExactly(NodeRole.PRIMARY, NodeRole.UNKNOWN, NodeRole.PRIMARY);

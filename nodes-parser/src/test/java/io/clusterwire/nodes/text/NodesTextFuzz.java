@@ -1,8 +1,8 @@
 package io.clusterwire.nodes.text;
 
-import io.clusterwire.nodes.ClusterNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.Corpus;
 import io.clusterwire.nodes.Reading;

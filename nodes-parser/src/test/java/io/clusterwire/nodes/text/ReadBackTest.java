@@ -29,7 +29,8 @@ class ReadBackTest {
     private static final ServerVersion NEWEST = ServerVersion.valkey(9, 2, 0);
     private static final String ID = "a".repeat(40);
     private static final List<String> PIECES = List.of(
-            "", "a", ID, "\"", "'", "\\", " ", "\t", "\n", "\r", "\1", "-", "[", "]", ":", "@", "1", "é", "vars", "txt:", "\ufeff", "->-");
+            "", "a", ID, "\"", "'", "\\", " ", "\t", "\n", "\r", "\1", "-", "[", "]", ":", "@", "1", "é", "vars",
+            "txt:", "\ufeff", "->-");
 
     private final Random random = new Random(1);
 
@@ -47,7 +48,8 @@ class ReadBackTest {
                 assertThat(out.isReadable()).isFalse();
                 continue;
             }
-            NodesTextReader reader = format == TopologyFormat.NODES ? NodesTextReader.NODES : NodesTextReader.NODES_CONF;
+            NodesTextReader reader =
+                    format == TopologyFormat.NODES ? NodesTextReader.NODES : NodesTextReader.NODES_CONF;
             assertThat(reader.parseLenient(ByteBufUtil.getBytes(out)).value().nodes())
                     .as(out.toString(UTF_8))
                     .containsExactly(node);

@@ -3,23 +3,24 @@ package io.clusterwire.resp.command;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The commands of Redis up to 8.9 and Valkey up to 9.1, as those servers describe them in their replies to COMMAND. */
+/** The commands of Redis up to 8.10 and Valkey up to 9.1, as those servers describe them in their replies to COMMAND. */
 final class BuiltInCommands {
     /**
      * Columns: flags, keys (see {@link KeySpec}), request and response policy, names; a hyphen for none. A bar at the
      * end of a name marks a command with subcommands. Subcommands that are not listed are like their command.
      */
     static final String TABLE = """
-        -; -; -; acl| asking auth bgrewriteaof bgsave client| cluster| commandlog| command| config| debug discard echo
-          exec failover function| hello hotkeys| lastsave latency| memory| module| monitor multi object| pfselftest
-          psubscribe psync publish pubsub| punsubscribe quit readonly readwrite replconf replicaof reset role save
-          script| select shutdown slaveof slowlog| subscribe sync time unsubscribe unwatch xgroup| xinfo|
+        -; -; -; acl| asking auth backup| bgrewriteaof bgsave client| cluster| commandlog| command| config| debug
+          discard echo exec failover function| hello himport| hotkeys| lastsave latency| memory| module| monitor multi
+          object| pfselftest psubscribe psync publish pubsub| punsubscribe quit readonly readwrite replconf replicaof
+          reset role save script| select shutdown slaveof slowlog| subscribe sync time unsubscribe unwatch xgroup|
+          xinfo|
         -; -; all_nodes; commandlog|get slowlog|get
         -; -; all_nodes agg_sum; commandlog|len latency|reset slowlog|len
         -; -; all_nodes all_succeeded; acl|deluser acl|save acl|setuser client|setinfo client|setname commandlog|reset
           config|resetstat config|rewrite config|set script|flush script|load slowlog|reset
         -; -; all_nodes special; latency|doctor latency|graph latency|histogram latency|history latency|latest
-        -; -; all_shards; cluster|slot-stats
+        -; -; all_shards; cluster|slot-stats himport|discard himport|discardall himport|prepare
         -; -; all_shards agg_logical_and; script|exists
         -; -; all_shards all_succeeded; memory|purge ping
         -; -; all_shards one_succeeded; function|kill script|kill
@@ -54,7 +55,7 @@ final class BuiltInCommands {
           zrevrange zrevrangebylex zrevrangebyscore zrevrank zscan zscore
         readonly; 2; -; memory|usage object|encoding object|freq object|idletime object|refcount xinfo|consumers
           xinfo|groups xinfo|stream
-        write blocking; 1 2; -; blmove brpoplpush
+        write blocking; 1 2; -; blmove blmovem brpoplpush
         write blocking; 1..-2; -; blpop brpop bzpopmax bzpopmin
         write blocking; 2#; -; blmpop bzmpop
         write blocking; STREAMS@4..-1%2; -; xreadgroup
@@ -63,7 +64,7 @@ final class BuiltInCommands {
           function|restore
         write; 1 2#; -; zdiffstore zinterstore zunionstore
         write; 1 2..-1; -; pfmerge sdiffstore sinterstore sunionstore
-        write; 1 2; -; copy geosearchstore lmove rename renamenx rpoplpush smove zrangestore
+        write; 1 2; -; copy geosearchstore lmove lmovem rename renamenx rpoplpush smove zrangestore
         write; 1 ? ?; -; sort
         write; 1 STORE@5 STOREDIST@5; -; georadiusbymember
         write; 1 STORE@6 STOREDIST@6; -; georadius
@@ -80,7 +81,8 @@ final class BuiltInCommands {
           xdel xdelex xidmprecord xnack xsetid xtrim zadd zincrby zpopmax zpopmin zrem zremrangebylex zremrangebyrank
           zremrangebyscore
         write; 2 3..-1; -; bitop
-        write; 2; -; pfdebug xgroup|create xgroup|createconsumer xgroup|delconsumer xgroup|destroy xgroup|setid
+        write; 2; -; himport|set pfdebug xgroup|create xgroup|createconsumer xgroup|delconsumer xgroup|destroy
+          xgroup|setid
         write; 3 ?; -; migrate
         """;
 

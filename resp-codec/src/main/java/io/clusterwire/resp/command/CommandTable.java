@@ -10,7 +10,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of commands that can be looked up by name. {@link #builtIn()} has the commands of Redis up to 8.9 and Valkey up
+ * A set of commands that can be looked up by name. {@link #builtIn()} has the commands of Redis up to 8.10 and Valkey up
  * to 9.1. A server's reply to COMMAND adds those of its modules, and of newer releases.
  *
  * <pre>{@code

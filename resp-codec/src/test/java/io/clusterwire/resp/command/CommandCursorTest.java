@@ -97,6 +97,11 @@ class CommandCursorTest {
         "ARGET a 1, a",
         "XACKDEL s g IDS 1 1-1, s",
         "BLMPOP 0 1 a LEFT, a",
+        "LMOVEM a b LEFT RIGHT COUNT 2 OBO, a b",
+        "BLMOVEM a b LEFT RIGHT 0, a b",
+        "HIMPORT SET k fields v, k",
+        "HIMPORT PREPARE fields f, ''",
+        "BACKUP START, ''",
     })
     void findsTheKeysOfOtherCommands(String line, String expected) {
         assertThat(keys(command.read(words(line)))).isEqualTo(expected);

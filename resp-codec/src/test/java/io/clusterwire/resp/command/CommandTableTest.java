@@ -8,6 +8,7 @@ import io.clusterwire.resp.RespValueReader;
 import io.clusterwire.testing.TestData;
 import io.netty.buffer.Unpooled;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -22,6 +23,14 @@ class CommandTableTest {
     /** Replies to COMMAND, or to COMMAND INFO for some commands. */
     private static final Map<String, byte[]> REPLIES = TestData.unzip(CommandTableTest.class, "replies.zip", 5);
 
+    /** What Redis 8.10 has added, from the files in {@code src/commands} of its source. */
+    private static final Map<String, String> REDIS_8_10 = Map.of(
+            "-; -; -", "backup| himport|",
+            "-; -; all_shards", "himport|discard himport|discardall himport|prepare",
+            "write blocking; 1 2; -", "blmovem",
+            "write; 1 2; -", "lmovem",
+            "write; 2; -", "himport|set");
+
     static RespValue reply(String server) {
         return Objects.requireNonNull(
                 new RespValueReader(push -> {}).protocol(3).next(Unpooled.wrappedBuffer(REPLIES.get(server + ".bin"))));
@@ -35,6 +44,7 @@ class CommandTableTest {
         reader.add(reply("valkey-9.1.0"));
         reader.add(reply("redis-7.2.6"));
         Map<String, TreeSet<String>> groups = new TreeMap<>();
+        REDIS_8_10.forEach((facts, names) -> groups.put(facts, new TreeSet<>(List.of(names.split(" ", -1)))));
         for (CommandInfo command : commands.values()) {
             if (!command.name().contains("|") || !command.facts().equals("-; -; -")) {
                 groups.computeIfAbsent(command.facts(), facts -> new TreeSet<>())

@@ -37,7 +37,10 @@ public final class BlockingTime {
     }
 
     private static boolean isInSeconds(CommandCursor command) {
-        return command.isWord(0, "blmpop") || command.isWord(0, "bzmpop") || isLast(command);
+        return command.isWord(0, "blmpop")
+                || command.isWord(0, "bzmpop")
+                || command.isWord(0, "blmovem")
+                || isLast(command);
     }
 
     /** Whether the last argument is a time in seconds. */
@@ -53,6 +56,9 @@ public final class BlockingTime {
     private static int argument(CommandCursor command) {
         if (isLast(command) || command.isWord(0, "wait") || command.isWord(0, "waitaof")) {
             return command.argumentCount() - 1;
+        }
+        if (command.isWord(0, "blmovem")) {
+            return command.argumentCount() > 5 ? 5 : -1; // Options can follow the time.
         }
         if (isInSeconds(command)) {
             return 1;

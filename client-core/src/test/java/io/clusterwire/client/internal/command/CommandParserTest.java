@@ -33,6 +33,7 @@ class CommandParserTest {
     @CsvSource({
         "BLPOP a b 10, 10000, BLPOP a b 1.25",
         "BRPOP a 10, 10000, BRPOP a 1.25",
+        "BLMOVEM a b LEFT LEFT 10 COUNT 2 OBO, 10000, BLMOVEM a b LEFT LEFT 1.25 COUNT 2 OBO",
         "BLMOVE a b LEFT LEFT 10, 10000, BLMOVE a b LEFT LEFT 1.25",
         "BRPOPLPUSH a b 0.0001, 1, BRPOPLPUSH a b 1.25",
         "BZPOPMIN a 10, 10000, BZPOPMIN a 1.25",
