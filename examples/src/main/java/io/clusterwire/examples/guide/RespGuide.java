@@ -2,6 +2,8 @@ package io.clusterwire.examples.guide;
 
 import io.clusterwire.resp.ErrorReply;
 import io.clusterwire.resp.HelloRequest;
+import io.clusterwire.resp.ReplyDecoder;
+import io.clusterwire.resp.ReplyStream;
 import io.clusterwire.resp.RespLimits;
 import io.clusterwire.resp.RespReader;
 import io.clusterwire.resp.RespRequestReader;
@@ -13,12 +15,37 @@ import io.clusterwire.resp.command.CommandCursor;
 import io.clusterwire.resp.command.CommandTable;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The code of <em>Read and write RESP</em>. */
 final class RespGuide {
     private RespGuide() {}
+
+    static @Nullable String greeting(Socket socket) throws IOException {
+        ReplyStream replies = new ReplyStream(socket.getInputStream());
+        RespWriter.writeCommand(socket.getOutputStream(), "GET", "greeting");
+        String greeting = replies.read(ReplyDecoder.STRING); // null if the key does not exist
+        return greeting;
+    }
+
+    static @Nullable Map<String, Double> scores(byte[] reply) {
+        ReplyDecoder<Map<String, Double>> scores = ReplyDecoder.mapOf(ReplyDecoder.STRING, ReplyDecoder.DOUBLE);
+        Map<String, Double> byMember = scores.decode(reply); // one whole reply: a byte[], ByteBuffer or RespValue
+        return byMember;
+    }
+
+    static int values(RespReader reader, ByteBuf in, List<byte @Nullable []> values) {
+        int count = 0;
+        while (reader.tryRead(in, ReplyDecoder.BYTES, values::add)) {
+            count++;
+        }
+        return count;
+    }
 
     static ByteBuf commands() {
         ByteBuf out = Unpooled.buffer();
@@ -52,12 +79,15 @@ final class RespGuide {
         return bytes;
     }
 
-    static void keys(ByteBuf in, List<String> keys) {
+    static boolean keys(ByteBuf in, List<String> keys) {
         RespRequestReader reader = new RespRequestReader();
         CommandCursor command = new CommandCursor(CommandTable.builtIn());
         for (int count = reader.next(in); count != RespRequestReader.NEED_MORE; count = reader.next(in)) {
             if (count == RespRequestReader.NO_REQUEST) {
                 continue; // a blank line gets no reply
+            }
+            if (reader.isHttp(in)) {
+                return false; // close the connection without a reply
             }
             command.read(reader, in);
             for (int i = 0; i < command.keyCount(); i++) {
@@ -65,6 +95,7 @@ final class RespGuide {
                 keys.add(command.buffer().toString(command.index(key), command.length(key), StandardCharsets.UTF_8));
             }
         }
+        return true;
     }
 
     static void reply(ByteBuf out, int protocol) {

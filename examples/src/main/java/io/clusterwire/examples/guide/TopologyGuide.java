@@ -10,11 +10,14 @@ import io.clusterwire.nodes.dump.DumpReader;
 import io.clusterwire.nodes.dump.Observation;
 import io.clusterwire.nodes.plan.SlotPlan;
 import io.clusterwire.nodes.reply.Redirect;
+import io.clusterwire.nodes.reply.ReplyReader;
 import io.clusterwire.nodes.reply.ReplyWriter;
 import io.clusterwire.nodes.text.NodesTextReader;
 import io.clusterwire.nodes.text.NodesTextWriter;
+import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespWriter;
 import io.clusterwire.slot.SlotHash;
+import io.clusterwire.slot.SlotSet;
 import io.clusterwire.slot.SlotTable;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
@@ -47,6 +50,17 @@ final class TopologyGuide {
         ServerVersion release = ServerVersion.valkey(9, 1, 0);
         NodesTextWriter.writeNodes(view, release, text); // text is a ByteBuf; writeConf writes a nodes.conf
         ReplyWriter.writeSlots(view, release, ReplyWriter.PreferredEndpoint.IP, reply); // reply is a RespWriter
+    }
+
+    static ClusterView shown(ClusterView view, ServerVersion release, boolean tls, boolean ipv6) {
+        ClusterView shown = ReplyWriter.forClient(view, release, tls, ipv6);
+        return shown;
+    }
+
+    static boolean moved(RespValue reply, SlotSet slots) {
+        boolean moved = ReplyReader.MIGRATIONS.read(reply).stream()
+                .anyMatch(migration -> migration.slots().equals(slots) && migration.hasSucceeded());
+        return moved;
     }
 
     static ClusterView rebalanced(ClusterView view) {

@@ -10,7 +10,6 @@ import io.clusterwire.resp.HelloRequest;
 import io.clusterwire.resp.RespException;
 import io.clusterwire.resp.RespLimits;
 import io.clusterwire.resp.RespText;
-import io.clusterwire.resp.RespType;
 import io.clusterwire.resp.RespValue;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -27,7 +26,7 @@ import java.net.InetSocketAddress;
 import java.security.MessageDigest;
 import java.util.Objects;
 
-/** A server with HELLO, AUTH, PING and ECHO for RESP2 and RESP3, on the loopback address. Each instance serves one connection. */
+/** A server with HELLO, AUTH, PING, ECHO and QUIT for RESP2 and RESP3, on the loopback address. Each instance serves one connection. */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel.
 final class RespServer extends SimpleChannelInboundHandler<RespRequest> {
     private static final RespValue NOAUTH = RespText.error("NOAUTH Authentication required.");
@@ -77,7 +76,12 @@ final class RespServer extends SimpleChannelInboundHandler<RespRequest> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, RespRequest request) {
-        context.write(execute(request));
+        if (request.name().equals("QUIT")) {
+            decoder.discardInput(); // The channel stays open until the reply is written.
+            context.writeAndFlush(RespText.simple("OK")).addListener(ChannelFutureListener.CLOSE);
+        } else {
+            context.write(execute(request));
+        }
     }
 
     @Override
@@ -116,7 +120,7 @@ final class RespServer extends SimpleChannelInboundHandler<RespRequest> {
             case "AUTH/2" -> authenticate("default", request.bytes(1));
             case "AUTH/3" -> authenticate(request.text(1), request.bytes(2));
             case "PING/1" -> authenticated ? RespText.simple("PONG") : NOAUTH;
-            case "PING/2", "ECHO/2" -> authenticated ? RespText.of(RespType.BULK_STRING, request.bytes(1)) : NOAUTH;
+            case "PING/2", "ECHO/2" -> authenticated ? RespText.bulk(request.bytes(1)) : NOAUTH;
             default -> RespText.error("ERR unknown command, or wrong number of arguments");
         };
     }

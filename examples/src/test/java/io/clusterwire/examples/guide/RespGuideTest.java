@@ -5,12 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterwire.resp.RespException;
+import io.clusterwire.resp.RespReader;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RespGuideTest {
@@ -19,6 +25,35 @@ class RespGuideTest {
         List<String> keys = new ArrayList<>();
         RespGuide.keys(RespGuide.commands().writeBytes(bytes("\r\nMSET a 1 b 2\r\nNOSUCH c\r\nGET d")), keys);
         assertThat(keys).containsExactly("greeting", "visits", "a", "b");
+    }
+
+    @Test
+    void shouldStopAtHttp() {
+        List<String> keys = new ArrayList<>();
+        assertThat(RespGuide.keys(bytes("POST / HTTP/1.1\r\n\r\nDEL a\r\n"), keys))
+                .isFalse();
+        assertThat(keys).isEmpty();
+    }
+
+    @Test
+    void shouldAskOverASocket() throws IOException {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Socket client = new Socket(server.getInetAddress(), server.getLocalPort());
+                Socket accepted = server.accept()) {
+            accepted.getOutputStream().write("$2\r\nhi\r\n".getBytes(UTF_8));
+            assertThat(RespGuide.greeting(client)).isEqualTo("hi");
+            client.shutdownOutput();
+            assertThat(accepted.getInputStream()).hasContent("*2\r\n$3\r\nGET\r\n$8\r\ngreeting\r\n");
+        }
+    }
+
+    @Test
+    void shouldDecodeJavaTypes() {
+        assertThat(RespGuide.scores("*2\r\n+a\r\n+1.5\r\n".getBytes(UTF_8))).isEqualTo(Map.of("a", 1.5));
+        List<byte[]> values = new ArrayList<>();
+        assertThat(RespGuide.values(new RespReader(), bytes("$1\r\na\r\n_\r\n$1\r\n"), values))
+                .isEqualTo(2);
+        assertThat(values).containsExactly(new byte[] {'a'}, null);
     }
 
     @Test

@@ -82,6 +82,14 @@ class RespServerTest {
     }
 
     @Test
+    void shouldAnswerNothingAfterQuit() throws InterruptedException {
+        channel.write(RespRequest.of("QUIT"));
+        channel.writeAndFlush(RespRequest.of("PING"));
+        channel.closeFuture().sync();
+        assertThat(replies).singleElement().hasToString("+\"OK\"");
+    }
+
+    @Test
     void shouldCloseAfterALargeRequestBeforeAuthentication() throws InterruptedException {
         channel.writeAndFlush(Unpooled.copiedBuffer("*1\r\n$20000\r\n", UTF_8));
         channel.closeFuture().sync();
