@@ -93,7 +93,17 @@ final class Parts {
         Resends resends = new Resends(
                 timers, cluster, calls, order, endings, dispatcher, consumers, known.newParser(), options.isOrdered());
         liveness = new Liveness(
-                timers, cluster, topology, calls, connections, dispatcher, resends, subscriptions, cache, timeout);
+                timers,
+                cluster,
+                topology,
+                calls,
+                connections,
+                order,
+                dispatcher,
+                resends,
+                subscriptions,
+                cache,
+                timeout);
         recovery = new Recovery(timers, topology, order, nodeOrder, endings, dispatcher, resends, subscriptions, cache);
 
         ErrorReplies errors = new ErrorReplies(

@@ -5,6 +5,7 @@ import io.clusterwire.client.internal.command.CommandParser;
 import io.clusterwire.client.internal.command.Scope;
 import io.clusterwire.client.internal.link.Connections;
 import io.clusterwire.client.internal.send.Dispatcher;
+import io.clusterwire.client.internal.send.SlotOrder;
 import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
@@ -49,6 +50,7 @@ public final class Liveness {
     private final TopologyPolicy<Node, Shard> topology;
     private final Calls calls;
     private final Connections connections;
+    private final SlotOrder order;
     private final Dispatcher dispatcher;
     private final Resends resends;
     private final Subscriptions subscriptions;
@@ -61,6 +63,7 @@ public final class Liveness {
             TopologyPolicy<Node, Shard> topology,
             Calls calls,
             Connections connections,
+            SlotOrder order,
             Dispatcher dispatcher,
             Resends resends,
             Subscriptions subscriptions,
@@ -71,6 +74,7 @@ public final class Liveness {
         this.topology = topology;
         this.calls = calls;
         this.connections = connections;
+        this.order = order;
         this.dispatcher = dispatcher;
         this.resends = resends;
         this.subscriptions = subscriptions;
@@ -227,7 +231,7 @@ public final class Liveness {
     }
 
     /** Servers delay writes in a failover or migration, but not for long, and no read while they answer others. */
-    private static boolean owesQuickReply(Link link) {
+    private boolean owesQuickReply(Link link) {
         Call first = link.first();
         if (first == null || first.wasLost()) {
             return false;
@@ -243,6 +247,11 @@ public final class Liveness {
             boolean isQuick = traits.isPlainRead()
                     || (call.scope() == Scope.ALL_WRITE && link.silence().nodeAnswers());
             if (call == first ? isQuick || traits.isBlocking() : isQuick && !traits.isInternal()) {
+                return true;
+            }
+            // A read that waits for this command counts like one behind it on the connection.
+            Call next = call.isOrdered() ? order.nextWaiting(call.slot()) : null;
+            if (next != null && next.traits().isPlainRead()) {
                 return true;
             }
         }

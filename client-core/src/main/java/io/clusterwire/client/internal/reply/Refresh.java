@@ -165,7 +165,9 @@ public final class Refresh extends Timer {
             return 1;
         }
         demanded = queries + 1;
-        if (asked == null && cluster.trouble() == null) {
+        if (asked != null) {
+            timers.schedule(this, Math.min(dueAt(), timers.now() + URGENT_TIMEOUT));
+        } else if (cluster.trouble() == null) {
             due();
         }
         return demanded;

@@ -120,6 +120,12 @@ public final class SlotOrder {
         wake(queue);
     }
 
+    /** {@return the next command that waits for the unanswered ones of a slot; null for none} */
+    public @Nullable Call nextWaiting(int slot) {
+        SlotQueue queue = queues[slot + 1];
+        return queue == null ? null : queue.waiting.first();
+    }
+
     /** Lets new commands of a slot wait until all commands on their way have been answered. */
     public void hold(int slot) {
         if (unanswered[slot + 1] > 0) {
