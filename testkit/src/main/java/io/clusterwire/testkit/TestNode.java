@@ -197,7 +197,8 @@ public final class TestNode {
 
     /**
      * Replaces a primary that has no replicas with an empty node, which has another id and takes its slots. The keys are lost, and the cluster forgets the
-     * old id. The successor is a new node at another port, and this node is killed and removed. After {@link #restartWithoutDisk}, the successor is this node.
+     * old id. The successor is a new node at another port, and this node is killed and removed. After {@link #restartWithoutDisk}, the successor is this node,
+     * and all nodes must be reachable.
      *
      * @return the new primary, on which all reachable members agree
      */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
+import io.clusterwire.testing.PlainClient;
 import io.clusterwire.testing.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,6 +65,18 @@ class ServerSuiteIT extends SuiteContract {
         assertThatThrownBy(builder().unformed(1).setting("user", "default off")::start)
                 .hasMessageContaining("NOAUTH")
                 .hasMessageNotContaining("waited");
+    }
+
+    @Test
+    void aNodeAtMaxclientsIsReportedAtOnce() throws IOException {
+        try (TestCluster cluster = builder().unformed(1).start();
+                PlainClient client = new PlainClient(cluster.node(0).address())) {
+            assertThat(client.call("CONFIG SET maxclients 1")).isEqualTo("+OK");
+            assertThatThrownBy(cluster::awaitStable)
+                    .hasMessageStartingWith(cluster.node(0) + " refused")
+                    .hasMessageContaining("maxclients");
+            assertThatThrownBy(cluster.node(0)::closeClients).hasMessageContaining("maxclients");
+        }
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -94,12 +95,17 @@ public final class Connection implements AutoCloseable {
         while (replies.size() < count) {
             RespValue reply = reader.next(in);
             if (reply != null) {
-                replies.add(reply);
+                // A full node sends one error for all commands, and closes the connection.
+                replies.addAll(Collections.nCopies(isFull(reply) ? count - replies.size() : 1, reply));
             } else if (in.discardReadBytes().writeBytes(socket.getInputStream(), READ_SIZE) < 0) {
                 throw new EOFException(node + " has closed the connection");
             }
         }
         return replies;
+    }
+
+    private static boolean isFull(RespValue reply) {
+        return reply.isError() && reply.text().startsWith("ERR max number of clients");
     }
 
     /** Sends a command, and throws if the reply is an error. */
@@ -129,6 +135,10 @@ public final class Connection implements AutoCloseable {
                     ? "CLUSTER " + command.get(1)
                     : command.get(0);
             String message = node + " refused " + name + ": " + reply.text();
+            if (isFull(reply)) {
+                throw new PermanentException(message
+                        + " (the kit needs a connection below maxclients: close one of the test, or call reset())");
+            }
             if (DENIED.matcher(reply.text()).lookingAt()) {
                 throw new PermanentException(
                         message

@@ -4,6 +4,7 @@ import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import io.clusterwire.testkit.internal.backend.Node;
+import io.clusterwire.testkit.internal.backend.Poll;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,25 +18,21 @@ public final class EmptyReplacement {
         Cluster cluster = control.cluster;
         control.settle("agreement before the replacement");
         Survey survey = control.survey();
-        List<NodeId> formerIds = lost.ids();
         SlotSet slots = slots(cluster, survey, lost);
-        long epoch = 1
-                + survey.members.stream()
-                        .mapToLong(member -> Long.parseLong(member.field("cluster_current_epoch")))
-                        .max()
-                        .orElse(0);
         Node successor;
         if (cluster.strays.contains(lost.id())) {
             successor = lost;
-            lost.wipe(); // Only a node that has met no other accepts an epoch.
-            lost.isolate(false);
-            lost.start();
+            restartUnknown(control, survey, lost);
         } else {
             successor = cluster.add();
             lost.kill();
             cluster.remove(lost);
         }
-        control.ask(successor, "CLUSTER", "SET-CONFIG-EPOCH", epoch);
+        long epoch = control.survey().members.stream()
+                .mapToLong(member -> Long.parseLong(member.field("cluster_current_epoch")))
+                .max()
+                .orElse(0);
+        control.ask(successor, "CLUSTER", "SET-CONFIG-EPOCH", epoch + 1);
         Formation.addSlots(control, successor, slots);
         Membership.meet(
                 control,
@@ -44,9 +41,37 @@ public final class EmptyReplacement {
                                 survey.members.stream().map(Status::node).filter(node -> node != lost))
                         .toList());
         control.awaitGossip("the new owner of " + slots, new Goals(control)::informed);
-        Membership.forget(control, formerIds);
+        Membership.forget(
+                control,
+                lost.ids().stream().filter(id -> !id.equals(successor.id())).toList());
         control.settle("the replacement of " + lost);
         return successor;
+    }
+
+    /**
+     * Starts a node anew when no member connects to its address any more. Only a node that has met no other accepts an epoch. And a member that reaches the
+     * node under a former id gives that id the new epoch, so that the id keeps its slots.
+     */
+    private static void restartUnknown(Control control, Survey survey, Node node) throws IOException {
+        for (Node any : control.cluster.nodes()) {
+            if (!any.isReachable()) {
+                throw survey.refusal(
+                        any + " would not learn that " + node + " has a new id: bring it back or remove it first");
+            }
+        }
+        List<NodeId> former =
+                node.ids().stream().filter(id -> !id.equals(node.id())).toList();
+        control.awaitDetection(
+                "the members to notice the new id of " + node,
+                () -> Poll.unless(
+                        control.survey()
+                                .lines()
+                                .noneMatch(line -> former.contains(line.id()) && !line.hasFlag(ClusterNode.NOADDR)),
+                        "a member still has the address under a former id"));
+        node.wipe();
+        control.awaitDetection("the end of all handshakes", new Goals(control)::informed);
+        Membership.forget(control, List.of(node.id()));
+        node.start();
     }
 
     /** Returns the slots of a primary. Throws unless it can be replaced. */
