@@ -80,7 +80,11 @@ final class StoreAdapter implements Backend {
 
     @Override
     public void transaction(Runnable commands) {
-        ((TransactionalStore) store).transaction(commands);
+        if (store instanceof TransactionalStore transactional) {
+            transactional.transaction(commands);
+        } else {
+            commands.run();
+        }
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.clusterwire.resp.RespScalar;
 import io.clusterwire.resp.RespWriter;
 import io.clusterwire.testing.PlainClient;
 import io.netty.buffer.Unpooled;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -126,5 +127,24 @@ class ForeignCodeTest extends NodeFixture {
         client.call("DO first");
         client.call("DO second");
         assertThat(kept).extracting(request -> request.text(1)).containsExactly("first", "second");
+    }
+
+    /** As {@code valkey-cli --cluster fix} sends them. */
+    @Test
+    void shouldRunClusterCommandsInATransactionForAnyStore() throws Exception {
+        Store transactional = store("get 2 readonly 1 1 1", Request::replyUnknown);
+        Store plain = (Store) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Store.class},
+                (proxy, method, arguments) -> method.invoke(transactional, arguments));
+        PlainClient client = connect(serving(builder(plain)));
+        for (String command :
+                List.of("MULTI", "CLUSTER DELSLOTS 1", "CLUSTER ADDSLOTS 1", "CLUSTER SETSLOT 1 STABLE")) {
+            assertThat(client.call(command)).startsWith("+");
+        }
+        assertThat(client.call("EXEC")).isEqualTo("[+OK, +OK, +OK]");
+        client.call("MULTI");
+        assertThat(client.call("GET k")).contains("not a TransactionalStore");
+        assertThat(client.call("EXEC")).startsWith("-EXECABORT");
     }
 }

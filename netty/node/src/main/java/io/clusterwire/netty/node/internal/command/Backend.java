@@ -14,7 +14,7 @@ import java.util.concurrent.CompletionStage;
 public interface Backend extends Data, Transaction.Hooks, Values {
     List<CommandDescription> commands();
 
-    /** Whether the methods of {@link Transaction.Hooks} may be called. */
+    /** Whether WATCH works, and a transaction may contain commands of the store. */
     boolean hasTransactions();
 
     /** Whether the methods of {@link Values} may be called. */

@@ -27,7 +27,14 @@ final class ClusterRequests {
     void execute(Call request) {
         if (store.replicates()) {
             OptionalLong timeout = commands.replicaTimeout(request.arguments(), Member.now());
-            if (timeout.isPresent()) {
+            if (timeout.isPresent() && request.client().transaction().isRunning()) {
+                // SETSLOT STABLE. A transaction cannot wait, so the replicas get the command after it.
+                member.later(() -> {
+                    if (member.isPrimary() && !member.pauses().isFailingOver()) {
+                        store.sendToReplicas(request.arguments(), timeout.getAsLong());
+                    }
+                });
+            } else if (timeout.isPresent()) {
                 request.client()
                         .await(request, store.sendToReplicas(request.arguments(), timeout.getAsLong()), isConfirmed -> {
                             require(isConfirmed, "NOREPLICAS Not enough good replicas to write.");

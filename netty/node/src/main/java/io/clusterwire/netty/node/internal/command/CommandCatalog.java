@@ -45,6 +45,10 @@ public final class CommandCatalog {
     }
 
     record Entry(CommandDescription description, Group group) {
+        boolean isForStore() {
+            return group == Group.STORE || group == Group.VALUES;
+        }
+
         boolean allows(int arguments) {
             int arity = description.arity();
             return arity < 0 ? arguments >= -arity : arguments == arity;
@@ -68,11 +72,17 @@ public final class CommandCatalog {
     private final CommandTable table;
 
     public CommandCatalog(Backend store) {
+        List<CommandDescription> declared = store.commands();
+        // valkey-cli --cluster fix sends CLUSTER commands in a transaction. A store without declarations may execute
+        // MULTI itself.
+        boolean lendsMulti = !declared.isEmpty()
+                && declared.stream().noneMatch(command -> command.name().equals("multi"));
         OWN.stream()
-                .filter(entry -> entry.group != Group.TRANSACTION || store.hasTransactions())
+                .filter(entry -> entry.group != Group.TRANSACTION
+                        || store.hasTransactions()
+                        || (lendsMulti && !entry.description.name().endsWith("watch")))
                 .filter(entry -> entry.group != Group.VALUES || store.migrates())
                 .forEach(this::add);
-        List<CommandDescription> declared = store.commands();
         declared.forEach(command -> add(new Entry(command, Group.STORE)));
         isComplete = !declared.isEmpty();
         declaresMemory = declared.stream().anyMatch(command -> command.flags().contains("denyoom"));

@@ -207,9 +207,15 @@ public final class Dispatcher implements RequestHandler {
         }
         if (client.transaction().isOpen()) {
             boolean isNested = version.isValkey(8, 0) && (name.equals("multi") || name.equals("watch"));
-            if (isNested || flags.contains("no_multi") || ClusterRequests.isSetSlot(request)) {
+            boolean awaitsReplicas = ClusterRequests.isSetSlot(request)
+                    && !(request.size() > 3 && request.word(3).equals("stable"));
+            if (isNested || flags.contains("no_multi") || awaitsReplicas) {
                 return "ERR Command " + (version.isValkey(9, 0) ? "'" + name + "' " : "")
                         + "not allowed inside a transaction";
+            }
+            if (!store.hasTransactions() && entry != null && entry.isForStore()) {
+                return "ERR Command '" + name
+                        + "' not allowed inside a transaction: the store of this node is not a TransactionalStore";
             }
         }
         if (client.protocol() == 2 && subscriptions.has(client) && !WHILE_SUBSCRIBED.contains(name)) {

@@ -173,6 +173,11 @@ public final class Member {
         return write;
     }
 
+    /** Runs a task after the present one, unless the node has ended by then. */
+    public void later(Runnable task) {
+        lifetime.later(task);
+    }
+
     /** Gives the core an input; an exception ends the node. */
     private void input(Runnable input) {
         lifetime.guarded(() -> call(used -> {
@@ -314,7 +319,8 @@ public final class Member {
     /** Each change of a slot's owner is saved; only those of the node's own slots are reported as a change. */
     private void slotsChanged() {
         subscriptions.dropShardChannels(this::hasLeft);
-        keys.markLost(this::hasLeft);
+        // Tools delete a slot for a moment before they add it again.
+        keys.markLost(slot -> hasLeft(slot) && core.state().owner(slot) != null);
     }
 
     private boolean hasLeft(int slot) {

@@ -98,8 +98,8 @@ final class ValueReader {
     }
 
     private static RdbException unsupported(int type) {
-        return new RdbException(RdbStrings.typeName(type) + " in encoding " + type
-                + " (expected: a string, hash, list, set or sorted set, as Redis 7.0 and later encode it)");
+        return new RdbException(RdbStrings.typeName(type)
+                + " (expected: a string, hash, list, set or sorted set in an encoding of Redis 7.0 or later)");
     }
 
     private static void requireNoExpiry(boolean hasNone) {

@@ -95,7 +95,7 @@ class PayloadTest {
     @ParameterizedTest
     @CsvSource({
         "15 00, stream",
-        "0e 00, encoding 14",
+        "0e 00, encoding of Redis 7.0",
         "01 00, empty",
         "01 80 7fffffff, elements in 0 bytes",
         "01 81 ffffffffffffffff, elements in 0 bytes",
