@@ -150,8 +150,12 @@ final class ListingSplitter {
                     return true;
                 }
             } else if (line.kind != LineKind.BLANK && line.kind != LineKind.FENCE) {
-                return line.kind == LineKind.NOISE
-                        || (line.kind == LineKind.TEXT && line.text.strip().contains(" "));
+                return switch (line.kind) {
+                    case NOISE, TROUBLE -> true;
+                    case CHECK_BEGIN, PLAN_BEGIN -> direction > 0; // Tools print dots while they wait.
+                    case TEXT -> line.text.strip().contains(" ");
+                    default -> false;
+                };
             }
         }
         return true;

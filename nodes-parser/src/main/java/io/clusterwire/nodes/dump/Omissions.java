@@ -22,6 +22,7 @@ final class Omissions {
 
     private static final String WORDS =
             "\\b(?:snip(?:ped|pet)?|omitted|elided|truncated|shortened|abridged|trimmed|excerpt|etc\\.?(?!/)"
+                    + "|brevity|(?:lines|slots|entries|rest) (?:removed|skipped|hidden)|only the (?:[a-z0-9]+ )?relevant"
                     + "|left out|cut off|and so on|long list|partial (?:output|list)"
                     + "|(?:[0-9]+|many|and) (?:more|other)(?! [a-z])|(?:more|other|many|similar|remaining|lots of) (?:lines|entries|ranges)"
                     + "|(?:[0-9]+|many) (?:more|other) (?:nodes|slots|masters|primaries|slaves|replicas)"
@@ -29,7 +30,8 @@ final class Omissions {
                     + "|(?:first|last|relevant|some|few) (?:[0-9]+ )?(?:lines|part))\\b";
 
     /** Dots at the end of a sentence omit nothing. */
-    private static final Pattern LINE = Pattern.compile("^[^a-z0-9]{0,8}(?:" + DOTS + ")|" + WORDS);
+    private static final Pattern LINE = Pattern.compile("(?:^[^a-z0-9]{0,8}|\\| )(?:" + DOTS
+            + ")|^\\.\\.?$|^[^a-z0-9]+(?:cut|skipped|removed|more)[^a-z0-9]*$|" + WORDS);
 
     private static final Pattern REMARK = Pattern.compile(DOTS + "|" + WORDS + "|\\b(?:more|many|lots of) slots");
     private static final Pattern PART_OF_FILE = Pattern.compile("\\b(?:[ef]?grep|head|tail) [^|]*\\.conf\\b");

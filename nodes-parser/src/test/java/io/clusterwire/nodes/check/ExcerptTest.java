@@ -52,6 +52,10 @@ class ExcerptTest {
                 "(...)",
                 "# ...",
                 "<snip>",
+                "..",
+                ".\n.\n.",
+                "[cut]",
+                "# the others are left out for brevity",
                 "-- snip --",
                 "(394 more lines)",
                 "... and 12 others",
@@ -82,7 +86,8 @@ class ExcerptTest {
                 " (and so on)",
                 " <more slots>",
                 " # 300 more ranges",
-                " etc"
+                " etc",
+                " (slots removed)"
             })
     void shouldSeeSlotsLeftOutOfALine(String rest) {
         assertNothingConcluded(A + B.replace("\n", rest + "\n"));
@@ -92,6 +97,7 @@ class ExcerptTest {
         return Stream.of(
                 "Some of the 400 lines:\n" + A + B,
                 "Here is an excerpt:\n\n```\n$ redis-cli cluster nodes\n" + A + B + "```\n",
+                "Only the two relevant nodes:\n" + A + B,
                 "$ grep master /data/nodes.conf\n" + A + B,
                 "$ redis-cli cluster nodes | cut -c1-90\n" + A + B,
                 A + B + "<c> 10.0.0.3:7000@17000 master - 0\n",
