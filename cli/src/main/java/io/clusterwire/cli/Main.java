@@ -35,10 +35,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(
         name = "clusterwire",
         description =
-                "Explains what Redis and Valkey clusters say: hash slots, cluster dumps, RESP streams, bus frames.",
+                "Checks Redis and Valkey clusters from their output, and decodes hash slots, RESP and the cluster bus.",
         footer = {
             "",
-            "Exit status: 0 fine; 1 findings or problems; 2 input cannot be read, or output not written;",
+            "Exit status: 0 success; 1 findings or problems; 2 input cannot be read, or output not written;",
             "3 input ends early; 64 wrong usage.",
             "",
             "Example: clusterwire nodes check --sample"

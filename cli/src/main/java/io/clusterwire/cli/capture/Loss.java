@@ -21,7 +21,7 @@ public enum Loss {
             ExitStatus.OK,
             "connection",
             "encrypted with TLS",
-            "No option of tcpdump decrypts them. If they are the ones you need, repeat the case without TLS (tls-cluster no, clients on the plain port): TCPDUMP"),
+            "No option of tcpdump decrypts them. If they are the ones you need, reproduce the problem without TLS (tls-cluster no, clients on the plain port): TCPDUMP"),
     LATE_START(ExitStatus.OK, "stream", "captured from inside a message and read from the next one", ""),
     EARLY_END(ExitStatus.ENDS_EARLY, "stream", "ending inside a message", "The connection or the capture ended there."),
     MALFORMED(ExitStatus.UNREADABLE, "malformed message", "skipped", ""),

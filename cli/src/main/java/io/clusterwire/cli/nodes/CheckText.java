@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
  *
  * error failed-primary
  *   Primary 192.0.2.11:6379 (dd40a5e9) has failed and owns slots 0-5460 (5461), which are not served.
- *   Start it, or promote a healthy replica.
+ *   Start the primary, or promote a healthy replica.
  *
  *     # If this lists no keys, stop: …
  *     redis-cli -h 192.0.2.14 -p 6379 INFO keyspace

@@ -47,7 +47,8 @@ final class DumpInputs {
     @Parameters(
             paramLabel = "DUMP",
             arity = "0..*",
-            description = "Files or folders with the output of a cluster, also in gzip; - or none: standard input.")
+            description =
+                    "Files or folders with the output of a cluster; gzip is unpacked (default and -: standard input).")
     private List<String> names = List.of();
 
     @Option(

@@ -66,7 +66,7 @@ final class NodesPlanCommand implements Callable<Integer> {
     @Option(
             names = "--from",
             paramLabel = "NODE",
-            description = "Take them from this primary (default: from all others).")
+            description = "Take the slots from this primary (default: from all others).")
     private List<String> from = List.of();
 
     @Option(names = "--rebalance", description = "Move slots until every primary has its share.")

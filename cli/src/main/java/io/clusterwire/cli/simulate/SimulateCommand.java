@@ -58,7 +58,10 @@ public final class SimulateCommand implements Callable<Integer> {
     @Option(names = "--replicas", paramLabel = "R", description = "Number of replicas of each primary (default: 0).")
     private @Nullable Integer replicas;
 
-    @Option(names = "--fail", paramLabel = "WHAT", description = "The nodes that fail. Repeated: all fail together.")
+    @Option(
+            names = "--fail",
+            paramLabel = "WHAT",
+            description = "The nodes that fail; repeatable, and all fail together.")
     private List<String> fail = List.of();
 
     @Option(names = "--then", paramLabel = "WHAT", description = "The nodes that fail after the cluster has settled.")
@@ -86,7 +89,8 @@ public final class SimulateCommand implements Callable<Integer> {
     @Option(
             names = "--seed",
             paramLabel = "S",
-            description = "Determines all random choices (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Seed of all random choices; the same seed gives the same output (default: ${DEFAULT-VALUE}).")
     private long seed = 1;
 
     @Option(

@@ -27,14 +27,18 @@ import picocli.CommandLine.Parameters;
 /** {@code clusterwire redirect}: prints the targets of MOVED, ASK and REDIRECT errors. */
 @Command(
         name = "redirect",
-        description = "Says where MOVED, ASK and REDIRECT errors point, as sent or as redis-cli prints them.",
+        description =
+                "Prints the targets of MOVED, ASK and REDIRECT errors, given as sent or as redis-cli prints them.",
         footer = {"", "Example: clusterwire redirect 'MOVED 3999 192.0.2.1:6381'"},
         mixinStandardHelpOptions = true,
         versionProvider = Version.class)
 public final class RedirectCommand implements Callable<Integer> {
     private final Terminal terminal;
 
-    @Parameters(paramLabel = "LINE", arity = "0..*", description = "Error lines; without any, lines of standard input.")
+    @Parameters(
+            paramLabel = "LINE",
+            arity = "0..*",
+            description = "Error lines (default: the lines of standard input).")
     private @Nullable List<String> lines;
 
     @Option(names = "--escaped", description = "Lines are escaped text, \"MOVED 0 \\x61:1\".")

@@ -54,7 +54,7 @@ public final class SlotCommand implements Callable<Integer> {
             paramLabel = "KEY",
             arity = "0..*",
             description =
-                    "Keys; without any, one a line is read from standard input (an empty line is the empty key). A byte order mark selects UTF-8 or UTF-16, except with -0 and --escaped.")
+                    "Keys (default: one key on each line of standard input; an empty line is the empty key). A byte order mark selects UTF-8 or UTF-16, except with -0 and --escaped.")
     private List<String> keys = List.of();
 
     @Option(names = "-0", description = "Each key on standard input ends with NUL, not with a line end.")

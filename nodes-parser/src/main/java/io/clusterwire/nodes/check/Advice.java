@@ -3,7 +3,7 @@ package io.clusterwire.nodes.check;
 /** What an operator should do about each kind of finding. The commands are in {@link Finding#repair()}. */
 final class Advice {
     static final String MARK_AT_REPLICA =
-            "If the primary has no such mark, there is no move to finish. Replicas refuse CLUSTER SETSLOT; from Valkey 8.0 on, SETSLOT with STABLE at the primary removes the mark. Otherwise check again when the replica is promoted.";
+            "If the primary lacks this state, there is no migration to finish. Replicas refuse CLUSTER SETSLOT. From Valkey 8.0 on, SETSLOT with STABLE at the primary clears the state. Otherwise check again when the replica is promoted.";
 
     private Advice() {}
 
@@ -40,32 +40,32 @@ final class Advice {
                 "Commands with keys are rejected and no replica is elected. Query a second node first: an isolated"
                         + " node reports the same. Then promote replicas, or start the unreachable nodes.";
             case Finding.QUORUM_AT_RISK ->
-                "If one more of them fails, commands with keys are rejected and no replica can be elected.";
+                "If one more primary fails, commands with keys are rejected and no replica can be elected.";
             case Finding.UNCOVERED_SLOTS ->
                 "Clients get CLUSTERDOWN. If the text may be cut off, collect again. Find the former owner and its replicas first: other repairs lose the keys"
                         + " that these still have. If no node owns any slot, create the cluster: redis-cli --cluster"
                         + " create.";
-            case Finding.FAILED_PRIMARY -> "Start it, or promote a healthy replica.";
+            case Finding.FAILED_PRIMARY -> "Start the primary, or promote a healthy replica.";
             case Finding.NOT_SERVING -> "The node still replies on the cluster bus, so no replica is elected.";
             case Finding.STRANDED_KEYS ->
                 "A cancelled slot migration leaves such keys, and Valkey deletes them at a restart or a failover. If no tool is moving slots now, the script of --repair moves them to the owners of their slots.";
             case Finding.FAILED_MEMBER ->
-                "Start it. Remove it from the cluster only if it is gone permanently. A replica whose primary is down"
+                "Start the node. Remove it from the cluster only if it is gone permanently. A replica whose primary is down"
                         + " too can have the last copy of the keys.";
-            case Finding.SUSPECTED -> "Check that it runs, and that the network reaches its bus port.";
+            case Finding.SUSPECTED -> "Check that the node runs, and that the network reaches its bus port.";
             case Finding.NO_ADDRESS ->
                 "Another node replies at its former address, or it announces none. If it lost its nodes.conf, it is"
                         + " back under a new id: unless it is reported as stray-node, collect from its address too.";
             case Finding.STRAY_NODE ->
                 "Clients that connect to it get errors or old data. Bring it back with the script of --repair, which needs its address (see clusterwire nodes collect). Never give it all slots: that makes a second cluster.";
             case Finding.REPLICA_NOT_SYNCED ->
-                "Promoting it would lose keys. If this lasts, read its log, and check masterauth, tls-replication and that it reaches the client port of its primary."
+                "Promoting this replica would lose keys. If this lasts, read its log, and check masterauth, tls-replication and that it reaches the client port of its primary."
                         + " If it connects to an old address, send it CLUSTER REPLICATE with the same primary.";
             case Finding.SHARD_ON_ONE_HOST, Finding.SHARD_IN_ONE_ZONE ->
                 "One failure takes every copy of these slots. Repair other problems first; then exchange replicas between shards, or add a replica elsewhere.";
             case Finding.QUORUM_ON_ONE_HOST, Finding.QUORUM_IN_ONE_ZONE ->
-                "After that loss no replica can be elected. Spread the primaries over at least three, with planned failovers or new nodes.";
-            case Finding.LINK_DOWN -> "Check that it runs, and that its bus port is reachable.";
+                "After that loss no replica can be elected. Spread the primaries over at least three hosts or zones, with planned failovers or new nodes.";
+            case Finding.LINK_DOWN -> "Check that the node runs, and that its bus port is reachable.";
             case Finding.HANDSHAKE ->
                 "If this lasts longer than the node timeout, check that its client port and its bus port are"
                         + " reachable.";
@@ -76,7 +76,7 @@ final class Advice {
             case Finding.UNKNOWN_PRIMARY ->
                 "Find the primary first. Do not give the replica another one: it may hold the last copy of the keys,"
                         + " and would delete them.";
-            case Finding.REPLICA_OF_REPLICA -> "Let it replicate the primary itself.";
+            case Finding.REPLICA_OF_REPLICA -> "Make the node a replica of the primary itself.";
             case Finding.SHARD_ID_MISMATCH ->
                 "Redis 7.2 and Valkey 7.2 do not start with such a nodes.conf: before a restart, give the replica's"
                         + " line the shard-id of its primary.";
@@ -84,33 +84,35 @@ final class Advice {
             case Finding.SLOT_CLAIMED_TWICE ->
                 "A server prints one owner for a slot, so the text is damaged or contains several views.";
             case Finding.OPEN_SLOT ->
-                "If no tool is moving slots now, finish the move: the script of --repair does, wherever the keys are.";
+                "If no tool is moving slots now, the migration was interrupted. The script of --repair moves the remaining keys and finishes it.";
             case Finding.EPOCH_COLLISION ->
                 "Nodes that can communicate correct this within seconds. If it remains, check the links between them.";
-            case Finding.EPOCH_AHEAD -> "Servers never write this, but correct it when they load the file.";
+            case Finding.EPOCH_AHEAD -> "Servers never write such an epoch. They correct it when they load the file.";
             case Finding.DUPLICATE_ADDRESS ->
-                "Only one of them can be there: CLUSTER MYID at that address returns which.";
+                "Only one node can have this address. CLUSTER MYID at the address returns its id.";
             case Finding.LOOPBACK_ADDRESS ->
-                "Other machines cannot reach them, and clients cannot follow redirections. Set cluster-announce-ip at"
+                "Other machines cannot reach these nodes, and clients cannot follow redirections. Set cluster-announce-ip at"
                         + " each node, or meet the nodes by addresses that all can reach.";
             case Finding.NO_MYSELF -> "The node that printed this view is unknown, and its open slots are not shown.";
-            case Finding.MANY_MYSELF -> "These are several views in one: check each separately.";
-            case Finding.EXTRACT -> "No repair is suggested for an incomplete text: check the complete output.";
+            case Finding.MANY_MYSELF -> "The text joins the views of several nodes. Check each view separately.";
+            case Finding.EXTRACT ->
+                "Nothing follows from what an excerpt lacks, and no repair is suggested. Check the complete output.";
             case Finding.TRUNCATED ->
                 "Servers do not start with this file. If an earlier line has the flag myself, delete the last line, then start the server;"
                         + " otherwise see the operator's handbook.";
             case Finding.SLOT_OWNER_DIFFERS ->
-                "Clients are redirected in a loop, or write to different nodes. The claim with the greatest epoch"
+                "Clients are redirected in a loop, or write to different nodes (split brain). The claim with the greatest epoch"
                         + " spreads within seconds; if it does not, check the links between the nodes.";
             case Finding.ADDRESS_DIFFERS ->
-                "Clients are redirected to an address at which it may not be: find out which one is right.";
+                "Clients can be redirected to a wrong address. CLUSTER MYID at each address shows which is right.";
             case Finding.EPOCH_DIFFERS, Finding.ROLE_DIFFERS ->
                 "This lasts for seconds after a failover. If it remains, check the links between the nodes.";
             case Finding.HEALTH_DIFFERS -> "The network between the nodes may be partitioned: check their links.";
             case Finding.SEPARATE_CLUSTERS ->
                 "Do not let their nodes meet: that merges the clusters, and the keys of one are lost."
                         + " If all nodes of one cluster lost their nodes.conf, see the operator's handbook.";
-            case Finding.MEMBER_MISSING -> "It was never met there, or it was forgotten there and not everywhere.";
+            case Finding.MEMBER_MISSING ->
+                "The node never joined these members (CLUSTER MEET), or only some members removed it (CLUSTER FORGET).";
             default -> "";
         };
     }

@@ -23,9 +23,9 @@ final class OpenSlotAgreementCheck {
         }
     }
 
-    private static final String PAIR = ", and both nodes have marked it.";
-    private static final String SOURCE_ONLY = ", but only the source has marked it.";
-    private static final String TARGET_ONLY = ", but only the target has marked it.";
+    private static final String PAIR = ": MIGRATING at the source, IMPORTING at the target.";
+    private static final String SOURCE_ONLY = ", but the target lacks the IMPORTING state.";
+    private static final String TARGET_ONLY = ", but the source lacks the MIGRATING state.";
 
     private final List<ViewFacts> views;
     private final Findings findings;

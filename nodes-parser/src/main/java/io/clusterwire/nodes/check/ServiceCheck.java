@@ -84,7 +84,7 @@ final class ServiceCheck {
                         .flatMap(facts -> facts.view.node(node.id()).stream())
                         .allMatch(line -> ViewFacts.isHealthy(line) && !line.isMyself())) {
             String message = "The input reports: \"" + trouble.text() + "\". That primary owns "
-                    + Findings.slots(node.slots()) + ". Check that it runs and that this machine reaches it.";
+                    + Findings.slots(node.slots()) + ". Check that the node runs and that this machine reaches it.";
             findings.add(
                     Severity.WARNING,
                     Finding.REPORTED_TROUBLE,

@@ -13,6 +13,7 @@ import io.clusterwire.slot.SlotSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -96,7 +97,8 @@ final class SlotCheck {
                 continue;
             }
             SlotSet slots = SlotSet.ofRange(open.slots().first(), open.slots().last());
-            String message = sentence(slots, "is", "are") + "marked as " + direction + " at replica " + name(node)
+            String message = sentence(slots, "is", "are") + "in the " + direction.toUpperCase(Locale.ROOT)
+                    + " state at replica " + name(node)
                     + (primary == null ? "; the text lacks the view of its primary " : ", and not at its primary ")
                     + name(facts, primaryId) + ".";
             Map<String, @Nullable Object> details = new LinkedHashMap<>();

@@ -84,8 +84,9 @@ final class SlotRepair {
         NodeCli marked = NodeCli.of(facts, finding.nodes().get(0));
         SlotSet slots = finding.slots();
         if (!leaving && marked != null && marked.node.slots().containsAll(slots)) {
-            String note = "The node imports a slot that it owns: only the mark is removed.";
-            String summary = "Remove the mark of " + Findings.slots(slots) + " at the owner, " + marked.address() + ".";
+            String note = "The node imports a slot that it owns: this only clears the IMPORTING state.";
+            String summary = "Clear the IMPORTING state of " + Findings.slots(slots) + " at the owner, "
+                    + marked.address() + ".";
             return List.of(Repair.of(
                     Repair.Kind.UNMARK,
                     slots,
@@ -132,12 +133,12 @@ final class SlotRepair {
                         : source.countKeys(slots, atSource),
                 target.countVisibleKeys(
                         slots,
-                        "The keys at the target; without its mark, Redis replies 0 even if it has some. If both have keys, the script of --repair moves the rest."),
+                        "The keys at the target; without the IMPORTING state, Redis replies 0 even if it has some. If both have keys, the script of --repair moves the rest."),
                 new RepairStep(finish, Risk.OUTAGE, "If the source has no keys: finish the move."),
                 new RepairStep(
                         cancel,
                         Risk.DATA_LOSS,
-                        "If the source has keys and the target has none: cancel the move. This marks the target, counts again, and prints nothing if it cannot cancel. A key that is created at this moment becomes unreachable."));
+                        "If the source has keys and the target has none: cancel the move. This sets the target to IMPORTING, counts again, and prints nothing if it cannot cancel. A key that is created at this moment becomes unreachable."));
         String summary = "Finish the move of " + Findings.slots(slots) + " from " + source.address() + " to "
                 + target.address() + ", with all keys.";
         return List.of(Repair.of(
