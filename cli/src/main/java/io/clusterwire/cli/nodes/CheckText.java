@@ -13,6 +13,7 @@ import io.clusterwire.nodes.check.Finding.RepairStep;
 import io.clusterwire.nodes.check.Finding.Severity;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
+import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -196,6 +197,11 @@ final class CheckText {
                             .map(NodeNames::shortened)
                             .forEach(nodes::add));
             String which = nodes.isEmpty() ? "" : ": " + someOf(nodes);
+            if (one.code().startsWith(Finding.OPEN_SLOT)) {
+                SlotSet slots =
+                        alike.stream().skip(SHOWN_OF_A_CODE).map(Finding::slots).reduce(SlotSet.EMPTY, SlotSet::union);
+                which = slots.isEmpty() ? which : (slots.size() == 1 ? ": slot " : ": slots ") + NodeNames.slots(slots);
+            }
             paragraph.print(2, "And " + (alike.size() - SHOWN_OF_A_CODE) + " more" + which + ".");
         }
         paragraph.print(2, one.advice());

@@ -8,6 +8,7 @@ import io.clusterwire.cli.CliRun;
 import io.clusterwire.cli.console.ExitStatus;
 import io.clusterwire.slot.SlotSet;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -153,5 +154,19 @@ class ReportsTest {
         List<String> texts = new ArrayList<>();
         array.forEach(each -> texts.add(each.asText()));
         return texts;
+    }
+
+    @Test
+    void shouldNameFurtherOpenSlotsAndNotTheirNode() {
+        String target = "b".repeat(40);
+        StringBuilder text = new StringBuilder(target + " 192.0.2.2:6379@16379 master - 0 0 2 connected 100-16383\n"
+                + "a".repeat(40) + " 192.0.2.1:6379@16379 myself,master - 0 0 1 connected 0-99");
+        for (int slot = 10; slot <= 60; slot += 10) {
+            text.append(" [").append(slot).append("->-").append(target).append(']');
+        }
+
+        assertThat(CliRun.with(text.toString().getBytes(StandardCharsets.UTF_8), "nodes", "check")
+                        .out())
+                .contains("And 2 more: slots 50,60.");
     }
 }
