@@ -77,6 +77,21 @@ class MovePreflightIT {
 
     @Test
     @Tag("long")
+    void aPlanNeedsNoMasterauth() throws Exception {
+        start(false);
+        List<String> keys = incidents.fill(0, 2);
+        source.text("CONFIG", "SET", "masterauth", "outdated");
+        target.text("CONFIG", "SET", "masterauth", "outdated");
+        handbook.check();
+
+        Result moved = handbook.move(source, target, 2);
+
+        assertThat(moved.status()).as(moved.all()).isZero();
+        assertThat(incidents.unreadable(keys)).isEmpty();
+    }
+
+    @Test
+    @Tag("long")
     void aPrimaryWithStrandedKeysIsNotDrainedUntilTheyAreGathered() throws Exception {
         start(true);
         List<String> keys = strand(incidents.databases - 1, 2, 0, incidents.slot(2, 0));

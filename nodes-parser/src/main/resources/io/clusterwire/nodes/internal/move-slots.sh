@@ -56,7 +56,7 @@ move_rest() {
     [ "$evicted" -le "$evicted_before" ] || no_room "$target" "${target#*@} has evicted $((evicted - evicted_before)) keys for lack of memory during this move"
 }
 
-# move_atomically SLOTS: moves whole slots; fails if the server lacks the command.
+# move_atomically SLOTS: moves whole slots; fails if the server lacks the command or the password for it.
 move_atomically() {
     moving=$1
     set --
@@ -76,6 +76,11 @@ move_atomically() {
     reason=$(say "$migrations" | awk '/^(message|last_error)$/ { getline; if (NF) { print; exit } }')
     case $migrations in
         *last_error*) reason="$reason (${target#*@} retries until CLUSTER MIGRATION CANCEL ALL)" ;;
+        *) # Valkey has rolled the migration back. MIGRATE uses the password of this script instead of masterauth.
+            case $reason in
+                *AUTH*) why="atomic migration failed, check masterauth at ${source#*@}: $reason"; return 1 ;;
+            esac
+            ;;
     esac
     stop "the migration failed: $reason. KEY_BY_KEY=1 moves the slots with MIGRATE instead"
 }
