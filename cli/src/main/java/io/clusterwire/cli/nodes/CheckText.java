@@ -77,7 +77,15 @@ final class CheckText {
         // A stray node is one incident: it comes first, and explains the warnings about its former id.
         Set<Object> formerIds = new HashSet<>();
         strays.forEach(stray -> formerIds.add(stray.details().get(Finding.DETAIL_FORMER_ID)));
+        Set<NodeId> lost = new HashSet<>();
+        SlotSet.Builder unserved = SlotSet.builder();
+        report.findings().filter(CheckText::isOutage).forEach(finding -> {
+            lost.addAll(finding.nodes());
+            unserved.addAll(finding.slots());
+        });
+        SlotSet lostSlots = unserved.build();
         report.findings()
+                .filter(finding -> !followsFrom(finding, lost, lostSlots))
                 .filter(finding -> finding.severity() == Severity.ERROR
                         || finding.nodes().size() != 1
                         || !formerIds.contains(finding.nodes().get(0)))
@@ -98,6 +106,24 @@ final class CheckText {
                     }
                 });
         byCode.values().forEach(this::print);
+    }
+
+    private static boolean isOutage(Finding finding) {
+        return finding.code().equals(Finding.FAILED_PRIMARY) || finding.code().equals(Finding.QUORUM_LOST);
+    }
+
+    /** A node that joins during an outage has never heard the failed primaries, and lists them without slots. */
+    private static boolean followsFrom(Finding finding, Set<NodeId> lost, SlotSet lostSlots) {
+        return finding.repair().isEmpty()
+                && switch (finding.code()) {
+                    case Finding.UNCOVERED_SLOTS ->
+                        finding.details().containsKey(Finding.DETAIL_VIEW)
+                                && !finding.slots().isEmpty()
+                                && lostSlots.containsAll(finding.slots());
+                    case Finding.SLOT_OWNER_DIFFERS, Finding.EPOCH_DIFFERS, Finding.FAILED_MEMBER ->
+                        !finding.nodes().isEmpty() && lost.containsAll(finding.nodes());
+                    default -> false;
+                };
     }
 
     /** Remembers in which view the finding is; returns whether it is in the first one. */

@@ -118,7 +118,9 @@ final class NodesPlanCommand implements Callable<Integer> {
                     + " (repair it first, see clusterwire nodes check; --force plans anyway)");
             return ExitStatus.FINDINGS;
         }
-        Optional<String> obstacle = SlotPlan.obstacle(view).map(text -> text + "; see clusterwire nodes check").or(() -> openSlot(diagnosis.report()));
+        Optional<String> obstacle = SlotPlan.obstacle(view)
+                .map(text -> text + "; see clusterwire nodes check")
+                .or(() -> openSlot(diagnosis.report()));
         if (obstacle.isPresent()) {
             terminal.complain("no plan is possible: " + obstacle.get());
             return ExitStatus.FINDINGS;

@@ -263,6 +263,16 @@ class ScriptsTest {
     }
 
     @Test
+    void shouldRetryWhileAReplicaDoesNotAcknowledge() throws Exception {
+        String replies =
+                "1*SETSLOT*NODE*) [ -e refused ] && echo OK || echo NOREPLICAS; : > refused;; 2*SETSLOT*NODE*) echo ERR end;;";
+
+        run(repair(OPEN), OPEN, replies, "--allow=outage");
+
+        assertThat(changes()).endsWith(ids("2 CLUSTER SETSLOT 0 NODE <b>"));
+    }
+
+    @Test
     void shouldLeaveNoEpochWithWhichAStrayNodeCouldCollide() throws Exception {
         String view = HEALTHY.replace("0 0 3", "0 0 0");
 
@@ -317,6 +327,10 @@ class ScriptsTest {
                 repair(HEALTHY + "stranded_keys:3\n"),
                 repair(HEALTHY + STRAY),
                 repair(FAILED),
+                repair(OPEN + "\n"
+                        + HEALTHY.replace("myself,", "")
+                                .replace("@13 ", "@13 myself,")
+                                .replace("16383", "16383 [0-<-<a>]")),
                 repair(HEALTHY + "\n" + unknown),
                 repair(HEALTHY.replace("0-9", "1-9 [1-<-<b>]").replace("slave <b> 0 0 2", "master - 0 0 4")))) {
             assertThat(script).startsWith("#!/bin/sh\n").doesNotContain("echo ");

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class IncidentSearchIT {
     private static final Pattern ANNOUNCED =
-            Pattern.compile("the ([0-9]+) keys of (\\S+) are replaced by the ([0-9]+) keys");
+            Pattern.compile("the [0-9]+ keys of (\\S+) are replaced by the [0-9]+ keys of (\\S+)");
 
     private static final Pattern STRANDED = Pattern.compile("discards: the stranded keys of (\\S+) in slots (\\S+), ");
 
@@ -190,7 +190,9 @@ class IncidentSearchIT {
                 if (chance(50) && replicated) {
                     incidents.breakReplication(shard);
                 }
-                incidents.fill(shard, 2);
+                for (int database = 0; database < incidents.databases; database++) {
+                    incidents.write(database, incidents.slot(shard, 2), 8, 0); // The first two slots can be half open.
+                }
                 losses.add(() -> lose(shard));
             }
             for (Callable<?> loss : losses) {
@@ -261,11 +263,15 @@ class IncidentSearchIT {
 
         private void verify(Map<String, Set<String>> held) throws IOException {
             Set<String> expected = new TreeSet<>(acknowledged);
-            ANNOUNCED
+            // The counts of the census decide: later writes make even a stale copy the larger one.
+            List<String> discarded = ANNOUNCED
                     .matcher(handbook.transcript)
                     .results()
-                    .filter(loss -> Long.parseLong(loss.group(1)) <= Long.parseLong(loss.group(3)))
-                    .forEach(loss -> held.remove(loss.group(2)));
+                    .filter(loss -> held.get(loss.group(1)).size()
+                            <= held.get(loss.group(2)).size())
+                    .map(loss -> loss.group(1))
+                    .toList();
+            held.keySet().removeAll(discarded);
             STRANDED.matcher(handbook.transcript)
                     .results()
                     .forEach(loss -> held.getOrDefault(loss.group(1), new TreeSet<>())

@@ -77,6 +77,22 @@ class MovePreflightIT {
 
     @Test
     @Tag("long")
+    void aSlotThatTwoNodesImportEndsAtOneWithAllItsKeys() throws Exception {
+        start(false);
+        List<String> keys = incidents.write(0, 0, 30, 0);
+        incidents.interruptMove(0, 2, 0, keys.subList(0, 5), false);
+        incidents.interruptMove(0, 1, 0, keys.subList(5, 10), false);
+        handbook.check();
+
+        Result repaired = handbook.repair(OUTAGE);
+
+        assertThat(repaired.status()).as(repaired.all()).isZero();
+        assertThat(target.slots().contains(0)).isTrue();
+        assertThat(incidents.unreadable(keys)).isEmpty();
+    }
+
+    @Test
+    @Tag("long")
     void aPlanNeedsNoMasterauth() throws Exception {
         start(false);
         List<String> keys = incidents.fill(0, 2);
@@ -164,7 +180,13 @@ class MovePreflightIT {
         List<String> keys = incidents.write(0, 0, 150, 0);
         String odd = "{" + HashTag.forSlot(0) + "} it's \"$(odd)\"\n";
         source.text("SET", odd, "old");
-        incidents.interruptMove(0, 1, 0, keys.subList(0, 3), true);
+        List<String> copied = new ArrayList<>(keys.subList(0, 3));
+        for (String add : List.of("'HSET', KEYS[1], 'f' .. i, i", "'SADD', KEYS[1], 'm' .. i")) {
+            String table = Census.newKey(0, 0);
+            source.text("EVAL", "for i = 1, 1000 do redis.call(" + add + ") end", "1", table);
+            copied.add(table);
+        }
+        incidents.interruptMove(0, 1, 0, copied, true);
         source.text("MIGRATE", target.host(), "" + target.port(), odd, "0", "60000", "COPY");
         source.text("SET", odd, "new");
         handbook.check();
@@ -172,7 +194,7 @@ class MovePreflightIT {
         Result stopped = handbook.repair(OUTAGE);
 
         assertThat(stopped.status()).isEqualTo(1);
-        assertThat(stopped.err()).contains("BUSYKEY", "\\x20it\\x27s").doesNotContain(keys.subList(0, 3));
+        assertThat(stopped.err()).contains("BUSYKEY", "\\x20it\\x27s").doesNotContain("<db0");
         assertThat(handbook.run(printed(stopped.err(), "'GET ")).out().lines())
                 .containsExactly("OK", "new", "OK", "old");
 

@@ -128,7 +128,7 @@ class ShardRecoveryIT {
 
         assertThat(handbook.check().out())
                 .contains("all keys are refused", "cluster-require-full-coverage")
-                .doesNotContain("promote", "REPLICATE");
+                .doesNotContain("promote", "REPLICATE", "uncovered-slots", "slot-owner-differs");
         assertThat(handbook.repair(DATA_LOSS).out()).contains("add --gone").doesNotContain("  done");
         assertThat(handbook.repair("--gone").out()).contains("discards: all keys");
         assertRepaired(keys, DATA_LOSS, "--gone");

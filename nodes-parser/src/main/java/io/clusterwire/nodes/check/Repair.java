@@ -23,6 +23,7 @@ record Repair(Kind kind, Object subject, Diagnosis.Action action, List<RepairSte
         PROMOTE,
         REPLACE_SHARD,
         UNMARK,
+        WITHDRAW,
         FINISH_MOVE,
         CLAIM,
         ASSIGN,

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +49,8 @@ final class Repairs {
     private final SlotSet claimed;
     /** The slots that nodes migrate or import in their own views. */
     private final SlotSet open;
+
+    private final OpenSlots moves;
     /** Nodes that have printed a view themselves. */
     private final Set<NodeId> alive = new HashSet<>();
     /** Nodes that some view shows as healthy or as owners of slots: they are never forgotten. */
@@ -60,16 +61,12 @@ final class Repairs {
         this.replication = replication;
         this.spreading = spreading;
         SlotSet.Builder own = SlotSet.builder();
-        SlotSet.Builder moving = SlotSet.builder();
         for (ViewFacts facts : group.current) {
             if (facts.format() == TopologyFormat.NODES) {
                 facts.view.myself().ifPresent(node -> {
                     alive.add(node.id());
                     own.addAll(node.slots());
                     node.migrating().forEach(mark -> targets.add(mark.node()));
-                    Stream.concat(node.migrating().stream(), node.importing().stream())
-                            .forEach(mark -> moving.addRange(
-                                    mark.slots().first(), mark.slots().last()));
                     if (!node.importing().isEmpty()) {
                         targets.add(node.id());
                     }
@@ -92,7 +89,8 @@ final class Repairs {
             }
         }
         claimed = own.build();
-        open = moving.build();
+        moves = new OpenSlots(group.current);
+        open = moves.all();
         group.strays.stream()
                 .map(Strays.Stray::former)
                 .filter(Objects::nonNull)
@@ -171,7 +169,7 @@ final class Repairs {
                 List<Repair> promotion = failover.ofUnlistedPrimaries();
                 yield promotion.isEmpty() && !facts.quorum.isLost() ? ofUnowned(finding.slots(), slots) : promotion;
             }
-            case Finding.OPEN_SLOT -> slots.ofOpen(finding);
+            case Finding.OPEN_SLOT -> slots.ofOpen(finding, moves);
             case Finding.NO_REPLICA ->
                 members.ofMissingReplica(finding.nodes().get(0)).stream()
                         .filter(repair -> lost.isEmpty() && !targets.contains(repair.subject()))

@@ -72,7 +72,7 @@ final class SlotRepair {
     }
 
     /** Finishes or cancels the move of an open slot. */
-    List<Repair> ofOpen(Finding finding) {
+    List<Repair> ofOpen(Finding finding, OpenSlots moves) {
         if (finding.details().containsKey(SlotCheck.AT_REPLICA)
                 || facts.view
                         .node(finding.nodes().get(0))
@@ -109,7 +109,32 @@ final class SlotRepair {
                     slots);
         }
         ClusterNode owner = facts.owner(slots.nextSet(0));
-        return move(NodeCli.of(facts, owner == null ? named : owner.id()), marked, slots);
+        NodeCli source = NodeCli.of(facts, owner == null ? named : owner.id());
+        SlotSet contested = moves.goingElsewhere(slots, finding.nodes().get(0));
+        if (marked == null || contested.isEmpty()) {
+            return move(source, marked, slots);
+        }
+        List<Repair> repairs = new ArrayList<>(withdraw(marked, contested));
+        if (!contested.equals(slots)) {
+            repairs.addAll(move(source, marked, slots.minus(contested)));
+        }
+        return repairs;
+    }
+
+    /** Ends the import of slots that go to a third node. The keys that have arrived follow when that migration is finished. */
+    private List<Repair> withdraw(NodeCli node, SlotSet slots) {
+        String summary = "End the import of " + Findings.slots(slots) + " at " + node.address()
+                + ", because another node is the target.";
+        String note = summary + " The next check reports its keys of these slots as stranded.";
+        List<Repair> repairs = new ArrayList<>(List.of(Repair.of(
+                Repair.Kind.WITHDRAW,
+                List.of(slots, node.id()),
+                Risk.OUTAGE,
+                summary,
+                List.of(node, slots),
+                List.of(step(node, slots, Risk.OUTAGE, note, "STABLE")))));
+        repairs.addAll(ofStranded(node.id()));
+        return repairs;
     }
 
     /** Each command tests its own condition: the target accepts a slot at any time, and the source then deletes its keys. */

@@ -143,6 +143,12 @@ final class Strays {
                     .filter(node -> !facts.hasOwners() || Objects.equals(owner, shardOf(cluster, node)))
                     .limit(2)
                     .toList();
+            if (possible.isEmpty()) { // A reshard has taken most of its slots to another shard.
+                possible = lost.stream()
+                        .filter(node -> hasKeysOf(self(facts), shardOf(cluster, node)))
+                        .limit(2)
+                        .toList();
+            }
             if (possible.isEmpty()) { // After a failover the former primary is in no shard.
                 possible = lost.stream()
                         .filter(node -> shardOf(cluster, node) == null)
@@ -161,6 +167,10 @@ final class Strays {
                 found.put(facts, new Stray(facts, cluster, null, false));
             }
         }
+    }
+
+    private static boolean hasKeysOf(ClusterNode stray, @Nullable ClusterNode owner) {
+        return owner != null && owner.slots().intersects(stray.slots());
     }
 
     private static ClusterNode self(ViewFacts alone) {

@@ -1,22 +1,35 @@
-# For each key of the next batch, a line with the hash of the value, the type, and the name in the quotes of the command line client.
-list_keys="local lines, quote, bytes = {'keys'}, string.char(34), 0
+# The hash, the type and the size of a value; nothing if the key is missing. DUMP depends on the encoding, and on the order of a hash table.
+digest="local function digest(key)
+    local dump = redis.pcall('DUMP', key)
+    if type(dump) ~= 'string' then return end
+    local kind = redis.call('TYPE', key).ok
+    local read = ({hash = {'HGETALL', key}, set = {'SMEMBERS', key}, zset = {'ZRANGE', key, 0, -1, 'WITHSCORES'}, list = {'LRANGE', key, 0, -1}})[kind]
+    if not read or #dump > 16000000 then return redis.sha1hex(dump), kind, #dump end
+    local items, hashes = redis.call(unpack(read)), {}
+    for i = 1, #items, kind == 'hash' and 2 or 1 do
+        hashes[#hashes + 1] = redis.sha1hex(kind == 'hash' and #items[i] .. ':' .. items[i] .. items[i + 1] or items[i])
+    end
+    if kind == 'hash' or kind == 'set' then table.sort(hashes) end
+    return redis.sha1hex(kind .. table.concat(hashes)), kind, #dump
+end"
+
+# For each key of the next batch, a line with its hash, its type, and its name in the quotes of the command line client.
+list_keys="$digest
+local lines, quote, bytes = {'keys'}, string.char(34), 0
 for _, key in ipairs(redis.call('CLUSTER', 'GETKEYSINSLOT', ARGV[1], 500)) do
     local name = key:gsub('[^%w{}<>:_.=@/#+,-]', function(c) return string.format('%cx%02x', 92, c:byte()) end)
-    local dump = redis.pcall('DUMP', key)
-    if type(dump) == 'string' then
-        lines[#lines + 1] = redis.sha1hex(dump) .. ' ' .. redis.call('TYPE', key).ok .. ' ' .. quote .. name .. quote
-        bytes = bytes + #dump
-        if bytes > 16000000 then break end
+    local hash, kind, size = digest(key)
+    if hash then
+        lines[#lines + 1], bytes = hash .. ' ' .. kind .. ' ' .. quote .. name .. quote, bytes + size
+        if bytes > 4000000 then break end
     end
 end
 return lines"
 
-# For each key, the hash of its value, or - if it is missing.
-hash_keys="local hashes = {'hashes'}
-for _, key in ipairs(ARGV) do
-    local dump = redis.pcall('DUMP', key)
-    hashes[#hashes + 1] = type(dump) == 'string' and redis.sha1hex(dump) or '-'
-end
+# For each key, its hash, or - if it is missing.
+hash_keys="$digest
+local hashes = {'hashes'}
+for _, key in ipairs(ARGV) do hashes[#hashes + 1] = digest(key) or '-' end
 return hashes"
 
 # command_for NODE DATABASE COMMAND: prints a command line that reaches a key also at a node that imports its slot.

@@ -45,13 +45,17 @@ offer() {
     ask "$@"
 }
 
-# send NODE WORD...: as offer, but stops unless the node accepts it.
+# send NODE WORD...: as offer, but stops unless the node accepts it. Valkey refuses SETSLOT while a replica is slow or leaving.
 send() {
-    offer "$@"
-    case $reply in
-        OK* | BUMPED* | STILL*) ;;
-        *) stop "$called refused $2 $3: $reply" ;;
-    esac
+    for _ in 1 2 3 4; do
+        offer "$@"
+        case $reply in
+            OK* | BUMPED* | STILL*) return ;;
+            NOREPLICAS*) ;;
+            *) stop "$called refused $2 $3: $reply" ;;
+        esac
+    done
+    stop "$called refused $2 $3: $reply Check that its replicas are synchronised, and run the script again"
 }
 
 # within SECONDS COMMAND...: repeats a command until it succeeds; fails when the time is over.

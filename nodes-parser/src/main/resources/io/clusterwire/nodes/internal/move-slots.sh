@@ -82,7 +82,7 @@ move_atomically() {
             esac
             ;;
     esac
-    stop "the migration failed: $reason. KEY_BY_KEY=1 moves the slots with MIGRATE instead"
+    stop "the migration failed: ${reason%.}. KEY_BY_KEY=1 moves the slots with MIGRATE instead"
 }
 
 # move SOURCE-HOST PORT ID TARGET-HOST PORT ID FIRST LAST...: moves those slots of the ranges that have not arrived yet.

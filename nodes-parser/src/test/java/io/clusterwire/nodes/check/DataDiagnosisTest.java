@@ -86,6 +86,13 @@ class DataDiagnosisTest {
     }
 
     @Test
+    void shouldFindTheFormerIdOfANodeWhoseSnapshotIsOlderThanAReshard() throws IOException {
+        String view = OTHERS + line(2, "master", 0, SLOTS) + lost(5, "slave", 2, "");
+
+        assertThat(actions(diagnose(view, alone(7, "17-19 5500")))).containsExactly("rejoin 7 1 5461", "forget 1 f");
+    }
+
+    @Test
     void shouldGiveALostShardToItsReplacementAndNotMakeThatAReplica() throws IOException {
         String view = FAILED.replace(line(4, "slave", 1, ""), "") + line(7, "master", 0, "");
         Diagnosis found = diagnose(at(1, view), at(7, view.replace(SLOTS, "")));
@@ -133,6 +140,18 @@ class DataDiagnosisTest {
     @Test
     void shouldForgetTheFailedReplicaOfAForgottenPrimary() throws IOException {
         assertThat(actions(diagnose(HEALTHY + line(7, "slave,fail", 0, "")))).containsExactly("if gone: forget 1 h");
+    }
+
+    @Test
+    void shouldFinishOnlyOneMoveOfASlotThatTwoNodesImport() throws IOException {
+        String importing = " [0-<-" + id(1) + "]";
+        String importers =
+                at(2, HEALTHY.replace(SLOTS, SLOTS + importing)) + at(3, HEALTHY.replace("16383", "16383" + importing));
+
+        assertThat(actions(diagnose(at(1, HEALTHY) + importers)))
+                .containsExactly("withdraw 3 0", "finish_move 1 2 0", "gather 3");
+        assertThat(actions(diagnose(at(1, HEALTHY.replace("0-5460", "0-5460 [0->-" + id(3) + "]")) + importers)))
+                .containsExactly("withdraw 2 0", "finish_move 1 3 0", "gather 2");
     }
 
     @Test
