@@ -105,9 +105,9 @@ public final class ClusterExtension
     }
 
     @Override
-    public void beforeAll(ExtensionContext context) throws InterruptedException {
+    public void beforeAll(ExtensionContext context) {
         enter(context, inheritsExtension(context.getRequiredTestClass()));
-        turn.lockInterruptibly();
+        turn.lock();
         try {
             started().ifPresent(this::resetIfUsed);
         } finally {

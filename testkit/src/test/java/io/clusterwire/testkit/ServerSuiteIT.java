@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -80,6 +81,7 @@ class ServerSuiteIT extends SuiteContract {
     }
 
     @Test
+    @Tag("long")
     void keptUsersSurviveResetsAndReachAddedNodes() {
         try (TestCluster cluster =
                 builder().primaries(1).replicas(0).setting("user", "old on >x").start()) {
@@ -103,6 +105,7 @@ class ServerSuiteIT extends SuiteContract {
     }
 
     @Test
+    @Tag("long")
     void aMoveThatTheTargetRefusesIsUndone() {
         try (TestCluster cluster = builder().primaries(1).replicas(0).start()) {
             TestNode source = write(cluster);

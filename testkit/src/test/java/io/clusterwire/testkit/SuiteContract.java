@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -119,6 +120,7 @@ abstract class SuiteContract {
     }
 
     @Test
+    @Tag("long")
     void operationsEndWithANodeTimeoutOfHalfAnHour() {
         try (TestCluster cluster = builder().nodeTimeout(Duration.ofMinutes(30)).start()) {
             TestNode primary = write(cluster);
@@ -184,6 +186,7 @@ abstract class SuiteContract {
     }
 
     @Test
+    @Tag("long")
     void anEmptyNodeReplacesAShardWithoutReplicas() {
         try (TestCluster cluster = builder().primaries(2).replicas(0).start()) {
             TestNode lost = write(cluster);

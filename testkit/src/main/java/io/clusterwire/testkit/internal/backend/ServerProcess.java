@@ -1,5 +1,6 @@
 package io.clusterwire.testkit.internal.backend;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.slot.NodeId;
@@ -207,13 +208,14 @@ public final class ServerProcess extends Node {
 
     /** Makes {@link #renew} restore the nodes.conf of now, so that clients never see a cluster that is half formed. */
     public synchronized void keepTable() throws IOException {
-        firstTable = Files.readString(nodesConf());
+        // Valkey 9 takes the secret of a Redis 8 node for an address, and then refuses its own file.
+        firstTable = Files.readString(nodesConf(), ISO_8859_1).replaceAll(",client-ipv4=[0-9a-f]{40}[^,]*", "");
     }
 
     @Override
     public synchronized void renew() throws IOException {
         super.renew();
-        Files.writeString(nodesConf(), firstTable == null ? emptyNodesConf() : firstTable);
+        Files.writeString(nodesConf(), firstTable == null ? emptyNodesConf() : firstTable, ISO_8859_1);
     }
 
     @Override
