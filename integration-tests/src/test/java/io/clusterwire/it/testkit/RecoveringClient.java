@@ -8,6 +8,8 @@ import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.api.sync.RedisAdvancedClusterCommands;
+import io.lettuce.core.resource.ClientResources;
+import io.lettuce.core.resource.Delay;
 import java.time.Duration;
 import java.util.List;
 import java.util.logging.Level;
@@ -24,6 +26,9 @@ final class RecoveringClient implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger("io.lettuce");
 
     private final TestCluster cluster;
+    private final ClientResources resources = ClientResources.builder()
+            .reconnectDelay(Delay.constant(Duration.ofMillis(200)))
+            .build();
     private final RedisClusterClient client;
     private RedisAdvancedClusterCommands<String, String> commands;
 
@@ -42,7 +47,7 @@ final class RecoveringClient implements AutoCloseable {
                     .trustManager(cluster.certificate().toFile())
                     .build());
         }
-        client = RedisClusterClient.create(seeds);
+        client = RedisClusterClient.create(resources, seeds);
         client.setOptions(options.build());
     }
 
@@ -61,5 +66,6 @@ final class RecoveringClient implements AutoCloseable {
     @Override
     public void close() {
         client.shutdown();
+        resources.shutdown().syncUninterruptibly();
     }
 }
