@@ -147,7 +147,7 @@ final class Parts {
                 cache,
                 scripts,
                 options.limits().reply());
-        requests = new Requests(options, timers, cluster, calls, dispatcher, backlog, known.newParser(), jobs);
+        requests = new Requests(options, timers, cluster, calls, dispatcher, backlog, known.newParser(), jobs, scripts);
     }
 
     /** Takes what lower parts report to those that are created after them. */

@@ -87,6 +87,34 @@ class ClientPromisesIT {
     }
 
     @Test
+    void shouldLoadALostScriptForATransactionAndAPipeline() {
+        String digest = client.call("SCRIPT", "LOAD", "return redis.call('INCR', KEYS[1])")
+                .join()
+                .text();
+        Batch batch = new Batch().add("EVALSHA", digest, "1", key(0)).add("INCR", key(0));
+        first.text("SCRIPT", "FLUSH");
+        assertThat(client.transaction(batch).join()).hasToString("*[:1, :2]");
+        first.text("SCRIPT", "FLUSH");
+        // The client cannot know of the flush, so one pipeline may fail.
+        long count = client.pipeline(batch).get(1).join().longValue();
+        assertThat(client.pipeline(batch).get(0).join().longValue()).isEqualTo(count + 1);
+    }
+
+    @Test
+    void shouldStopItsOwnScript() {
+        first.text("CONFIG", "SET", "lua-time-limit", "50");
+        try {
+            CompletableFuture<RespValue> endless = client.call("EVAL", "while true do end", "1", key(0));
+            cluster.await(
+                    "the end of the script",
+                    () -> !client.call("SCRIPT", "KILL").join().isError());
+            assertThat(endless.join().text()).contains("killed");
+        } finally {
+            first.text("CONFIG", "SET", "lua-time-limit", "5000");
+        }
+    }
+
+    @Test
     void shouldFailOnlyTheCommandWhoseReplyIsTooLarge() {
         client.call("SETRANGE", key(0), "3000000", "x");
         CompletableFuture<RespValue> large = client.call("GET", key(0));

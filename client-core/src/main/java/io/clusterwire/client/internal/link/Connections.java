@@ -44,6 +44,7 @@ public final class Connections {
     private final Listener listener;
     private final Identity identity;
     private final Credentials credentials;
+    private final ScriptLoads scripts;
     private final ClientOptions options;
 
     public Connections(
@@ -64,6 +65,7 @@ public final class Connections {
         this.identity = identity;
         this.listener = listener;
         credentials = new Credentials(options, timers, this);
+        scripts = new ScriptLoads(calls);
     }
 
     /** {@return a connection for a call; null before {@link NodeHealth#retryAt}, while it drains, or above the limit} */
@@ -146,6 +148,10 @@ public final class Connections {
                                 identity.known(),
                                 link.node().losses() > 0 || link.node().health().trouble() != null);
             }
+            Call first = link.firstUnwritten();
+            if (first != null && first.traits().interrupts() && first.session() == null) {
+                link.greeting().shorten();
+            }
             link.greeting().start(credentials.current());
         }
         links.offer(link);
@@ -180,6 +186,11 @@ public final class Connections {
             listener.superseded();
         }
         credentials.greeted(link);
+    }
+
+    /** A node has replied NOSCRIPT. */
+    public void forgetScripts(Link link) {
+        scripts.forget(link);
     }
 
     public boolean hasPassword() {
@@ -230,6 +241,7 @@ public final class Connections {
         Trouble trouble = health.hasOtherAddress() ? cause.asTemporary() : cause;
         boolean wasNeeded = !link.isSuperseded() && (!link.isReady() || !link.isIdle());
         node.detach(link);
+        scripts.forget(link);
         link.silence().end(timers.now());
         Session session = link.session();
         if (session != null) {
@@ -249,7 +261,9 @@ public final class Connections {
 
     /** Keeps an exclusive connection for the next call, if nothing uses it any more. */
     public void release(Link link) {
-        if (link.state() == Link.State.IN_USE && link.session() == null && link.isIdle()) {
+        if (link.greeting().isShort()) {
+            drain(link);
+        } else if (link.state() == Link.State.IN_USE && link.session() == null && link.isIdle()) {
             link.moveTo(Link.State.SPARE);
             watch(link);
         }
@@ -293,6 +307,7 @@ public final class Connections {
     }
 
     public void add(Link link, Call call) {
+        scripts.prepare(link, call);
         link.add(call);
         links.offer(link);
         Confirmations confirmations = call.traits().confirmations();

@@ -25,6 +25,7 @@ import io.clusterwire.nodes.reply.Redirect;
 import io.clusterwire.nodes.reply.RedirectCursor;
 import io.clusterwire.resp.ErrorReply;
 import io.netty.buffer.ByteBuf;
+import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -106,7 +107,7 @@ public final class ErrorReplies {
         return switch (decision) {
             case FOLLOW, FOLLOW_ASKING -> !follow(call, link, decision, error, index, length);
             case AUTHENTICATE -> !authenticate(call, link);
-            case SEND_SCRIPT -> !sendScript(call);
+            case SEND_SCRIPT -> !sendScript(call, link);
             default -> !retry(call, link.node(), decision);
         };
     }
@@ -213,12 +214,14 @@ public final class ErrorReplies {
         return true;
     }
 
-    private boolean sendScript(Call call) {
+    private boolean sendScript(Call call, Link link) {
+        connections.forgetScripts(link);
         ByteBuf eval = scripts.withScript(call.command());
         if (eval == null) {
             return false;
         }
         calls.replace(call, eval);
+        call.traits().withScripts(List.of(), false);
         dispatcher.sendAgain(call, timers.now());
         return true;
     }

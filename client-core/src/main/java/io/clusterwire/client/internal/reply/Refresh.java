@@ -42,6 +42,8 @@ public final class Refresh extends Timer {
     /** What a command has to know of the nodes. */
     public enum Need {
         NOTHING,
+        /** Any topology, or the failure of all seeds to give one. */
+        ATTEMPTED,
         /** Any topology. */
         KNOWN,
         /** One that no reply has contradicted. */
@@ -153,6 +155,7 @@ public final class Refresh extends Timer {
         Query last = accepted;
         return switch (need) {
             case NOTHING -> true;
+            case ATTEMPTED -> last != null || failures.hasAll();
             case KNOWN -> last != null;
             case CURRENT -> last != null && last.doubts == cluster.doubts();
             case RECENT -> last != null && last.doubts == cluster.doubts() && timers.now() - last.sentAt < RECENT_AGE;

@@ -29,7 +29,7 @@ public final class SeedFailures {
     boolean add(Node node, Trouble trouble) {
         failures.put(node, trouble);
         Trouble refusal = refusal();
-        if (refusal == null || !failures.keySet().containsAll(cluster.seeds())) {
+        if (refusal == null || !hasAll()) {
             return false;
         }
         failures.clear();
@@ -49,6 +49,10 @@ public final class SeedFailures {
                 .filter(trouble -> trouble.isRefusal() || trouble.reason() == Reason.UNSUPPORTED)
                 .findFirst()
                 .orElse(null);
+    }
+
+    boolean hasAll() {
+        return failures.keySet().containsAll(cluster.seeds());
     }
 
     void clear() {

@@ -87,7 +87,7 @@ public final class Jobs {
             boolean primaries,
             long deadline,
             Consumer<Call> describe) {
-        scripts.remember(command);
+        List<Scripts.Script> loaded = scripts.remember(command);
         List<Node> nodes = new ArrayList<>(primaries ? cluster.shards() : cluster.members());
         if (command.isWord(0, "randomkey")) {
             // The merge alone would always choose the same among nodes that have one key each.
@@ -113,7 +113,10 @@ public final class Jobs {
             // A replica that is down has no subscribers, and gets a script that it lacks with the first EVALSHA.
             job.watchReplicas(command.isWord(0, "script") || command.isWord(0, "pubsub"));
         }
-        job.start(owner, parts, deadline, describe.andThen(call -> call.keepOrder(false)));
+        job.start(owner, parts, deadline, describe.andThen(call -> {
+            call.keepOrder(false);
+            call.traits().withScripts(loaded, true);
+        }));
     }
 
     private static RespValue merge(ReplyMerge merge, List<@Nullable RespValue> replies) {

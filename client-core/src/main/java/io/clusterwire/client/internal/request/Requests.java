@@ -12,6 +12,7 @@ import io.clusterwire.client.internal.command.CommandParser;
 import io.clusterwire.client.internal.command.PubSubMerge;
 import io.clusterwire.client.internal.command.Refusals;
 import io.clusterwire.client.internal.command.Scope;
+import io.clusterwire.client.internal.command.Scripts;
 import io.clusterwire.client.internal.command.Transaction;
 import io.clusterwire.client.internal.reply.Refresh.Need;
 import io.clusterwire.client.internal.send.Dispatcher;
@@ -49,6 +50,7 @@ public final class Requests {
     private final Backlog backlog;
     private final CommandParser parser;
     private final Jobs jobs;
+    private final Scripts scripts;
 
     public Requests(
             ClientOptions options,
@@ -58,7 +60,8 @@ public final class Requests {
             Dispatcher dispatcher,
             Backlog backlog,
             CommandParser parser,
-            Jobs jobs) {
+            Jobs jobs,
+            Scripts scripts) {
         this.options = options;
         usualTimeout = options.timeout().toMillis();
         this.timers = timers;
@@ -69,6 +72,7 @@ public final class Requests {
         this.backlog = backlog;
         this.parser = parser;
         this.jobs = jobs;
+        this.scripts = scripts;
     }
 
     public void awaitReady(Object owner) {
@@ -219,8 +223,9 @@ public final class Requests {
 
     private static Need needOf(CommandCursor command) {
         // A node that runs a script does not report the topology.
-        boolean stopsScript = command.argumentCount() > 1 && (command.isWord(1, "kill") || command.isWord(1, "stats"));
-        return Scope.ofKeyless(command).isWide() ? Need.RECENT : stopsScript ? Need.KNOWN : Need.CURRENT;
+        return Scope.ofKeyless(command).isWide()
+                ? Need.RECENT
+                : Scripts.interrupts(command) ? Need.ATTEMPTED : Need.CURRENT;
     }
 
     private long timeout(CallOptions own) {
@@ -268,6 +273,11 @@ public final class Requests {
         call.allowReplica(
                 read && call.node() == null && (call.slot() == Call.NO_SLOT || options.readRule() != ReadRule.PRIMARY));
         call.keepOrder(options.isOrdered() && call.slot() != Call.NO_SLOT);
+        if (call.traits().isScript()) {
+            call.traits().withScripts(scripts.usedBy(parser.command()), false);
+        } else if (Scripts.interrupts(parser.command())) {
+            call.traits().asInterrupt();
+        }
         calls.enterScope(call, scope);
     }
 
@@ -276,6 +286,7 @@ public final class Requests {
         Use use = parser.routing().use();
         if (transaction != null) {
             call.traits().asTransaction(transaction.commands());
+            call.traits().withScripts(scripts.usedBy(call.command()), false);
             call.makeBarrier(transaction.keys() > 1);
         } else if (use == Use.BLOCKING) {
             call.traits().asBlocking(since, BlockingTime.millis(command));

@@ -220,7 +220,15 @@ public final class Dispatcher implements SlotOrder.Outlet {
         if (link != null && !link.isClosed()) {
             return link.describeSilence(timers.now()).after(last);
         }
-        return last != null ? last : Trouble.temporary("an earlier command for its slot is unanswered at " + node);
+        return last != null ? last : troubleOfEarlier(call, node);
+    }
+
+    /** The earlier command may be for another node than the call: a write, if the call reads from a replica. */
+    private Trouble troubleOfEarlier(Call call, Node own) {
+        Node primary = cluster.nodeOf(call.slot(), null);
+        Node node = primary != null && primary.health().isFailing(timers.now()) ? primary : own;
+        return Trouble.temporary("an earlier command for its slot is unanswered at " + node)
+                .after(node.health().trouble());
     }
 
     /** The deadline of a call has come, or the end of a delay. */

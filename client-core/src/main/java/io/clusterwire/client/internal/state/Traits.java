@@ -1,7 +1,9 @@
 package io.clusterwire.client.internal.state;
 
 import io.clusterwire.client.ResendRule;
+import io.clusterwire.client.internal.command.Scripts;
 import io.clusterwire.client.internal.wire.Confirmations;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What kind of command a {@link Call} has. Set when the call is created, and then only read. */
@@ -11,6 +13,9 @@ public final class Traits {
     private boolean blocking;
     private boolean internal;
     private boolean publish;
+    private boolean interrupts;
+    private boolean loadsScripts;
+    private List<Scripts.Script> scripts = List.of();
     private Link.Use use = Link.Use.ORDINARY;
     private int earlierReplies;
     private long blockedUntil = Timers.NEVER;
@@ -24,6 +29,9 @@ public final class Traits {
         blocking = false;
         internal = false;
         publish = false;
+        interrupts = false;
+        loadsScripts = false;
+        scripts = List.of();
         use = Link.Use.ORDINARY;
         earlierReplies = 0;
         blockedUntil = Timers.NEVER;
@@ -49,6 +57,18 @@ public final class Traits {
 
     public void asWatch() {
         read = true;
+    }
+
+    /** It is SCRIPT KILL or the like, which must not wait behind the script on a shared connection. */
+    public void asInterrupt() {
+        interrupts = true;
+        use = Link.Use.EXCLUSIVE;
+    }
+
+    /** The command runs these scripts by their digests, or loads them. */
+    public void withScripts(List<Scripts.Script> used, boolean loads) {
+        scripts = used;
+        loadsScripts = loads;
     }
 
     public void asPublish() {
@@ -117,6 +137,18 @@ public final class Traits {
     /** {@return the longest time for which a server blocks the command} Valid if it gives up at all. */
     public long blockingTime() {
         return blockingTime;
+    }
+
+    public boolean interrupts() {
+        return interrupts;
+    }
+
+    public List<Scripts.Script> scripts() {
+        return scripts;
+    }
+
+    public boolean loadsScripts() {
+        return loadsScripts;
     }
 
     /** {@return whether it is PUBLISH: its slot is that of its channel, but every node accepts it} */

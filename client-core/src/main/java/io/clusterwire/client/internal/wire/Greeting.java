@@ -63,6 +63,7 @@ public final class Greeting {
     private final RespWriter writer = new RespWriter().wrap(output);
     private final Queue<Purpose> unanswered = new ArrayDeque<>();
     private boolean setUp;
+    private boolean isShort;
     private boolean resp3;
     /** The peer describes its connections as servers do. */
     private boolean describes;
@@ -85,6 +86,16 @@ public final class Greeting {
     public void expect(Set<NodeId> ids, boolean isSuspect) {
         members = ids;
         needsProof = isSuspect;
+    }
+
+    /** Only authenticates, because a node that runs a script refuses the rest. The connection is fit for SCRIPT KILL alone. */
+    public void shorten() {
+        isShort = true;
+        setUp = true;
+    }
+
+    public boolean isShort() {
+        return isShort;
     }
 
     public boolean hasKnownId() {
@@ -263,6 +274,10 @@ public final class Greeting {
             command(Purpose.NECESSARY, auth(options.user(), password));
         }
         String name = options.name();
+        if (isShort) {
+            command(Purpose.ADDRESS, "PING"); // Any reply ends the greeting.
+            return;
+        }
         if (name != null) {
             command(Purpose.NAME, "CLIENT", "SETNAME", name);
         }
