@@ -31,7 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Combines random incidents under writes, and then follows the handbook. Every key that some node held after the incidents, and every write that was
  * acknowledged later, must be readable at the end, unless a script announced that it discards a copy that is not larger than the one it keeps.
  *
- * <p>{@code -Dincidents.seeds=1-50} chooses the seeds, and {@code -Dincidents.parallel} how many clusters run at once.
+ * <p>{@code -Dincidents.seeds=1-50} chooses the seeds, and {@code -Dincidents.parallel} how many clusters run at once. The default seeds have a lost
+ * shard, an intact primary with a stale replica, and a plan over stranded keys.
  */
 @Tag("long")
 class IncidentSearchIT {
@@ -46,7 +47,7 @@ class IncidentSearchIT {
     @Test
     void theHandbookLosesNoKey() throws Exception {
         List<Callable<String>> runs = new ArrayList<>();
-        for (String range : System.getProperty("incidents.seeds", "1-3").split(",", -1)) {
+        for (String range : System.getProperty("incidents.seeds", "2,40,50").split(",", -1)) {
             String[] ends = range.split("-", -1);
             for (int i = Integer.parseInt(ends[0]); i <= Integer.parseInt(ends[ends.length - 1]); i++) {
                 int seed = i;

@@ -77,6 +77,7 @@ class MovePreflightIT {
 
     @Test
     @Tag("long")
+    @Tag("redis-only")
     void aSlotThatTwoNodesImportEndsAtOneWithAllItsKeys() throws Exception {
         start(false);
         List<String> keys = incidents.write(0, 0, 30, 0);
@@ -93,6 +94,7 @@ class MovePreflightIT {
 
     @Test
     @Tag("long")
+    @Tag("valkey-only")
     void aPlanNeedsNoMasterauth() throws Exception {
         start(false);
         List<String> keys = incidents.fill(0, 2);
@@ -123,6 +125,7 @@ class MovePreflightIT {
 
     @Test
     @Tag("long")
+    @Tag("valkey-only")
     void writesStayInTheirDatabaseDuringAMove() throws Exception {
         start(true);
         assumeTrue(incidents.databases > 1, "the server has one database");
@@ -207,6 +210,7 @@ class MovePreflightIT {
 
     @Test
     @Tag("long")
+    @Tag("redis-only")
     void strandedKeysThatClientsHaveWrittenAgainGiveWayOnlyOnRequest() throws Exception {
         start(false);
         List<String> keys = strand(0, 0, 1, 0);
@@ -227,6 +231,7 @@ class MovePreflightIT {
 
     @Test
     @Tag("long")
+    @Tag("valkey-only")
     void thePrintedCommandsCountTheKeysOfAllDatabases() throws Exception {
         start(true);
         assumeTrue(incidents.databases > 1, "the server has one database");

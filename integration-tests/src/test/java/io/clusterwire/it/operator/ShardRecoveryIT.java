@@ -80,6 +80,7 @@ class ShardRecoveryIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"--merge", "--keep"})
+    @Tag("valkey-only")
     void theKeysOfAFormerPrimaryAreCopiedToAStaleReplicaThatHasTakenOver(String choice) throws Exception {
         List<String> keys = outdateTheReplica();
         incidents.takeOver(0);
@@ -100,6 +101,7 @@ class ShardRecoveryIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"--keep", "--discard"})
+    @Tag("redis-only")
     void theOperatorChoosesBetweenALargerAndANewerCopy(String choice) throws Exception {
         start(true);
         List<String> keys = incidents.write(0, 0, 20, 0);
@@ -137,6 +139,7 @@ class ShardRecoveryIT {
     }
 
     @Test
+    @Tag("valkey-only")
     void thePrintedCommandsDivideALostShardAndTheScriptReplacesALostMajority() throws Exception {
         start(false);
         List<String> keys = incidents.fill(2, 2);

@@ -46,9 +46,9 @@ final class Advice {
                         + " that these still have. If no node owns any slot, create the cluster: redis-cli --cluster"
                         + " create.";
             case Finding.FAILED_PRIMARY -> "Start the primary, or promote a healthy replica.";
-            case Finding.NOT_SERVING -> "The node still replies on the cluster bus, so no replica is elected.";
+            case Finding.NOT_SERVING -> "No replica is elected while such a node still replies on the cluster bus.";
             case Finding.STRANDED_KEYS ->
-                "A cancelled slot migration leaves such keys, and Valkey deletes them at a restart or a failover. If no tool is moving slots now, the script of --repair moves them to the owners of their slots.";
+                "A cancelled slot migration leaves such keys. A restart deletes them, and on Valkey a failover does too. If no tool is moving slots now, the script of --repair moves them to the owners of their slots.";
             case Finding.FAILED_MEMBER ->
                 "Start the node. Remove it from the cluster only if it is gone permanently. A replica whose primary is down"
                         + " too can have the last copy of the keys.";

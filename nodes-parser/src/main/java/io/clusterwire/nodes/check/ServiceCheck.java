@@ -61,7 +61,7 @@ final class ServiceCheck {
         refused.addAll(slots);
         String cause = switch (reply) {
             case "BUSY" ->
-                "BUSY: a script is running. Send it SCRIPT KILL or FUNCTION KILL. If the script has written, only SHUTDOWN NOSAVE or a failover ends it.";
+                "BUSY: a script is running. Send it SCRIPT KILL or FUNCTION KILL. If the script has written, only SHUTDOWN NOSAVE ends it: first send CLUSTER FAILOVER FORCE to a replica.";
             case "LOADING" -> "LOADING: it is reading its data. Wait; INFO persistence shows loading_eta_seconds.";
             default ->
                 "\"max number of clients\": it refuses new connections. Close idle clients, or raise maxclients on an open connection.";
