@@ -98,6 +98,8 @@ final class BusFrameFuzz implements FuzzTarget {
             return;
         }
         Map<String, String> facts = Facts.of(frame, false);
+        // Bytes that are not UTF-8 are read as U+FFFD, whose three bytes may not fit into the field.
+        facts.replaceAll((name, fact) -> fact.replace('\ufffd', '?'));
         BusLayout layout = frame.layout();
         ByteBuf out = Unpooled.buffer();
         Facts.write(layout, facts, false, new byte[0], out);

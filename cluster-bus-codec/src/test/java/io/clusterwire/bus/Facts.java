@@ -226,7 +226,9 @@ final class Facts {
         } else if (type == ExtensionType.CLIENT_PORT || type == ExtensionType.CLIENT_TLS_PORT) {
             ping.port(type, Integer.parseInt(value));
         } else if (type == ExtensionType.SHARD_ID
-                || (type == ExtensionType.INTERNAL_SECRET && value.length() == BusLayout.NODE_ID_LENGTH)) {
+                || (type == ExtensionType.INTERNAL_SECRET
+                        && parts[1].equals("len48")
+                        && value.length() == BusLayout.NODE_ID_LENGTH)) {
             ping.id(type, NodeId.parse(value));
         } else {
             ping.text(type, value);
