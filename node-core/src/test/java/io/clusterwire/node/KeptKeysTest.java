@@ -132,4 +132,17 @@ class KeptKeysTest {
         store.core.filled(7, false);
         assertThat(store.core.state().keptSlots()).isEqualTo(FILLED.minus(SlotSet.of(7)));
     }
+
+    @Test
+    void shouldNotHandOverKeysThatNoOffsetCovers() {
+        TestCluster cluster = TestCluster.of(3, 1, TestCluster::fast);
+        cluster.host(0).core.filled(7, true);
+        cluster.host(0).offset = 0;
+        cluster.host(3).offset = 0;
+        cluster.run(1000);
+        assertThat(cluster.host(3).command(commands -> commands.failover(Failover.PLAIN, cluster.now)))
+                .isNull();
+        cluster.run(6000);
+        assertThat(cluster.host(3).isPrimary()).isFalse();
+    }
 }

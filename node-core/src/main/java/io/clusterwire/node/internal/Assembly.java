@@ -92,7 +92,8 @@ public final class Assembly {
 
         Voter voter = new Voter(settings, clock, events, table, epochs, serving, outbox, claims);
         Election election = new Election(settings, clock, random, events, table, epochs, progress, serving, outbox);
-        ManualFailover manualFailover = new ManualFailover(settings, clock, events, table, progress, outbox, heartbeat);
+        ManualFailover manualFailover =
+                new ManualFailover(settings, clock, events, table, owners, progress, outbox, heartbeat);
         ReplicaMigration migration = new ReplicaMigration(settings, clock, table, serving);
         role = new OwnRole(
                 settings,

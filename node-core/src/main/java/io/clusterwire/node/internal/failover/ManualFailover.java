@@ -10,6 +10,7 @@ import io.clusterwire.node.internal.state.Link;
 import io.clusterwire.node.internal.state.NodeTable;
 import io.clusterwire.node.internal.state.ReplicationProgress;
 import io.clusterwire.node.internal.state.Settings;
+import io.clusterwire.node.internal.state.SlotOwners;
 import io.clusterwire.node.internal.wire.Frame;
 import io.clusterwire.node.internal.wire.Outbox;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ public final class ManualFailover {
     private final Clock clock;
     private final HostEvents events;
     private final NodeTable table;
+    private final SlotOwners owners;
     private final ReplicationProgress progress;
     private final Outbox outbox;
     private final Heartbeat heartbeat;
@@ -61,6 +63,7 @@ public final class ManualFailover {
             Clock clock,
             HostEvents events,
             NodeTable table,
+            SlotOwners owners,
             ReplicationProgress progress,
             Outbox outbox,
             Heartbeat heartbeat) {
@@ -68,6 +71,7 @@ public final class ManualFailover {
         this.clock = clock;
         this.events = events;
         this.table = table;
+        this.owners = owners;
         this.progress = progress;
         this.outbox = outbox;
         this.heartbeat = heartbeat;
@@ -89,9 +93,12 @@ public final class ManualFailover {
     /** Handles the request of a replica to stop writes. */
     public void requested(Link link, KnownNode requester) {
         if (table.self().isPrimary() && requester.primary() == table.self()) {
-            if (!settings.replicates) {
-                events.notice(
-                        "manual failover to " + requester.id() + " refused: this node does not replicate its data");
+            // An empty replica has the offset 0 too, so it would count as complete.
+            if (!settings.replicates || (progress.offset() == 0 && owners.hasKeys())) {
+                events.notice("manual failover to " + requester.id() + " refused: this node "
+                        + (settings.replicates
+                                ? "has keys, but reports the replication offset 0"
+                                : "does not replicate its data"));
                 return;
             }
             start(State.PAUSED);
