@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.nodes.text.NodesTextReader;
 import io.clusterwire.testing.PlainClient;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -71,6 +72,15 @@ class SmallProcessTest extends NodeFixture {
         }
     }
 
+    /** Maven runs the tests on the module path, with their classes patched into the module. */
+    private static String classPath() {
+        return String.join(
+                File.pathSeparator,
+                System.getProperty("java.class.path"),
+                System.getProperty("jdk.module.path", "."),
+                "target/test-classes");
+    }
+
     private PlainClient start(String... prefix) throws Exception {
         List<String> command = new ArrayList<>(List.of(prefix));
         command.addAll(List.of(
@@ -78,7 +88,7 @@ class SmallProcessTest extends NodeFixture {
                 "-Xmx32m",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
-                System.getProperty("java.class.path"),
+                classPath(),
                 Main.class.getName(),
                 folder.toString()));
         process = new ProcessBuilder(command)

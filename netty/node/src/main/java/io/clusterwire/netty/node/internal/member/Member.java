@@ -10,7 +10,6 @@ import io.clusterwire.node.NodeCore.Event;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.node.NodeState;
 import io.clusterwire.node.RequestRouter;
-import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
@@ -40,6 +39,7 @@ public final class Member {
     private final Data store;
     private final BusPort bus;
     private final Pauses pauses;
+    private final Role role;
     private final LateWrites keys;
     private final DataWarnings warnings;
     private final NodeFolder folder;
@@ -56,10 +56,7 @@ public final class Member {
     /** True while events are executed, and before the start. Inputs are then taken, and their events follow. */
     private boolean isBusy = true;
 
-    private boolean hasCopy;
     private boolean wasServing;
-    /** The role as the store was last told it. */
-    private String role = "";
 
     public Member(
             NodeOptions options,
@@ -88,6 +85,7 @@ public final class Member {
         } else {
             core = NodeCore.create(options, seed, now());
         }
+        role = new Role(core, store, log);
         keys = new LateWrites(store);
         warnings = new DataWarnings(core.state(), folder, log);
         pauses = new Pauses(loop, lifetime::later);
@@ -141,12 +139,12 @@ public final class Member {
     }
 
     public boolean isPrimary() {
-        return core.state().primary() == null;
+        return role.isPrimary();
     }
 
     /** Whether this replica may serve reads. */
     public boolean hasCopy() {
-        return hasCopy;
+        return role.hasCopy();
     }
 
     /** A command may have added the first key of a slot, or removed the last one. */
@@ -193,7 +191,7 @@ public final class Member {
         isBusy = true;
         try {
             reportKeys();
-            reportProgress();
+            role.reportProgress();
             return use.apply(core);
         } finally {
             isBusy = false;
@@ -206,16 +204,6 @@ public final class Member {
             core.filled(slot, keys.isFilled(slot));
         }
         written.clear();
-    }
-
-    private void reportProgress() {
-        Data.Progress progress = store.replicates() ? store.progress() : null;
-        hasCopy = progress != null;
-        if (progress != null) {
-            core.replicated(isPrimary() ? null : progress.source(), progress.offset(), progress.dataTime(), now());
-        } else if (!isPrimary()) {
-            core.copyUnusable(now());
-        }
     }
 
     private void executeEvents() {
@@ -236,7 +224,7 @@ public final class Member {
                             core.message().content());
                 case PAUSE -> {
                     pauses.failOver(core.pausedUntil());
-                    reportProgress();
+                    role.reportProgress();
                 }
                 default -> {}
             }
@@ -291,20 +279,9 @@ public final class Member {
     }
 
     private void follow() {
-        NodeId id = core.state().primary();
-        ClusterNode primary = id == null ? null : core.state().view().node(id).orElseThrow();
-        String current =
-                primary == null ? "a primary" : "a replica of " + id + " at " + primary.host() + ":" + primary.port();
-        if (current.equals(role)) {
-            return;
+        if (role.follow()) {
+            written.set(0, SlotHash.SLOT_COUNT); // Replication adds keys without requests.
         }
-        role = current;
-        log.line(Level.INFO, "is " + role);
-        written.set(0, SlotHash.SLOT_COUNT); // Replication adds keys without requests.
-        if (store.replicates()) {
-            store.follow(primary);
-        }
-        reportProgress();
     }
 
     private void changed() {

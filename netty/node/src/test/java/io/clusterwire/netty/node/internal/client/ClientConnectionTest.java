@@ -11,7 +11,6 @@ import io.clusterwire.resp.RespRequestReader;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
-import java.lang.System.Logger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -31,15 +30,14 @@ class ClientConnectionTest implements RequestHandler {
                     .state()
                     .forClient(false, false),
             new ClientContext(
-                    ServerVersion.valkey(9, 1, 0), 1 << 20, new Passwords(), channel.eventLoop(), new NodeLog(quiet())),
+                    ServerVersion.valkey(9, 1, 0),
+                    1 << 20,
+                    new Passwords(),
+                    channel.eventLoop(),
+                    new NodeLog(System.getLogger("client"))),
             this);
     private boolean isPaused;
     private boolean isClosed;
-
-    private static Logger quiet() {
-        java.util.logging.Logger.getLogger("quiet").setUseParentHandlers(false);
-        return System.getLogger("quiet");
-    }
 
     @BeforeEach
     void open() {
