@@ -93,12 +93,14 @@ public final class Scripts {
         return List.copyOf(found);
     }
 
-    /** {@return whether a node accepts the command while it runs a script} */
+    /** {@return whether the command ends or shows what keeps a node from answering: a script, or a pause} */
     public static boolean interrupts(CommandCursor command) {
-        return command.argumentCount() == 2
-                && (command.isWord(0, "script")
-                        ? command.isWord(1, "kill")
-                        : command.isWord(0, "function") && (command.isWord(1, "kill") || command.isWord(1, "stats")));
+        if (command.argumentCount() != 2) {
+            return false;
+        }
+        return (command.isWord(0, "script") && command.isWord(1, "kill"))
+                || (command.isWord(0, "function") && (command.isWord(1, "kill") || command.isWord(1, "stats")))
+                || (command.isWord(0, "client") && command.isWord(1, "unpause"));
     }
 
     /** {@return the EVAL for an EVALSHA; null if the script is not known} */

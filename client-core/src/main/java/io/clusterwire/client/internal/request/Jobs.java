@@ -11,6 +11,7 @@ import io.clusterwire.client.internal.send.Endings;
 import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.Timers;
 import io.clusterwire.resp.RespText;
@@ -89,6 +90,11 @@ public final class Jobs {
             Consumer<Call> describe) {
         List<Scripts.Script> loaded = scripts.remember(command);
         List<Node> nodes = new ArrayList<>(primaries ? cluster.shards() : cluster.members());
+        if (primaries && Scripts.interrupts(command)) {
+            cluster.members().stream()
+                    .filter(node -> !nodes.contains(node) && owesScript(node))
+                    .forEach(nodes::add);
+        }
         if (command.isWord(0, "randomkey")) {
             // The merge alone would always choose the same among nodes that have one key each.
             Collections.shuffle(nodes, new Random(random.nextLong()));
@@ -117,6 +123,13 @@ public final class Jobs {
             call.keepOrder(false);
             call.traits().withScripts(loaded, true);
         }));
+    }
+
+    /** A replica runs the scripts that only read. */
+    private static boolean owesScript(Node node) {
+        return node.ordinary().stream()
+                .flatMap(Link::calls)
+                .anyMatch(call -> call.traits().isScript());
     }
 
     private static RespValue merge(ReplyMerge merge, List<@Nullable RespValue> replies) {
