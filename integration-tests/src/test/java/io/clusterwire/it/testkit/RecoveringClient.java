@@ -10,6 +10,10 @@ import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.api.sync.RedisAdvancedClusterCommands;
 import io.lettuce.core.resource.ClientResources;
 import io.lettuce.core.resource.Delay;
+import io.lettuce.core.resource.NettyCustomizer;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.ChannelOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.logging.Level;
@@ -27,6 +31,7 @@ final class RecoveringClient implements AutoCloseable {
 
     private final TestCluster cluster;
     private final ClientResources resources = ClientResources.builder()
+            .nettyCustomizer(new UntrackedBuffers())
             .reconnectDelay(Delay.constant(Duration.ofMillis(200)))
             .build();
     private final RedisClusterClient client;
@@ -36,7 +41,8 @@ final class RecoveringClient implements AutoCloseable {
         LOG.setLevel(Level.SEVERE);
         this.cluster = cluster;
         List<RedisURI> seeds = cluster.uris().stream().map(RedisURI::create).toList();
-        seeds.forEach(uri -> uri.setTimeout(TIMEOUT));
+        // This timeout includes the handshake.
+        seeds.forEach(uri -> uri.setTimeout(tls ? TIMEOUT.multipliedBy(5) : TIMEOUT));
         ClusterClientOptions.Builder options = ClusterClientOptions.builder()
                 .timeoutOptions(TimeoutOptions.enabled(TIMEOUT))
                 .topologyRefreshOptions(ClusterTopologyRefreshOptions.builder()
@@ -67,5 +73,13 @@ final class RecoveringClient implements AutoCloseable {
     public void close() {
         client.shutdown();
         resources.shutdown().syncUninterruptibly();
+    }
+
+    /** Lettuce leaks the buffer of a connection that it opens while it shuts down. The build looks for our own leaks. */
+    private static final class UntrackedBuffers implements NettyCustomizer {
+        @Override
+        public void afterBootstrapInitialized(Bootstrap bootstrap) {
+            bootstrap.option(ChannelOption.ALLOCATOR, new UnpooledByteBufAllocator(false, true));
+        }
     }
 }
