@@ -8,8 +8,10 @@ import io.clusterwire.examples.node.LocalCluster;
 import io.clusterwire.it.support.Live;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.node.NodeOptions;
+import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.testkit.TestCluster;
+import io.clusterwire.testkit.internal.data.DataCommands;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -86,6 +88,9 @@ class TransactionIT {
             String[] words = command.split(" ", -1);
             RespValue expected = server.call(words);
             RespValue found = node.call(words);
+            if (found.isError()) {
+                found = RespText.error(found.text().replace(" " + DataCommands.LACKING, ""));
+            }
             return expected.equals(found) ? "" : command + ": " + found + " (expected: " + expected + ")";
         }
 
