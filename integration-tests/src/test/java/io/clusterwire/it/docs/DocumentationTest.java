@@ -22,6 +22,7 @@ class DocumentationTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final Pattern SNIPPET = Pattern.compile("(?ms)^```java\\n(.*?)^```$");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:\\s]+)(#[^)]*)?\\)");
+    private static final Pattern SECTION_LINK = Pattern.compile("\\]\\(([^)#:\\s]+\\.md)?#([^)]*)\\)");
     private static final Pattern TEST = Pattern.compile("`(\\w+(?:Test|IT))\\.(\\w+)`");
 
     private static final List<String> SOURCES = new ArrayList<>();
@@ -66,6 +67,23 @@ class DocumentationTest {
                     .as("%s: link to %s", ROOT.relativize(page), link.group(1))
                     .exists();
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void shouldLinkToSectionsThatExist(Path page) throws IOException {
+        List<String> broken = new ArrayList<>();
+        Matcher link = SECTION_LINK.matcher(Files.readString(page));
+        while (link.find()) {
+            Path target = link.group(1) == null ? page : page.resolveSibling(link.group(1));
+            if (Files.readAllLines(target).stream()
+                    .filter(line -> line.matches("#+ .*"))
+                    .map(heading -> heading.replaceAll("^#+ |[^\\w -]", "").replace(' ', '-'))
+                    .noneMatch(link.group(2)::equalsIgnoreCase)) {
+                broken.add(link.group());
+            }
+        }
+        assertThat(broken).as("links in %s", ROOT.relativize(page)).isEmpty();
     }
 
     @ParameterizedTest
