@@ -33,9 +33,11 @@ final class RespGuide {
         return greeting;
     }
 
-    static @Nullable Map<String, Double> scores(byte[] reply) {
-        ReplyDecoder<Map<String, Double>> scores = ReplyDecoder.mapOf(ReplyDecoder.STRING, ReplyDecoder.DOUBLE);
-        Map<String, Double> byMember = scores.decode(reply); // one whole reply: a byte[], ByteBuffer or RespValue
+    static @Nullable Map<String, @Nullable Double> scores(byte[] reply) {
+        ReplyDecoder<Map<String, @Nullable Double>> scores =
+                ReplyDecoder.mapOf(ReplyDecoder.STRING, ReplyDecoder.DOUBLE);
+        Map<String, @Nullable Double> byMember =
+                scores.decode(reply); // one whole reply: a byte[], ByteBuffer or RespValue
         return byMember;
     }
 
