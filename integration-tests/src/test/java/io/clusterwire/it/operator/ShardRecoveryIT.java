@@ -117,6 +117,43 @@ class ShardRecoveryIT {
         assertThat(incidents.unreadable(keys)).hasSize(choice.equals("--keep") ? 0 : 15);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Tag("redis-only")
+    void aMoveIsFinishedAfterAFailoverOfItsSource(boolean crashed) throws Exception {
+        start(true);
+        List<String> keys = incidents.write(0, 0, 20, 0);
+        incidents.interruptMove(0, 1, 0, keys.subList(0, 8), false);
+        incidents.awaitReplicas();
+        if (crashed) {
+            incidents.kill(primary);
+            incidents.settle();
+            incidents.takeOver(0);
+        } else {
+            incidents.failOver(0);
+        }
+
+        handbook.restoreHealth();
+
+        assertThat(incidents.unreadable(keys)).isEmpty();
+    }
+
+    @Test
+    @Tag("redis-only")
+    void theKeysAtTheSuccessorOfACrashedTargetReturnWithoutForgettingThatTarget() throws Exception {
+        start(true);
+        List<String> keys = incidents.write(0, 0, 20, 0);
+        incidents.interruptMove(0, 1, 0, keys.subList(0, 8), false);
+        incidents.awaitReplicas();
+        incidents.kill(incidents.primary(1));
+        incidents.settle();
+        incidents.takeOver(1);
+        incidents.cluster.await("service", () -> incidents.running().stream().allMatch(TestNode::isServing));
+        handbook.check();
+
+        assertRepaired(keys, "--allow=outage");
+    }
+
     @Test
     void aLostShardGoesToItsReplacementAndAHalfMovedSlotToItsKeys() throws Exception {
         start(false);

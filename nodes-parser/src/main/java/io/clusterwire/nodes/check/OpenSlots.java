@@ -10,13 +10,17 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The slots that primaries migrate or import in their own views, and one target for each. */
 final class OpenSlots {
     private final Map<Integer, NodeId> targets = new HashMap<>();
 
+    private final List<ViewFacts> views;
+
     /** The target is the node that the owner names, or else the first of those that import the slot. */
     OpenSlots(List<ViewFacts> views) {
+        this.views = views;
         List<ViewFacts> moving = views.stream()
                 .filter(facts -> facts.format() == TopologyFormat.NODES
                         && facts.view
@@ -42,6 +46,17 @@ final class OpenSlots {
         for (int slot = open.slots().first(); slot <= open.slots().last(); slot++) {
             targets.putIfAbsent(slot, target);
         }
+    }
+
+    /** The node that claims a slot in its own view; null if none does. */
+    @Nullable
+    NodeId claimant(int slot) {
+        return views.stream()
+                .flatMap(facts -> facts.view.myself().stream())
+                .filter(node -> node.slotRangeCount() > 0 && node.slots().contains(slot))
+                .map(ClusterNode::id)
+                .findFirst()
+                .orElse(null);
     }
 
     SlotSet all() {

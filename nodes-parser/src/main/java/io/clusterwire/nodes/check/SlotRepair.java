@@ -109,7 +109,11 @@ final class SlotRepair {
                     slots);
         }
         ClusterNode owner = facts.owner(slots.nextSet(0));
-        NodeCli source = NodeCli.of(facts, owner == null ? named : owner.id());
+        // Redis does not update the owner of a slot that it imports, even after a failover.
+        NodeId claimant = owner != null && ViewFacts.isHealthy(owner) && owner.role() == NodeRole.PRIMARY
+                ? null
+                : moves.claimant(slots.nextSet(0));
+        NodeCli source = NodeCli.of(facts, claimant != null ? claimant : owner == null ? named : owner.id());
         SlotSet contested = moves.goingElsewhere(slots, finding.nodes().get(0));
         if (marked == null || contested.isEmpty()) {
             return move(source, marked, slots);

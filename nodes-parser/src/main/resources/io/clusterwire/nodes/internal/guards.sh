@@ -163,7 +163,10 @@ await_known() {
 # no_third_party SLOTS NODE NODE: stops if another primary owns one of the slots or has marked it.
 no_third_party() {
     survey "$2" - 'fail|fail[?]|slave'
-    third=$(say "$own$view" | awk -v a="${2%%@*}" -v b="${3%%@*}" '$1 "" != a && $1 "" != b && $3 ~ /master/')
-    third=$(slots_of "$1" in "$(owned "$third"),$(marked "$third")")
+    third=$(say "$own" | awk -v a="${2%%@*}" -v b="${3%%@*}" '$1 "" != a && $1 "" != b && $3 ~ /master/')
+    rumour=$(say "$view" | awk -v a="${2%%@*}" -v b="${3%%@*}" '$1 "" != a && $1 "" != b && $3 ~ /master/')
+    # Redis does not update the owner of a slot that it imports.
+    rumour=$(slots_of "$(owned "$rumour")" outside "$(marked "$me")")
+    third=$(slots_of "$1" in "$(owned "$third"),$(marked "$third"),$rumour")
     [ -z "$third" ] || stop "a third node owns or moves slots $third. Collect and check again"
 }

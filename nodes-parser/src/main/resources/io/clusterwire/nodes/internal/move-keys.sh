@@ -126,6 +126,11 @@ finish_move() {
     no_third_party "$open" "$2" "$1"
     look "$1"
     leaving=$(slots_of "$open" in "$(owned "$me")")
+    # After a failover of the source, a Redis target still lists the former primary for the slots that it imports, and can be down for that.
+    look "$2"
+    for slot in $(each_slot "$(slots_of "$leaving" outside "$(owned "$(line_of "$1")"),$(owned "$me")")"); do
+        send "$2" CLUSTER SETSLOT "$slot" NODE "${1%%@*}"
+    done
     [ -z "$leaving" ] || prepare_move "$1" "$2" "$leaving"
     for slot in $(each_slot "$open"); do
         finish_slot "$1" "$2" "$slot"
