@@ -113,7 +113,8 @@ final class Handbook {
         for (int round = 0; !HEALTHY.matcher(check().out()).matches(); round++) {
             assertThat(round).as("the rounds of repairs").isLessThan(MOST_ROUNDS);
             List<String> arguments = new ArrayList<>(List.of("--allow", "data-loss"));
-            if (incidents.hasLostNodes()) {
+            // The former id of a node that has returned is gone too.
+            if (incidents.hasLostNodes() || transcript.indexOf("add --gone if it will never return") >= 0) {
                 arguments.add("--gone");
             }
             Result result = repair(arguments.toArray(String[]::new));

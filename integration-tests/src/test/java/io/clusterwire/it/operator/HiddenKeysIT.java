@@ -118,7 +118,7 @@ class HiddenKeysIT {
         try (Operator operator = new Operator(folder, Operator.withoutElections(2), false)) {
             dropSlots(operator);
             String script = operator.nodes("check --repair");
-            int notNamed = script.contains(operator.node(0).id().toString()) ? 1 : 0;
+            int notNamed = script.contains("assign " + operator.node(0).id()) ? 1 : 0;
             operator.node(notNamed).kill();
             assertThatThrownBy(() -> operator.run(script, DATA_LOSS, "--gone")).hasMessageContaining("promote it");
         }
