@@ -398,6 +398,7 @@
             <detectJavaApiLink>false</detectJavaApiLink>
             <notimestamp>true</notimestamp>
             <show>protected</show>
+            <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
             <offlineLinks>
               <offlineLink>
                 <url>https://netty.io/4.1/api/</url>
