@@ -418,13 +418,22 @@ class NodesTextReaderTest {
         }
     }
 
-    /** What a strict reader accepts has no problem but unknown members of open sets. */
+    /** What a strict reader accepts has no problem but unknown members of open sets, and auxiliary values that the view keeps as text. */
     private static void assertAlike(boolean accepted, Reading<ClusterView> reading) {
         if (accepted) {
-            assertThat(reading.problems()).allMatch(NodesTextReaderTest::isOfOpenSet);
+            assertThat(reading.problems())
+                    .allMatch(problem -> isOfOpenSet(problem) || isKeptAsText(problem, reading.value()));
         } else {
             assertThat(reading.problems()).isNotEmpty();
         }
+    }
+
+    private static boolean isKeptAsText(Problem problem, ClusterView view) {
+        return problem.code().equals(Problem.BAD_NUMBER)
+                && view.nodes().stream()
+                        .flatMap(node -> node.aux().entrySet().stream())
+                        .anyMatch(field -> problem.detail().startsWith(field.getKey() + "=")
+                                && !field.getValue().matches("\\d{1,4}"));
     }
 
     private static boolean isOfOpenSet(Problem problem) {
