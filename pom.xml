@@ -95,6 +95,11 @@
     <live.excluded>long</live.excluded>
     <!-- If set, only the unit tests with this tag run. -->
     <unit.groups/>
+    <unit.includes>**/*Test.java,**/*Properties.java</unit.includes>
+    <!-- Most tests end before the optimizing compiler pays off. With false, the allocation tests run again under that compiler. -->
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
+    <allocation.skip>true</allocation.skip>
+    <argLine/>
     <leak.detection>paranoid</leak.detection>
     <!-- True only where the dependencies are other people's clients that do not converge (benchmarks). -->
     <convergence.skip>false</convergence.skip>
@@ -317,9 +322,9 @@
           <version>3.6.1</version>
           <configuration>
             <includes>
-              <include>**/*Test.java</include>
-              <include>**/*Properties.java</include>
+              <include>${unit.includes}</include>
             </includes>
+            <argLine>${test.jvm} ${argLine}</argLine>
             <groups>${unit.groups}</groups>
             <excludedGroups>${live.excluded}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
@@ -330,16 +335,32 @@
             </systemPropertyVariables>
           </configuration>
           <executions>
-            <!-- Code that must not allocate must not depend on the compiler to remove the garbage. -->
+            <!-- Code must not allocate under the optimizing compiler either, and must not depend on it to remove the garbage. -->
+            <execution>
+              <id>with-escape-analysis</id>
+              <goals>
+                <goal>test</goal>
+              </goals>
+              <configuration>
+                <skip>${allocation.skip}</skip>
+                <includes combine.self="override">
+                  <include>**/*AllocationTest.java</include>
+                </includes>
+                <groups>!long</groups>
+                <argLine>-XX:+DoEscapeAnalysis</argLine>
+              </configuration>
+            </execution>
             <execution>
               <id>without-escape-analysis</id>
               <goals>
                 <goal>test</goal>
               </goals>
               <configuration>
+                <skip>${allocation.skip}</skip>
                 <includes combine.self="override">
                   <include>**/*AllocationTest.java</include>
                 </includes>
+                <groups>!long</groups>
                 <argLine>-XX:-DoEscapeAnalysis</argLine>
               </configuration>
             </execution>
@@ -349,6 +370,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
+            <argLine>${test.jvm} ${argLine}</argLine>
             <excludedGroups>${live.excluded}</excludedGroups>
             <systemPropertyVariables>
               <io.netty.leakDetection.level>${leak.detection}</io.netty.leakDetection.level>
@@ -392,6 +414,10 @@
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>3.12.0</version>
           <configuration>
+            <additionalJOptions>
+              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+              <additionalJOption>-J-XX:+UseSerialGC</additionalJOption>
+            </additionalJOptions>
             <doclint>all</doclint>
             <failOnWarnings>true</failOnWarnings>
             <detectOfflineLinks>false</detectOfflineLinks>
