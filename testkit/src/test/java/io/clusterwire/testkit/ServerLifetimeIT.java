@@ -15,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,9 +80,11 @@ class ServerLifetimeIT {
         }
     }
 
+    /** Servers leave out a counter that is 0. */
     private static long pongs(PlainClient client) throws IOException {
-        return Long.parseLong(
-                client.call("CLUSTER INFO").replaceAll("(?s).*cluster_stats_messages_pong_received:(\\d+).*", "$1"));
+        Matcher count =
+                Pattern.compile("cluster_stats_messages_pong_received:(\\d+)").matcher(client.call("CLUSTER INFO"));
+        return count.find() ? Long.parseLong(count.group(1)) : 0;
     }
 
     /** A process that has ended has no command, even before its parent has collected it. */
