@@ -725,7 +725,6 @@ Import-Package: ${osgi.optional};resolution:=optional, io.netty.*;resolution:=op
               <targetTests>io.clusterwire.*</targetTests>
               <!-- Long tests, and those that measure. -->
               <excludedGroups>
-                <excludedGroup>slow</excludedGroup>
                 <excludedGroup>long</excludedGroup>
               </excludedGroups>
               <excludedTestClasses>

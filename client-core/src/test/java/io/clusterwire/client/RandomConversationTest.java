@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
  * A failure names its seed. The system properties {@code conversations} and
  * {@code firstSeed} choose other ones.
  */
+@Tag("long")
 class RandomConversationTest {
     private static final int RUNS = Integer.getInteger("conversations", 200);
     private static final int FIRST_SEED = Integer.getInteger("firstSeed", 0);

@@ -109,7 +109,7 @@ class FailoverTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void shouldReplaceAlmostHalfOfThePrimaries() {
         TestCluster cluster = TestCluster.of(32, 15, options -> options.nodeTimeout(15_000));
         for (int i = 0; i < 15; i++) {

@@ -208,7 +208,7 @@ class ManualFailoverTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void shouldNotPromoteAReplicaByVotesOfAnEarlierElection() {
         TestCluster cluster =
                 TestCluster.of(ServerVersion.redis(7, 2, 0), 3, 1, options -> options.nodeTimeout(15_000));

@@ -13,11 +13,13 @@ import io.clusterwire.testing.FuzzTarget;
 import io.clusterwire.testing.Fuzzer;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("long")
 class AnyInputTest {
     static Stream<FuzzTarget> targets() {
         return Stream.of(

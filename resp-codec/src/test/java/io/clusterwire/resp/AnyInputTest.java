@@ -6,10 +6,12 @@ import io.clusterwire.resp.command.CommandReplyFuzz;
 import io.clusterwire.testing.FuzzTarget;
 import io.clusterwire.testing.Fuzzer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("long")
 class AnyInputTest {
     static Stream<FuzzTarget> targets() {
         return Stream.of(new ReplyFuzz(), new RequestFuzz(), new CommandReplyFuzz());

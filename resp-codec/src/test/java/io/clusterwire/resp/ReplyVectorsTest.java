@@ -45,7 +45,7 @@ class ReplyVectorsTest {
 
     @ParameterizedTest
     @MethodSource("vectors")
-    @Tag("slow")
+    @Tag("long")
     void shouldReadVectorByteByByte(Vector vector) {
         int length = vector.bytes().length;
         assertThat(values(vector, Pieces.of(1, length))).isEqualTo(expected(vector));

@@ -52,7 +52,7 @@ class RequestVectorsTest {
 
     @ParameterizedTest
     @MethodSource("vectors")
-    @Tag("slow")
+    @Tag("long")
     void shouldReadVectorCutInTwo(Vector vector) {
         int length = vector.bytes().length;
         for (int cut : Pieces.cuts(length)) {

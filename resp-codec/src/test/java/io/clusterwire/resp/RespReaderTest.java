@@ -200,7 +200,7 @@ class RespReaderTest {
                 "$0\r\n\r\n*2\r\n:12345678\r\n:123456789012\r\n",
                 "*3\r\n$10\r\n0123456789\r\n:00123\r\n+OK\r\n"
             })
-    @Tag("slow")
+    @Tag("long")
     void shouldReadDamagedBytesTheSameWholeAndByteByByte(String text) {
         byte[] stream = text.getBytes(US_ASCII);
         for (int at = 0; at < stream.length; at++) {

@@ -14,7 +14,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 
-@Tag("slow")
+@Tag("long")
 class RespValueProperties {
     @Provide
     Arbitrary<RespValue> values() {

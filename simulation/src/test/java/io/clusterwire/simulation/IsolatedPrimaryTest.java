@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.nodes.ServerVersion;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How often an isolated primary and its successor accept writes at the same time: measured with servers of Redis 7.0.15 in 36 of 82 trials. */
+@Tag("long")
 class IsolatedPrimaryTest {
     private static final int RUNS = 100;
 

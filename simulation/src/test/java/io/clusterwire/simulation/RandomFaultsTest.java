@@ -3,6 +3,7 @@ package io.clusterwire.simulation;
 import io.clusterwire.nodes.ServerVersion;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Clusters under random faults keep the laws that hold always, and recover afterwards. {@code -Dsimulation.seeds=10000} tries more seeds than the build
  * does; {@code -Dsimulation.first=…} begins at another one.
  */
+@Tag("long")
 class RandomFaultsTest {
     private static final long FIRST = Long.getLong("simulation.first", 0);
     private static final long SEEDS = Long.getLong("simulation.seeds", 30);

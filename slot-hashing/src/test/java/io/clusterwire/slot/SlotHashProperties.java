@@ -13,7 +13,7 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 
 /** Keys of every kind against the naive model. */
-@Tag("slow")
+@Tag("long")
 class SlotHashProperties {
     /**
      * Mostly braces and their neighbours in ASCII, so that tags begin and end everywhere; also bytes that differ from a

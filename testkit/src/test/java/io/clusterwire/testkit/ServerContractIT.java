@@ -9,8 +9,10 @@ import io.clusterwire.testing.PlainClient;
 import io.clusterwire.testing.Programs;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class ServerContractIT extends ClusterContract {
     @BeforeAll
     static void requireServer() {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
 class ServerSuiteIT extends SuiteContract {
     @BeforeAll
     static void requireServer() {
@@ -81,7 +82,6 @@ class ServerSuiteIT extends SuiteContract {
     }
 
     @Test
-    @Tag("long")
     void keptUsersSurviveResetsAndReachAddedNodes() {
         try (TestCluster cluster =
                 builder().primaries(1).replicas(0).setting("user", "old on >x").start()) {
@@ -105,7 +105,6 @@ class ServerSuiteIT extends SuiteContract {
     }
 
     @Test
-    @Tag("long")
     void aMoveThatTheTargetRefusesIsUndone() {
         try (TestCluster cluster = builder().primaries(1).replicas(0).start()) {
             TestNode source = write(cluster);

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The printed scripts against a mock of redis-cli, for states that servers do not stay in. Node {@code <a>} is at port 1, {@code <b>} at 2. */
 @EnabledOnOs({OS.LINUX, OS.MAC})
+@Tag("long")
 class ScriptsTest {
     private static final String HEALTHY = """
         <a> 127.0.0.1:1@11 myself,master - 0 0 1 connected 0-9
@@ -308,7 +309,6 @@ class ScriptsTest {
     }
 
     @Test
-    @Tag("long") // Runs in the CI stage that has the program.
     void shouldPassShellcheck() throws Exception {
         List<String> command =
                 new ArrayList<>(List.of(Programs.require("shellcheck").toString()));

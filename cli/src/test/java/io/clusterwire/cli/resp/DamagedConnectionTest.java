@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Connections with protocol errors, unexpected replies or missing parts, and those that only look like RESP. */
+@Tag("long")
 class DamagedConnectionTest {
     private final Recording recording = new Recording();
     private final Recording.Link link = recording.link(40000, 7000);

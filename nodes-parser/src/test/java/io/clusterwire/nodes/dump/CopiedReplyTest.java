@@ -32,7 +32,7 @@ class CopiedReplyTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void shouldReadRepliesWithoutCarriageReturns() {
         Map<String, byte[]> replies = Corpus.matching(REPLIES + "\\.resp[23]\\.bin");
         replies.keySet().removeIf(path -> path.contains("-my"));
@@ -68,7 +68,7 @@ class CopiedReplyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"    %s", "\t%s", "%s   ", "   %s         "})
-    @Tag("slow")
+    @Tag("long")
     void shouldReadPrintedRepliesWithMargins(String margins) {
         Map<String, byte[]> replies = Corpus.matching(REPLIES + "\\.cli-.*");
         replies.keySet().removeIf(path -> path.contains("-my"));

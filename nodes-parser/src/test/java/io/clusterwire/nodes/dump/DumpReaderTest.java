@@ -40,7 +40,7 @@ class DumpReaderTest {
                 "shards-7.2-json",
                 "links-7.0-tty2"
             })
-    @Tag("slow")
+    @Tag("long")
     void shouldSurviveEveryDamage(String name) {
         byte[] original = Vectors.input(name + ".txt");
         for (int i = 0; i < original.length; i++) {

@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Long lines, many lines and many listings. */
+@Tag("long")
 class LargeInputTest {
     private static final String NODE = Cases.text("<a> 10.0.0.1:7000@17000 myself,master - 0 0 1 connected 0-16383\n");
 

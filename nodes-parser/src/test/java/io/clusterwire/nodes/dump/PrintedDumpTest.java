@@ -314,7 +314,7 @@ class PrintedDumpTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void shouldRefuseALargeFileWithoutLineEnds() {
         byte[] bytes = new byte[100_000_000];
         Arrays.fill(bytes, (byte) 'x');

@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replies of every captured release, with one item of them dropped, doubled, of another type or of another length than it says. */
+@Tag("long")
 class ReplyDamageTest {
     private static final List<String> OTHERS = List.of(
             ":1\r\n",

@@ -263,7 +263,7 @@ class ReplyReaderTest {
 
     /** Every byte of a reply changed, cut at every byte: a problem or an exception of ours, nothing else. */
     @Test
-    @Tag("slow")
+    @Tag("long")
     void shouldSurviveDamagedReplies() {
         for (String what : List.of("slots", "shards", "links", "info", "nodes")) {
             Map.Entry<String, byte[]> capture = Corpus.matching(

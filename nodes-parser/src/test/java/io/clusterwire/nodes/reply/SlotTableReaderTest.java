@@ -421,7 +421,7 @@ class SlotTableReaderTest {
 
     /** The fast path must give the same result as the values, down to the exception. */
     @Test
-    @Tag("slow")
+    @Tag("long")
     void shouldReadDamagedRepliesAtOnceLikeByteByByte() {
         byte[] ofResp2 = ("*2\r\n*4\r\n:0\r\n:9\r\n" + "*3\r\n$-1\r\n:6379\r\n$4\r\nnode\r\n".repeat(2)
                         + "*3\r\n:10\r\n:16383\r\n*4\r\n$9\r\n192.0.2.1\r\n:0\r\n$1\r\n7\r\n*2\r\n$2\r\nip\r\n$0\r\n\r\n")

@@ -12,12 +12,14 @@ import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node in a process with a small heap and few file descriptors. */
+@Tag("long")
 class SmallProcessTest extends NodeFixture {
     @TempDir
     Path folder;
