@@ -11,6 +11,7 @@ import io.clusterwire.testkit.TestNode;
 import java.net.InetSocketAddress;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Pipelined writes while something happens to the cluster. The system property {@code live.seconds} makes the runs longer. */
 @Live
+@Tag("long")
 class ClientLawsIT {
     @AutoClose
     private static TestCluster cluster;

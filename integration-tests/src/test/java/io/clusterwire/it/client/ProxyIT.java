@@ -31,6 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
@@ -39,6 +40,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 
 /** A client that does not support clusters uses one through the proxy. */
 @Live
+@Tag("long")
 class ProxyIT {
 
     @AutoClose

@@ -23,12 +23,14 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The frames of a member against those of real servers of the same cluster, field by field. What differs must be what is told in
  * {@link NodeHost}, or what differs between any two nodes.
  */
+@Tag("long")
 class FramesIT {
     /** Who and where a node is, and its own epoch: these differ between any two primaries. */
     private static final Set<String> OF_EACH_NODE = Set.of("sender", "port", "cport", "configEpoch");

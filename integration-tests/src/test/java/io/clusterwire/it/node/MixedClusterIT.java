@@ -15,10 +15,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A Java node with data in a cluster of three real servers. Each test leaves a cluster that agrees. */
+@Tag("long")
 class MixedClusterIT {
     private static final int KEYS = 200;
 

@@ -16,9 +16,11 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A Java node replicates the first of two servers. The tag {b} belongs to slot 3300 of that server, {a} to slot 15495 of the other. */
+@Tag("long")
 class ReplicaOfServerIT {
     @AutoClose
     private TestCluster cluster;

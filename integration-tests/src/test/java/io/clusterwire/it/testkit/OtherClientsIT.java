@@ -9,12 +9,14 @@ import io.clusterwire.testkit.TestCluster;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.redisson.Redisson;
 import org.redisson.api.RLock;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
 
+@Tag("long")
 class OtherClientsIT extends OtherClients {
     @Override
     ClusterBuilder builder() {
