@@ -59,6 +59,10 @@ class WrongArgumentsIT {
             for (String request : requests()) {
                 String expected = outcome(server.address(), server.id(), request);
                 String found = outcome(node.address(), node.id(), request);
+                if (expected.startsWith("-ERR Unknown option or number of arguments for CONFIG SET")) {
+                    // The node cannot know whether a server has the setting, so it appends its advice to use one.
+                    found = found.replaceFirst(" \\(The Java node lacks .*servers\\(\\)\\.\\)", "");
+                }
                 if (!found.equals(expected)) {
                     differences.add(request + ": " + found + " (expected: " + expected + ")");
                 }
