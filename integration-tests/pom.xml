@@ -84,7 +84,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- Tests against real servers mostly wait. -->
-          <forkCount>2</forkCount>
+          <forkCount>3</forkCount>
         </configuration>
       </plugin>
       <plugin>
