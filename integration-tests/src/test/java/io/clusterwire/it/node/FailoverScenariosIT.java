@@ -144,6 +144,7 @@ class FailoverScenariosIT {
             }
         });
         writer.start();
+        cluster.await("the first write", () -> !primary.text("GET", key).equals("0"));
         failOver(replica, "");
         writer.join();
         assertThat(confirmed[0]).isPositive();

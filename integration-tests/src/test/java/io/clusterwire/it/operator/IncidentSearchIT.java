@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
+import io.clusterwire.testing.Programs;
 import io.clusterwire.testkit.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,6 +47,7 @@ class IncidentSearchIT {
 
     @Test
     void theHandbookLosesNoKey() throws Exception {
+        assertThat(Programs.cli()).isExecutable(); // A skip inside the pool would count as a failed seed.
         List<Callable<String>> runs = new ArrayList<>();
         for (String range : System.getProperty("incidents.seeds", "2,40,50").split(",", -1)) {
             String[] ends = range.split("-", -1);
