@@ -37,6 +37,62 @@ import org.jspecify.annotations.Nullable;
  * <p>Time is a number of milliseconds that never decreases; its origin makes no difference. The same inputs give the same events, byte for byte.
  * Not thread-safe: one thread at a time may call a core.
  *
+ * <h2>Failing nodes</h2>
+ *
+ * <ul>
+ *   <li>If a node is silent or gives only errors for 1 second, commands without keys go to other nodes. So do reads that replicas may serve. Such a
+ *       read is retried once if it was already sent, except for a script or under {@link ResendRule#NEVER}.
+ *   <li>If a node is silent for 2 seconds, the core asks other nodes for the topology. It leaves the node if the node has lost its slots.
+ *   <li>A slow write keeps its connection until its timeout, unless a read waits behind it.
+ *   <li>If a read has no reply for 10 seconds and the node answers on another connection, the core replaces the connection and retries the read once.
+ *   <li>While a command blocks, the core sends PING to its node every 5 seconds, to notice a failover.
+ *   <li>If a blocking command has no reply 10 seconds after its own time and the node answers on another connection, the command fails with
+ *       {@code CONNECTION_LOST}.
+ *   <li>A new connection that is silent for 10 seconds is replaced. The next connections get 20, 40 and 80 seconds.
+ * </ul>
+ *
+ * <p>The core recognizes its cluster by the ids of the nodes, and checks each new connection with CLUSTER MYID. A node of another cluster gets no
+ * submitted command. A cluster that was rebuilt behind a seed is adopted: at once if all old members refuse connections or have left, and after 10
+ * seconds if some are silent.
+ *
+ * <h2>Commands for all nodes</h2>
+ *
+ * <p>The core keeps the order with one queue for each slot. A command such as FLUSHALL waits in all queues. While a node fails, these rules apply:
+ *
+ * <ul>
+ *   <li>If the command has not started, it fails as {@linkplain ClientException#isOvertaken() overtaken}, and later commands go on.
+ *   <li>If the command has started, only the failing shard keeps waiting for it. It fails as overtaken if the node refuses connections, or if a slot
+ *       changes its owner.
+ *   <li>If a node does not answer FLUSHALL, FUNCTION LOAD or the like, but answers on another connection, all commands wait for at most 10 seconds. The
+ *       unanswered command then fails with {@code CONNECTION_LOST}.
+ *   <li>SCRIPT LOAD, SCRIPT FLUSH and PUBSUB leave out a replica that is down. Other commands that go to replicas too, such as CONFIG SET, fail after 2
+ *       seconds and name the replica.
+ * </ul>
+ *
+ * <h2>Lua scripts</h2>
+ *
+ * <p>The core remembers the last 1,000 scripts that it has loaded. It loads such a script again before the first EVALSHA on each connection, and
+ * before each transaction or session command that uses it. If another client runs SCRIPT FLUSH, the next EVALSHA gets NOSCRIPT and is retried with
+ * EVAL. If a later command for the same slot was executed meanwhile, the EVALSHA fails as overtaken instead.
+ *
+ * <p>An error that a script returns is its reply. The exception is an error with the exact text of a server's refusal, or of a redirection for the
+ * slot of the script: the core then retries the script.
+ *
+ * <p>SCRIPT KILL and FUNCTION KILL go to all primaries, and to each replica that owes this client the reply to a script. For another replica, use
+ * {@link CallOptions#withNode}. These commands and CLIENT UNPAUSE use their own connection.
+ *
+ * <h2>Pub/Sub</h2>
+ *
+ * <p>PUBLISH goes to the primary of the channel's slot. While that primary refuses connections or has been silent for 5 seconds, PUBLISH goes to
+ * another node.
+ *
+ * <p>If a subscription has to move, the core subscribes at the new node a second before it leaves the old node. It removes the duplicates, but equal
+ * payloads may then come twice.
+ *
+ * <p>To notice faults, a subscriber sends PING after 2 idle seconds, and refreshes the topology about every 5 seconds. It resubscribes within 10
+ * seconds. Above 100 primaries, each further primary adds 40 ms to that time if the node was removed from the cluster. A node that is only cut off
+ * from the cluster bus is left once the cluster has marked it as failed or replaced it.
+ *
  * @param <C> the object of the host for a command, for example a future
  */
 public final class ClientCore<C> {
@@ -134,6 +190,9 @@ public final class ClientCore<C> {
     /**
      * Starts a session: commands that share a connection which no others use. Needed for WATCH with the transaction after it, and for WAIT with the writes
      * that it refers to. If the slot moves to another node after the first reply, the commands fail with {@link ClientException.Reason#TRANSACTION_ABORTED}.
+     *
+     * <p>A session follows its keys to the node that imports their slot. It is aborted if only some of its keys have migrated. Without the ACL
+     * permission for EXISTS, only the keys of the first command work in a slot that migrates, and their return to the owner is not noticed.
      *
      * @param slot the slot of all keys of the session, 0 to 16383
      * @return its number, for {@link CallOptions#withSession}
@@ -240,6 +299,10 @@ public final class ClientCore<C> {
      * stay in use with the earlier credentials, and try again after 1 to 30 seconds. In RESP2, subscriptions move to a new connection.
      * A new connection uses the credentials that are current at {@link #connected}.
      *
+     * <p>A new connection whose credentials are refused fails its commands with {@link ClientException.Reason#REFUSED_CONNECTION}. A subscription
+     * that moves loses no message. A connection with a waiting command, such as BLPOP, authenticates only after that command. Deleting the old user
+     * fails that command with {@link ClientException.Reason#CONNECTION_LOST}.
+     *
      * @param user the user; {@code default} if there is only a password
      * @param password the password or token
      * @param now the time in milliseconds
@@ -251,6 +314,8 @@ public final class ClientCore<C> {
     /**
      * Ends a command with a failure that {@linkplain ClientException#isCancelled() says so}. If it has not been written,
      * it never will be. A blocking command or a command of a session that was written loses its connection.
+     *
+     * <p>A cancelled blocking command therefore cannot take an element that this client pushes later.
      *
      * @param call the same object that was submitted; all its unfinished commands end
      * @param now the time in milliseconds

@@ -208,6 +208,8 @@ public final class ClientOptions {
     /**
      * {@return these options with one more command for the start of each connection}
      *
+     * <p>The command must succeed, except for CLIENT SETINFO and CLIENT CAPA.
+     *
      * @param words the command and its arguments
      */
     public ClientOptions withSetup(String... words) {
@@ -274,6 +276,8 @@ public final class ClientOptions {
     /**
      * {@return these options with or without order}
      *
+     * <p>The commands of a session wait for each other in either case.
+     *
      * @param newOrdered see {@link #isOrdered()}
      */
     public ClientOptions withOrder(boolean newOrdered) {
@@ -292,6 +296,9 @@ public final class ClientOptions {
     /**
      * {@return these options with other limits for unfinished commands} A command above a limit fails at once.
      *
+     * <p>Each part of a split command counts. A split command is admitted whole or not at all. Commands for a node that does not read wait within
+     * these limits.
+     *
      * @param newCalls commands in all
      * @param newCallsPerNode commands for one node
      * @param newBytes bytes of all commands
@@ -307,6 +314,8 @@ public final class ClientOptions {
     /**
      * {@return these options with other limits for replies}
      *
+     * <p>A reply above a limit fails its own call. Above {@link RespLimits#DEFAULT}, it also closes the connection.
+     *
      * @param newLimits the limits
      */
     public ClientOptions withLimits(RespLimits newLimits) {
@@ -320,6 +329,8 @@ public final class ClientOptions {
 
     /**
      * {@return these options with other known commands, such as those of modules}
+     *
+     * <p>{@link CommandTable#extendedBy} adds the commands in a reply to COMMAND.
      *
      * @param newCommands the built-in table, or an extension of it
      */

@@ -57,6 +57,8 @@ public final class ClientBuilder {
     /**
      * Uses TLS, whatever the scheme of the addresses. Without this, {@code rediss} and {@code valkeys} use the trust store of the JVM.
      *
+     * <p>A handshake without a reply is retried after half of {@link ClientOptions#timeout()}, but no sooner than 2 seconds and no later than 8.
+     *
      * @param context from {@link SslContextBuilder#forClient()}, with the trusted certificates and perhaps a client certificate; still owned by the caller
      * @return this builder
      * @throws IllegalArgumentException if it is the context of a server
@@ -99,6 +101,8 @@ public final class ClientBuilder {
     /**
      * Takes the credentials from a supplier, in place of any others. It is called before connections are opened, and at an interval. When the credentials
      * change, open connections authenticate again. If it throws or takes more than 3 seconds, the last ones are used; without any, calls fail with that cause.
+     *
+     * <p>{@link io.clusterwire.client.ClientCore#authenticate} describes what happens to open connections.
      *
      * @param supplier called on a thread of its own, where it may block
      * @param interval at least a millisecond; shorter than the time for which replaced credentials stay valid

@@ -34,6 +34,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Futures are completed on the event loop, so their callbacks must not block. There, {@code join} and {@code get} of an incomplete future of this client,
  * or of a stage that one of its instance methods returned, throw {@link IllegalStateException}. Cancelling or completing the future of a call withdraws
  * the call before the callbacks of that future run; a command that was already sent may still be executed.
+ *
+ * <p>Other futures, such as that of {@link CompletableFuture#allOf}, lack the check in {@code join}: waiting for one in a callback stops the event
+ * loop.
+ *
+ * <p>Calls wait in a queue before the event loop, which has the totals of {@link ClientOptions#withLoad} again. If the client runs out of memory, it
+ * closes, and all calls fail with that cause.
  */
 public final class ClusterClient extends CommandSender implements ClusterCommands, AutoCloseable {
     private final List<InetSocketAddress> seeds;
@@ -58,6 +64,12 @@ public final class ClusterClient extends CommandSender implements ClusterCommand
 
     /**
      * {@return a builder for a client}
+     *
+     * <p>The credentials, the database and the TLS setting of one address apply to all. An address with a query or a fragment is invalid.
+     *
+     * <p>A host name is looked up for each connection, off the event loop and through the DNS cache of the JVM. If the name has several addresses,
+     * the client tries each. It leaves an address that gives no topology, or that does not connect or reply within 2 seconds; later rounds allow more
+     * time. It reports a refusal only after all addresses have been tried.
      *
      * @param addresses some nodes of the cluster, each as {@code redis://[[user:]password@]host[:port][/database]}. The scheme may also be {@code valkey},
      *     or for TLS {@code rediss} or {@code valkeys}. Credentials are percent-encoded; the default port is 6379. {@code host[:port]} alone is an address too.
@@ -106,6 +118,12 @@ public final class ClusterClient extends CommandSender implements ClusterCommand
      * {@return the keys of all primaries} A key may come more than once. Each iterator starts a new scan, waits for each page, and is not thread-safe.
      * It throws {@link CompletionException} with the {@link ClientException} of a failed page, and {@link IllegalStateException} for an error of a
      * server and on the event loop.
+     *
+     * <p>Every key that exists throughout the scan is returned. A node is scanned again after its slots have changed. A page fails if a slot stays in
+     * MIGRATING or IMPORTING state for about 5 seconds; the same iterator can then continue.
+     *
+     * <p>To scan without waiting, call {@code SCAN 0}, and then SCAN with each returned cursor until the cursor is {@code 0}. Keep the cursor as
+     * text: it is not a number.
      *
      * @param arguments those of SCAN after the cursor, such as {@code "MATCH", "user:*", "COUNT", "1000"}
      */
