@@ -13,11 +13,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client of a Redis or Valkey cluster without sockets: it decides where to connect, what to write and what a reply means; the host does the I/O.
+ * A client of a Redis or Valkey cluster without sockets: it decides where to connect, what to write and what a reply means; the driver does the I/O.
  * The core connects and authenticates, learns the topology, sends each command to the node that serves its keys, follows redirections and
  * failovers, and keeps the order of commands that conflict, or fails the overtaken one. Each command ends exactly once, with a reply or with a {@link ClientException}.
  *
- * <p>The host reports each input ({@link #submit}, {@link #connected}, {@link #received}, {@link #closed}, {@link #advance}). After each of
+ * <p>The driver reports each input ({@link #submit}, {@link #connected}, {@link #received}, {@link #closed}, {@link #advance}). After each of
  * these calls it executes the events that {@link #next} returns, up to {@link Event#NONE}:
  *
  * <pre>{@code
@@ -93,10 +93,10 @@ import org.jspecify.annotations.Nullable;
  * seconds. Above 100 primaries, each further primary adds 40 ms to that time if the node was removed from the cluster. A node that is only cut off
  * from the cluster bus is left once the cluster has marked it as failed or replaced it.
  *
- * @param <C> the object of the host for a command, for example a future
+ * @param <C> the object of the driver for a command, for example a future
  */
 public final class ClientCore<C> {
-    /** Events for the host. */
+    /** Events for the driver. */
     public enum Event {
         /** No event, until the next input or {@link ClientCore#deadline()}. */
         NONE,
@@ -105,7 +105,7 @@ public final class ClientCore<C> {
         /** Close the connection {@link ClientCore#link()}. The core has already forgotten it. */
         CLOSE,
         /**
-         * Call {@link ClientCore#writeTo} and send the bytes on the connection {@link ClientCore#link()}. A host that cannot send at present leaves this out:
+         * Call {@link ClientCore#writeTo} and send the bytes on the connection {@link ClientCore#link()}. A driver that cannot send at present leaves this out:
          * the event comes again after the next input.
          */
         OUTPUT,
@@ -129,7 +129,7 @@ public final class ClientCore<C> {
      * Starts a client.
      *
      * @param options how it connects, reads, retries and limits itself
-     * @param seeds some nodes of the cluster, at least one. Unresolved addresses are looked up by the host for each connection
+     * @param seeds some nodes of the cluster, at least one. Unresolved addresses are looked up by the driver for each connection
      * @param seed for the random delays; clients of the same cluster need different ones
      * @param now the time in milliseconds
      */
@@ -239,7 +239,7 @@ public final class ClientCore<C> {
 
     /**
      * Passes received bytes, in pieces of any size. The following calls of {@link #next()} read them: the buffer must not change until that returns
-     * {@link Event#NONE}. Then all bytes have been read, and the host can release the buffer or use it again.
+     * {@link Event#NONE}. Then all bytes have been read, and the driver can release the buffer or use it again.
      *
      * @param connection its number, from {@link #link()}
      * @param in the bytes
@@ -414,7 +414,7 @@ public final class ClientCore<C> {
         return engine.link();
     }
 
-    /** {@return where to connect to, after {@link Event#OPEN}} A host behind a NAT translates the address here. */
+    /** {@return where to connect to, after {@link Event#OPEN}} A driver behind a NAT translates the address here. */
     public InetSocketAddress address() {
         return engine.address();
     }
@@ -430,7 +430,7 @@ public final class ClientCore<C> {
         return out;
     }
 
-    /** {@return the object of the host that {@link Event#REPLY} or {@link Event#FAILURE} is about} */
+    /** {@return the object of the driver that {@link Event#REPLY} or {@link Event#FAILURE} is about} */
     @SuppressWarnings("unchecked") // Only a C is ever submitted.
     public C call() {
         return (C) engine.call();
@@ -439,7 +439,7 @@ public final class ClientCore<C> {
     /**
      * {@return the buffer that contains the reply or push, which begins at its reader index and has {@link #replyLength()} bytes} It is the buffer that
      * was received, without a copy, unless the reply arrived in pieces. Valid until the next call of {@link #next()}, which moves the reader index after the reply.
-     * The host may move the reader index too, but must not change or discard bytes.
+     * The driver may move the reader index too, but must not change or discard bytes.
      */
     public ByteBuf reply() {
         return engine.reply();

@@ -6,7 +6,7 @@ import io.clusterwire.slot.NodeId;
 import java.util.Arrays;
 
 /**
- * A frame of the cluster bus as values. For hosts that run many cores in one process: {@link NodeCore#writeTo(BusMessage)} fills it at one core, and
+ * A frame of the cluster bus as values. For drivers that run many cores in one process: {@link NodeCore#writeTo(BusMessage)} fills it at one core, and
  * {@link NodeCore#received(int, BusMessage, long)} passes it to another, without bytes. It can be reused afterwards; no core keeps it.
  * Not thread-safe.
  */

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One member of a Redis or Valkey cluster: membership, failure detection, votes, elections, slot ownership. It does no I/O, reads no clock and stores no
- * data. The host reports each input, and then executes the events that {@link #next} returns, up to {@link Event#NONE}:
+ * data. The driver reports each input, and then executes the events that {@link #next} returns, up to {@link Event#NONE}:
  *
  * <pre>{@code
  * core.received(link, in, now);
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * Not thread-safe; other threads may use the result of {@link NodeState#view}.
  */
 public final class NodeCore {
-    /** Events for the host. Later releases can add events: ignore unknown ones. */
+    /** Events for the driver. Later releases can add events: ignore unknown ones. */
     public enum Event {
         /** No event, until the next input or {@link #deadline}. */
         NONE,
@@ -357,7 +357,7 @@ public final class NodeCore {
         return parts.cycle.deadline();
     }
 
-    /** {@return the next event for the host; the accessors describe it until the next call of a method with a time} */
+    /** {@return the next event for the driver; the accessors describe it until the next call of a method with a time} */
     public Event next() {
         event = nextEvent();
         return event;
@@ -401,7 +401,7 @@ public final class NodeCore {
     }
 
     /**
-     * Returns the next line for the log of the host: why a vote was refused, why no election starts, how an election or
+     * Returns the next line for the log of the driver: why a vote was refused, why no election starts, how an election or
      * a manual failover ended. Call it after the events of an input. The last 64 lines are kept; their wording can change.
      *
      * @return the oldest unread line, null if there is none

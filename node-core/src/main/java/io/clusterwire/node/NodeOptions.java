@@ -87,7 +87,7 @@ public final class NodeOptions {
     }
 
     /**
-     * {@return options with {@code tls-cluster}} The host encrypts; the core only needs to know which port is which.
+     * {@return options with {@code tls-cluster}} The driver encrypts; the core only needs to know which port is which.
      *
      * @param value true if the first port of {@link #ports} is the TLS port; false (the default) if it is the plain one
      */

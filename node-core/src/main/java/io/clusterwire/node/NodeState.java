@@ -130,7 +130,7 @@ public final class NodeState {
         return clients[(tls ? 2 : 0) + (ipv6 ? 1 : 0)];
     }
 
-    /** {@return the reply to CLUSTER LINKS; the sizes of buffers are 0, because the host has the buffers} */
+    /** {@return the reply to CLUSTER LINKS; the sizes of buffers are 0, because the driver has the buffers} */
     public List<ClusterLink> links() {
         return views.links();
     }

@@ -2,7 +2,7 @@ package io.clusterwire.node;
 
 import java.util.List;
 
-/** The keys that a host stores, by hash slot. Called in the thread that owns the {@link NodeCore}. */
+/** The keys that a driver stores, by hash slot. Called in the thread that owns the {@link NodeCore}. */
 public interface SlotKeys {
     /**
      * {@return whether a key exists and has not expired} Called while its slot moves, and for the commands that move keys.
