@@ -44,6 +44,20 @@ import org.jspecify.annotations.Nullable;
  * --cluster check    epochs, flags, where open slots go                 a view of {@link TopologyFormat#CLUSTER_CHECK}
  * --cluster info     also slots, replicas, the rest of the ids          a view of {@link TopologyFormat#CLUSTER_SUMMARY}
  * </pre>
+ *
+ * <p>Pasted text is read by these rules:
+ *
+ * <ul>
+ *   <li>Lines may end with CR LF or CR. UTF-16 needs a byte order mark. HTML emphasis is removed.
+ *   <li>Wrapped slots, such as {@code 0-54} and {@code 60} on two lines, are read in the way that gives each slot one owner.
+ *   <li>A remark after the slots is reported as {@code ignored-text}, and claims no slot.
+ *   <li>A node without its id is named by its address, and counts as unreadable.
+ *   <li>A line that is reported as a problem is quoted only up to a password option or setting.
+ * </ul>
+ *
+ * <p>Of each run of log lines, only the first and the last 16 are kept. For each listing, at most 10 problems with the same code and 1000 different
+ * lines with error messages are reported. After 10,000 commands, further commands are read only next to a listing. The same holds after 10,000 error
+ * messages of one kind.
  */
 public final class DumpReader {
     /** The names of commands and files in messages. */

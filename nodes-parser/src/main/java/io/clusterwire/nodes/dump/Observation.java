@@ -11,6 +11,9 @@ import java.util.OptionalLong;
 /**
  * A listing together with what the same input shows about the node that printed it: its replication, its number of keys, and how it was
  * reached. {@link DumpReader#observe} reads them. Immutable and safe to share.
+ *
+ * <p>A reply belongs to the listing with the same address or pod. Without such a listing, it belongs to the adjacent listing if the roles agree. A
+ * reply of DBSIZE is recognised only after its command. A listing that {@linkplain #isOutdated is outdated} is not compared with the later listing.
  */
 public final class Observation {
     private final Dump dump;

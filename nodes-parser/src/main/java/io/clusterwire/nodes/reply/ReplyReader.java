@@ -38,7 +38,15 @@ public final class ReplyReader<T> {
     /** CLUSTER SLOTS: with or without node ids and metadata, which may be a map or a flat array. */
     public static final ReplyReader<List<SlotEntry>> SLOTS = new ReplyReader<>(SlotsReply::read);
 
-    /** CLUSTER SHARDS: maps or flat arrays, slots as numbers or, in 7.0.0, as texts. */
+    /**
+     * CLUSTER SHARDS: maps or flat arrays, slots as numbers or, in 7.0.0, as texts.
+     *
+     * <p>An unknown key is ignored. An unknown role becomes {@code UNKNOWN}, with the problem {@code unknown-flag}; the strict method throws only if
+     * the slots of the shard would lose their owner.
+     *
+     * <p>During a failover, a shard with slots can have two primaries or none. Its slots then have no owner. The strict method accepts that, and the
+     * lenient method lists {@code no-single-primary}.
+     */
     public static final ReplyReader<List<Shard>> SHARDS = new ReplyReader<>(ShardsReply::read);
 
     /** CLUSTER LINKS: maps or flat arrays. */

@@ -34,6 +34,14 @@ import java.util.Arrays;
  * also accept CR LF, the quotes and escapes of redis-cli, and the {@code txt:} of a verbatim string.
  *
  * <p>The work is linear in the input. Instances are stateless and safe to share.
+ *
+ * <p>Unknown words are not errors. The strict methods accept the following, and the lenient methods list it as a problem:
+ *
+ * <ul>
+ *   <li>An unknown flag is kept and written back ({@code unknown-flag}).
+ *   <li>An unknown field of a {@code nodes.conf} is kept, but not written for a stable release ({@code unknown-aux}).
+ *   <li>A port or priority field of a {@code nodes.conf} that is not a number is kept as text ({@code bad-number}).
+ * </ul>
  */
 public final class NodesTextReader {
     /** Reads the reply of CLUSTER NODES. */
