@@ -40,6 +40,9 @@ import org.jspecify.annotations.Nullable;
  * <p>{@code now} is always the time in milliseconds since 1970: nodes compare the times of replies. It may be set back.
  * The same seed and the same calls lead to the same results.
  * Not thread-safe; other threads may use the result of {@link NodeState#view}.
+ *
+ * <p>Like Valkey, the core takes an IMPORTING slot when the source gives the slot up. A primary with replicas waits with that while it may have been
+ * replaced: while it is not serving, or knows no node with the current epoch.
  */
 public final class NodeCore {
     /** Events for the driver. Later releases can add events: ignore unknown ones. */
@@ -242,6 +245,9 @@ public final class NodeCore {
      * Reports the progress in the history of one primary. The report is ignored unless {@code source} equals
      * {@link NodeState#primary}, so that the data of another shard never counts in an election.
      *
+     * <p>The offset stays valid through a failover within the shard. After a change of shard, it is 0 until a new synchronisation is reported. A
+     * replica that has never reported progress starts no election, unless the validity factor is 0.
+     *
      * @param source the primary with which the data was last synchronised; null for the writes of this node as a primary
      * @param offset bytes of the replication stream, unsigned; 0 for none
      * @param dataTime as in {@link #replicated(long, long, long)}
@@ -283,6 +289,8 @@ public final class NodeCore {
     /**
      * Reports that the data of an earlier run is loaded, after {@link #filled} for each slot with keys. A primary takes the slots that have no owner; the
      * keys in slots of other owners must be deleted. The two seconds in which a primary does not serve start now.
+     *
+     * <p>The wait lets a primary hear of a successor first.
      *
      * @param now the time
      */

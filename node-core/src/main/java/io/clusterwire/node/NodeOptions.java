@@ -160,7 +160,7 @@ public final class NodeOptions {
     /**
      * {@return options with {@code cluster-message-gossip-perc}}
      *
-     * @param percent share of the known nodes that a ping describes, 0..100; at least three are described
+     * @param percent share of the known nodes that a ping describes, 0..100; at least three are described. The default is 10
      */
     public NodeOptions gossipPercent(int percent) {
         return with(copy -> copy.gossipPercent = (int) inRange("gossip percent", percent, 0, 100));
@@ -169,7 +169,7 @@ public final class NodeOptions {
     /**
      * {@return options with {@code cluster-replica-no-failover}}
      *
-     * @param value true for a replica that starts no election by itself
+     * @param value true for a replica that starts no election by itself; false by default
      */
     public NodeOptions noFailover(boolean value) {
         return with(copy -> copy.noFailover = value);
@@ -197,8 +197,8 @@ public final class NodeOptions {
     /**
      * {@return options with {@code cluster-allow-replica-migration} and {@code cluster-migration-barrier}}
      *
-     * @param allowed false if the node follows no primary but its own
-     * @param barrier how many healthy replicas a primary keeps when one of them moves to another primary
+     * @param allowed false if the node follows no primary but its own; true by default
+     * @param barrier how many healthy replicas a primary keeps when one of them moves to another primary; 1 by default
      */
     public NodeOptions migration(boolean allowed, int barrier) {
         inRange("migration barrier", barrier, 0, Integer.MAX_VALUE);
@@ -211,7 +211,7 @@ public final class NodeOptions {
     /**
      * {@return options with {@code cluster-replica-validity-factor}}
      *
-     * @param factor how many node timeouts old the data of a replica may be that asks for votes; 0 for no limit
+     * @param factor how many node timeouts old the data of a replica may be that asks for votes; 0 for no limit. The default is 10
      */
     public NodeOptions validityFactor(int factor) {
         return with(copy -> copy.validityFactor = (int) inRange("validity factor", factor, 0, Integer.MAX_VALUE));
@@ -220,7 +220,7 @@ public final class NodeOptions {
     /**
      * {@return options with {@code cluster-manual-failover-timeout}}
      *
-     * @param millis how long a manual failover may take; the primary holds writes for up to twice as long
+     * @param millis how long a manual failover may take; the primary holds writes for up to twice as long. The default is 5000
      */
     public NodeOptions manualFailoverTimeout(long millis) {
         return with(
@@ -230,7 +230,7 @@ public final class NodeOptions {
     /**
      * {@return options with {@code cluster-blacklist-ttl}}
      *
-     * @param seconds for how long a forgotten node is not added again
+     * @param seconds for how long a forgotten node is not added again; 60 by default
      */
     public NodeOptions forgetTime(int seconds) {
         return with(copy -> copy.forgetTime = 1000 * inRange("forget time", seconds, 0, Integer.MAX_VALUE));

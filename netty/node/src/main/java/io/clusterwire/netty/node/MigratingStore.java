@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If a method throws, the client gets an error as from {@link #execute}, and the key stays at its source. A store that replicates must pass
  * {@link #write} and {@link #delete} on to its replicas.
+ *
+ * <p>The timeout of MIGRATE is the longest time without progress.
  */
 public interface MigratingStore extends Store {
     /**

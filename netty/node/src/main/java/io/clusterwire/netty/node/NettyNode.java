@@ -51,6 +51,27 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread-safe. Everything runs on one event loop, and a method that is called from another thread waits for it. Methods that need a running node throw
  * {@link IllegalStateException} before its start and after its end.
+ *
+ * <h2>Limits</h2>
+ *
+ * <p>Besides {@link NodeBuilder#maxClients} and {@link NodeBuilder#clientMemory}, these limits apply:
+ *
+ * <ul>
+ *   <li>Before AUTH, a request may have 10 arguments of 16 KiB. Afterwards, an argument may have 512 MiB. A larger request closes the connection, and
+ *       so does HTTP.
+ *   <li>An unpacked value of RESTORE may be as large as a request. Each of its elements counts 64 bytes more.
+ *   <li>With 256 KiB of unread replies, the next requests of a client wait. They are read up to a quarter of the client memory.
+ *   <li>With 32 MiB of unread messages, a subscriber is disconnected.
+ *   <li>The name of a client or of its library may have 1,024 bytes.
+ *   <li>The last 128 open files of the process are not used for clients, and the last 64 not for bus connections. Below a limit of 384 files, fewer are
+ *       reserved. A refused connection causes a warning in the log.
+ *   <li>Above 10,000 bus connections, the oldest connection on which no member has spoken is closed. If their buffers exceed a quarter of the heap, the
+ *       connection that uses most is closed.
+ * </ul>
+ *
+ * <p>While the heap is full, writes get the error OOM. Reads, deletions and MIGRATE go on. If the store declares commands with the flag
+ * {@code denyoom}, only those are refused. To notice a full heap in time, the nodes of a JVM share one daemon thread and a reserve of at most 16 MiB,
+ * plus about a thousandth of the heap.
  */
 public final class NettyNode implements AutoCloseable {
     private final Store store;

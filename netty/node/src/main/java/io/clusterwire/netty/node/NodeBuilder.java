@@ -119,6 +119,9 @@ public final class NodeBuilder {
     /**
      * Sets the folder of {@code nodes.conf}. It is created if needed, and locked while the node runs.
      *
+     * <p>The lock is the file {@code nodes.lock}, which servers do not observe. A malformed or truncated {@code nodes.conf} prevents the start and is
+     * left as it is; the exception names the file and the line. An empty {@code nodes.conf} counts as none, as for servers.
+     *
      * @param folder null (the default) to keep nothing: each start is then a new member
      * @return this builder
      */

@@ -15,6 +15,8 @@ public interface ReplicatingStore extends Store {
     /**
      * How far the data of a node is.
      *
+     * <p>The offset of a primary grows with each change. Before its first complete copy, a replica reports null, 0 and 0.
+     *
      * @param source the primary with which the data was last synchronised; null for a primary, and before the first copy is complete
      * @param offset position in the history of changes, unsigned. A replica with all changes has exactly the offset of its primary. Clients are told of a
      *     replica only if its offset is not 0
