@@ -102,6 +102,9 @@ public final class ClusterBuilder {
     /**
      * Adds a line to the configuration of real servers, after those of the kit.
      *
+     * <p>A command that {@code rename-command} disables is unknown to clients, as at a cloud provider. The kit still uses the command under another
+     * name.
+     *
      * @param name such as {@code maxmemory} or {@code user}; not one for ports or files, or one that has a method here
      * @param value as it is written in {@code redis.conf}, on one line
      * @return this builder

@@ -11,6 +11,9 @@ import java.util.stream.Stream;
 /**
  * A slot that stays half moved. Its source serves the keys that it still has, replies ASK for all others, and TRYAGAIN to a command with keys of both kinds.
  * Errors and thread safety are those of {@link TestCluster}.
+ *
+ * <p>Redis forgets the move when its source or target fails over, and clients then miss the moved keys. {@link #moveKeys} opens the move again, and
+ * {@link #finish} completes it.
  */
 public final class HeldMove {
     private final TestCluster cluster;
@@ -46,7 +49,11 @@ public final class HeldMove {
         cluster.cluster.run(control -> SlotMover.continuing(control, slot).hold(slot, bytes(keys)));
     }
 
-    /** Moves the remaining keys and the slot, once. After a failover at either end, the new primary takes that place; a former target must be reachable or removed. */
+    /**
+     * Moves the remaining keys and the slot, once. After a failover at either end, the new primary takes that place; a former target must be reachable or removed.
+     *
+     * <p>The reason is that a Valkey 9.1 target that returns later can take its shard back with old data.
+     */
     public void finish() {
         cluster.cluster.run(control -> SlotMover.continuing(control, slot).move(SlotSet.of(slot)));
     }

@@ -47,6 +47,19 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain ClusterBuilder#waitLimit time is up}; and {@link UncheckedIOException} if a node does not reply. Keys are UTF-8.
  *
  * <p>Thread-safe. A fault from another thread can make an operation fail, as it would for an operator.
+ *
+ * <p>An impossible operation changes nothing. The kit logs in as the user {@code default}. If a node denies it a command or is at {@code maxclients},
+ * the operation throws at once; {@link #reset} still works.
+ *
+ * <p>The kit works around this behaviour of servers:
+ *
+ * <ul>
+ *   <li>Redis, and Valkey before 9, cannot safely repeat an election at once. From a shard's second {@link TestNode#failOver} on, the kit pauses
+ *       writes, waits for the replica and sends CLUSTER FAILOVER TAKEOVER.
+ *   <li>After a failover, Redis can keep the old owner of a held slot, or let a replica follow a replica. The kit corrects both while it waits.
+ *   <li>Valkey waits for its replicas at each step of a slot migration. If a replica is frozen, the kit closes the replication links of its primary
+ *       first.
+ * </ul>
  */
 public final class TestCluster implements AutoCloseable {
     final Cluster cluster;
@@ -173,6 +186,8 @@ public final class TestCluster implements AutoCloseable {
 
     /**
      * Moves slots with their keys, while clients can use them. A primary that loses its last slot becomes a replica of the target.
+     *
+     * <p>Thousands of slots take seconds. A migration that a node refuses halfway, for example for lack of memory, is undone.
      *
      * @param slots of any primaries; those of the target stay
      * @param target a reachable primary

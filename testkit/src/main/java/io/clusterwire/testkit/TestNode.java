@@ -95,6 +95,8 @@ public final class TestNode {
     /**
      * {@return a field of INFO ALL or CLUSTER INFO, empty if the node has none}
      *
+     * <p>Java nodes have few fields. They count {@code cmdstat_…} for data commands, {@code keyspace_hits} and {@code keyspace_misses}.
+     *
      * @param field such as {@code connected_clients} or {@code cluster_known_nodes}
      */
     public String info(String field) {
