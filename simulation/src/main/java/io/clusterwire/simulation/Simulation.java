@@ -143,6 +143,8 @@ public final class Simulation {
     /**
      * Sets how many frames are encoded and decoded on their way; the others travel as values, which is faster.
      *
+     * <p>Each vote is encoded, whatever the interval.
+     *
      * @param interval one frame of so many; 64 by default, 1 for all
      * @return this
      */
