@@ -67,7 +67,7 @@ public final class NodeCommands {
     /**
      * CLUSTER MEET: introduces this node to another one, and so to its cluster.
      *
-     * @param host IP address of the other node
+     * @param host IP address of the other node. Unlike CLUSTER MEET, this method also accepts a hostname, which {@link NodeCore.Event#OPEN} passes on
      * @param port its client port
      * @param busPort its bus port
      * @param now the time

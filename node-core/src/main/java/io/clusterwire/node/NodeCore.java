@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * The same seed and the same calls lead to the same results.
  * Not thread-safe; other threads may use the result of {@link NodeState#view}.
  *
- * <p>Like Valkey, the core takes an IMPORTING slot when the source gives the slot up. A primary with replicas waits with that while it may have been
+ * <p>Like Valkey, the core takes an IMPORTING slot when the source gives the slot up. A primary with replicas delays this while it may have been
  * replaced: while it is not serving, or knows no node with the current epoch.
  */
 public final class NodeCore {

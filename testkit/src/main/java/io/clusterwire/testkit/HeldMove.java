@@ -52,7 +52,7 @@ public final class HeldMove {
     /**
      * Moves the remaining keys and the slot, once. After a failover at either end, the new primary takes that place; a former target must be reachable or removed.
      *
-     * <p>The reason is that a Valkey 9.1 target that returns later can take its shard back with old data.
+     * <p>A Valkey 9.1 target that returned only afterwards could take its shard back with old data.
      */
     public void finish() {
         cluster.cluster.run(control -> SlotMover.continuing(control, slot).move(SlotSet.of(slot)));

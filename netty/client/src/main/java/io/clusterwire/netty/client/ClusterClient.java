@@ -35,10 +35,9 @@ import org.jspecify.annotations.Nullable;
  * or of a stage that one of its instance methods returned, throw {@link IllegalStateException}. Cancelling or completing the future of a call withdraws
  * the call before the callbacks of that future run; a command that was already sent may still be executed.
  *
- * <p>Other futures, such as that of {@link CompletableFuture#allOf}, lack the check in {@code join}: waiting for one in a callback stops the event
- * loop.
+ * <p>Other futures, such as that of {@link CompletableFuture#allOf}, do not throw: waiting for one in a callback stops the event loop.
  *
- * <p>Calls wait in a queue before the event loop, which has the totals of {@link ClientOptions#withLoad} again. If the client runs out of memory, it
+ * <p>Calls wait in a queue before the event loop, with the same total limits as {@link ClientOptions#withLoad}. If the client runs out of memory, it
  * closes, and all calls fail with that cause.
  */
 public final class ClusterClient extends CommandSender implements ClusterCommands, AutoCloseable {

@@ -62,7 +62,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>An unpacked value of RESTORE may be as large as a request. Each of its elements counts 64 bytes more.
  *   <li>With 256 KiB of unread replies, the next requests of a client wait. They are read up to a quarter of the client memory.
  *   <li>With 32 MiB of unread messages, a subscriber is disconnected.
- *   <li>The name of a client or of its library may have 1,024 bytes.
+ *   <li>The name of a client or of its library may have 1,024 bytes. A longer name gets an error.
  *   <li>The last 128 open files of the process are not used for clients, and the last 64 not for bus connections. Below a limit of 384 files, fewer are
  *       reserved. A refused connection causes a warning in the log.
  *   <li>Above 10,000 bus connections, the oldest connection on which no member has spoken is closed. If their buffers exceed a quarter of the heap, the
