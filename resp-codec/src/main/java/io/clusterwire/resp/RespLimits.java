@@ -92,7 +92,7 @@ public final class RespLimits {
         return arguments;
     }
 
-    /** {@return length of a reply or push in bytes on the wire; only {@link RespValueReader} enforces it} */
+    /** {@return length of a reply or push in bytes on the wire; enforced when a reply is read as a value or with a {@link ReplyDecoder}} */
     public long reply() {
         return reply;
     }
