@@ -161,17 +161,52 @@ public final class RespReader extends TokenReader {
             }
             if (decoder == ReplyDecoder.BYTES) {
                 // The most common reply needs no state. For any other, the converter starts again.
-                byte[] array = Words.array(in);
-                int offset = Words.offset(in, array);
-                int next = read(in, array, offset, start, Words.writerIndex(in));
-                if (next >= 0 && type == '$' && endsItem()) {
-                    consume(in, array, next);
-                    checkLength(in, start, next);
-                    return bulkBytes(in, array, offset);
+                byte[] bytes = in.hasArray() ? heapBytes(in, start) : directBytes(in, start);
+                if (bytes != null) {
+                    return bytes;
                 }
             }
         }
         return convert(in, decoder);
+    }
+
+    /** This and {@link #directBytes} are separate, so that HotSpot compiles each for its kind of buffer, and small enough to inline. */
+    private byte @Nullable [] heapBytes(ByteBuf in, int start) {
+        byte[] array = in.array();
+        int offset = in.arrayOffset();
+        int total = shortBulkLength(in, array, offset, start);
+        if (total < 0) {
+            return anyBytes(in, array, offset, start);
+        }
+        consume(in, array, start + total);
+        int header = shortHeaderLength(total);
+        return copy(in, array, offset, start + header, total - header - 2);
+    }
+
+    private byte @Nullable [] directBytes(ByteBuf in, int start) {
+        int total = shortBulkLength(in, null, 0, start);
+        if (total < 0) {
+            return anyBytes(in, null, 0, start);
+        }
+        consume(in, null, start + total);
+        int header = shortHeaderLength(total);
+        return copy(in, null, 0, start + header, total - header - 2);
+    }
+
+    /** A bulk string whose length has one digit takes at most 15 bytes. */
+    private static int shortHeaderLength(int total) {
+        return total <= 15 ? 4 : 5;
+    }
+
+    /** Returns the next reply if it is a whole bulk string, otherwise null. */
+    private byte @Nullable [] anyBytes(ByteBuf in, byte @Nullable [] array, int offset, int start) {
+        int next = read(in, array, offset, start, Words.writerIndex(in));
+        if (next < 0 || type != '$' || !endsItem()) {
+            return null;
+        }
+        consume(in, array, next);
+        checkLength(in, start, next);
+        return bulkBytes(in, array, offset);
     }
 
     private @Nullable Object convert(ByteBuf in, ReplyDecoder<?> decoder) {

@@ -174,12 +174,16 @@ abstract class ScalarReader extends LineReader {
 
     /** {@return a copy of the payload of the last token} Faster than {@link #bytes} for the usual lengths of bulk strings. */
     final byte[] bulkBytes(ByteBuf in, byte @Nullable [] array, int offset) {
+        return copy(in, array, offset, index, length);
+    }
+
+    /** {@return a copy of a payload} */
+    static byte[] copy(ByteBuf in, byte @Nullable [] array, int offset, int from, int length) {
         int last = length - Long.BYTES;
         if (last < 0 || last > 3 * Long.BYTES) {
-            return bytes(in, array, offset);
+            return copyAny(in, array, offset, from, length);
         }
         // Up to four words, which may overlap, cost less than a loop or a copying routine of the JVM.
-        int from = index;
         byte[] bytes = new byte[length];
         Words.set(bytes, 0, Words.eight(in, array, offset, from));
         if (last > Long.BYTES) {
@@ -192,6 +196,10 @@ abstract class ScalarReader extends LineReader {
 
     /** {@return a copy of the text or payload of the last token} */
     final byte[] bytes(ByteBuf in, byte @Nullable [] array, int offset) {
+        return copyAny(in, array, offset, index, length);
+    }
+
+    private static byte[] copyAny(ByteBuf in, byte @Nullable [] array, int offset, int index, int length) {
         if (array != null) {
             // Faster than getBytes, since an array that is copied at once is not cleared first.
             int from = offset + index;

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class TokenReader extends ScalarReader {
     private static final int NULL = -1;
+    /** {@code $99}, the payload, and CR LF after each. */
+    private static final int LONGEST_SHORT_BULK = 106;
 
     // What the next token continues, see {@link #state}.
     private static final int PAYLOAD = 1;
@@ -45,8 +47,9 @@ abstract class TokenReader extends ScalarReader {
 
     TokenReader(RespLimits limits) {
         super(limits);
-        // The fast path does not check lengths and counts of two digits.
-        fastPathBytes = Math.min(limits.bulk(), limits.elements()) < 99 ? Integer.MAX_VALUE : Long.BYTES;
+        // The fast paths do not check lengths and counts of two digits.
+        boolean isTight = Math.min(limits.bulk(), limits.elements()) < 99 || limits.reply() < LONGEST_SHORT_BULK;
+        fastPathBytes = isTight ? Integer.MAX_VALUE : Long.BYTES;
     }
 
     final void setProtocol(int version) {
@@ -84,6 +87,19 @@ abstract class TokenReader extends ScalarReader {
         return next;
     }
 
+    /** {@return the length of the whole bulk string of at most 99 bytes that is at {@code start}, with its header and CR LF; -1 for anything else} */
+    final int shortBulkLength(ByteBuf in, byte @Nullable [] array, int offset, int start) {
+        int available = Words.writerIndex(in) - start;
+        if (available < fastPathBytes) {
+            return -1;
+        }
+        long word = Words.eight(in, array, offset, start);
+        int count = Words.smallCount(word);
+        int total = Words.smallHeaderLength(word) + count + 2;
+        boolean isWhole = (byte) word == '$' && count >= 0 && total <= available;
+        return isWhole && Words.isCrLf(in, array, offset, start + total - 2) ? total : -1;
+    }
+
     private int readToken(ByteBuf in, byte @Nullable [] array, int offset, int start, int end) {
         if (end - start < fastPathBytes) {
             return readAny(in, start, end);
@@ -94,18 +110,11 @@ abstract class TokenReader extends ScalarReader {
         if (head == ':') {
             return integer(in, array, offset, start, end);
         }
-        int count = (byte) (word >>> 8) - '0';
-        int next = start + 4;
-        if ((short) (word >>> 16) != Words.CR_LF) {
-            int second = (byte) (word >>> 16) - '0';
-            if ((short) (word >>> 24) != Words.CR_LF || count < 1 || count > 9 || second < 0 || second > 9) {
-                return readAny(in, start, end);
-            }
-            count = count * 10 + second;
-            next = start + 5;
-        } else if (count < 0 || count > 9) {
+        int count = Words.smallCount(word);
+        if (count < 0) {
             return readAny(in, start, end);
         }
+        int next = start + Words.smallHeaderLength(word);
         if (head == '$') {
             int cr = next + count;
             if (cr > end - 2 && !inParts) {

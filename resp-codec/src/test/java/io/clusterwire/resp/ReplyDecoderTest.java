@@ -18,12 +18,14 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.clusterwire.testing.Allocation;
 import io.clusterwire.testing.BufferShape;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -182,6 +184,37 @@ class ReplyDecoderTest {
         assertThatIllegalStateException().isThrownBy(() -> reader.read(in, LONG));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new RespReader().read(Unpooled.wrappedBuffer(wire("$5 ab")), BYTES));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldReadBytesOfEachLengthAndOnlyWhenTheyAreWhole(BufferShape shape) {
+        for (int length = 0; length <= 110; length++) {
+            byte[] payload = new byte[length];
+            new Random(length).nextBytes(payload);
+            ByteBuf whole = Unpooled.buffer();
+            new RespWriter().wrap(whole).bulkString(payload).integer(7);
+            byte[] wire = ByteBufUtil.getBytes(whole);
+            int end = wire.length - ":7\r\n".length();
+
+            ByteBuf in = shape.of(wire);
+            int start = in.readerIndex();
+            RespReader reader = new RespReader();
+            assertThat(reader.read(in, BYTES)).isEqualTo(payload);
+            assertThat(reader.offset()).isEqualTo(end);
+            assertThat(reader.read(in, LONG)).isEqualTo(7);
+
+            RespReader tight = new RespReader(RespLimits.DEFAULT.withReply(end - 1));
+            assertThatExceptionOfType(RespException.class).isThrownBy(() -> tight.read(in.readerIndex(start), BYTES));
+            assertThat(reader.tryRead(in.setIndex(start, start + end - 1), BYTES, bytes -> {}))
+                    .isFalse();
+            in.release();
+
+            wire[end - 1] = 'x';
+            ByteBuf malformed = shape.of(wire);
+            assertThatExceptionOfType(RespException.class).isThrownBy(() -> new RespReader().read(malformed, BYTES));
+            malformed.release();
+        }
     }
 
     @Test

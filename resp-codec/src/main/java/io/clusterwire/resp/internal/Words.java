@@ -71,6 +71,22 @@ public final class Words {
         return (short) SHORT.get(in, index) == CR_LF;
     }
 
+    /** {@return the length or count of one or two digits in the header that a word starts with; -1 for every other line} */
+    public static int smallCount(long word) {
+        int first = (int) (word >>> 8 & 0xff) - '0';
+        if ((short) (word >>> 16) == CR_LF) {
+            return first >= 0 && first <= 9 ? first : -1;
+        }
+        int second = (int) (word >>> 16 & 0xff) - '0';
+        boolean isValid = (short) (word >>> 24) == CR_LF && first >= 1 && first <= 9 && second >= 0 && second <= 9;
+        return isValid ? first * 10 + second : -1;
+    }
+
+    /** {@return the bytes in a header that has a {@link #smallCount}} */
+    public static int smallHeaderLength(long word) {
+        return (short) (word >>> 16) == CR_LF ? 4 : 5;
+    }
+
     /** {@return eight characters with the value of each digit in place of its character} */
     public static long digits(long characters) {
         return characters ^ ZEROS;
