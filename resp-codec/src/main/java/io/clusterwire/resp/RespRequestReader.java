@@ -5,6 +5,7 @@ import io.clusterwire.resp.internal.InlineWords;
 import io.clusterwire.resp.internal.Words;
 import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads requests, as a server does, without allocating.
@@ -197,9 +198,12 @@ public final class RespRequestReader extends LineReader {
     }
 
     private int multibulk(ByteBuf in, int start, int end) {
+        byte[] array = Words.array(in);
+        int offset = Words.offset(in, array);
         int at = start + read;
         if (read == 0) {
-            at = count(in, start, end, Kind.MULTIBULK);
+            at = smallHeader(in, array, offset, start, end, '*');
+            at = at >= 0 ? at : count(in, start, end, Kind.MULTIBULK);
             if (at < 0) {
                 return at;
             }
@@ -208,10 +212,8 @@ public final class RespRequestReader extends LineReader {
         }
         while (count < announced) {
             // $<length>\r\n<bytes>\r\n
-            if (at < end && in.getByte(at) != '$') {
-                throw fail(Kind.EXPECTED_DOLLAR, in, at, "$");
-            }
-            int from = at == end ? INCOMPLETE : count(in, at, end, Kind.BULK);
+            int from = smallHeader(in, array, offset, at, end, '$');
+            from = from >= 0 ? from : anyHeader(in, at, end);
             if (from < 0) {
                 return from;
             }
@@ -220,7 +222,7 @@ public final class RespRequestReader extends LineReader {
             if (end - from - 2 < length) {
                 return INCOMPLETE;
             }
-            if (!Words.isCrLf(in, from + length)) {
+            if (!Words.isCrLf(in, array, offset, from + length)) {
                 throw fail(Kind.CRLF, in, from + length, "CR LF after the argument");
             }
             add(from - start, length);
@@ -228,6 +230,27 @@ public final class RespRequestReader extends LineReader {
             read = at - start;
         }
         return at;
+    }
+
+    /** Fast path: reads a header whose number has one or two digits. Returns the index after it, or {@link #INCOMPLETE} for every other line. */
+    private int smallHeader(ByteBuf in, byte @Nullable [] array, int offset, int at, int end, char type) {
+        if (end - at < Long.BYTES || limits.number() < 2) {
+            return INCOMPLETE;
+        }
+        long word = Words.eight(in, array, offset, at);
+        int small = Words.smallCount(word);
+        number = small;
+        return (byte) word == type && small >= 0 ? at + Words.smallHeaderLength(word) : INCOMPLETE;
+    }
+
+    private int anyHeader(ByteBuf in, int at, int end) {
+        if (at == end) {
+            return INCOMPLETE;
+        }
+        if (in.getByte(at) != '$') {
+            throw fail(Kind.EXPECTED_DOLLAR, in, at, "$");
+        }
+        return count(in, at, end, Kind.BULK);
     }
 
     private void checkCount(ByteBuf in, int start) {

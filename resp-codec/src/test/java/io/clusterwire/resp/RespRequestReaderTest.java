@@ -35,6 +35,22 @@ class RespRequestReaderTest {
                         RespException.class, e -> assertThat(e.serverText()).isEqualTo(text));
     }
 
+    @ParameterizedTest
+    @CsvSource({"*02, $1, MULTIBULK", "*2, $01, BULK", "*2, $1x, BULK", "*2, $-1, BULK", "*2, *1, EXPECTED_DOLLAR"})
+    void shouldRefuseShortHeadersAlsoIfMoreBytesFollow(String count, String length, RespException.Kind kind) {
+        assertThatThrownBy(() -> reader.next(bytes(count + "\r\n" + length + "\r\na\r\n$1\r\nb\r\n")))
+                .isInstanceOfSatisfying(
+                        RespException.class, e -> assertThat(e.kind()).isEqualTo(kind));
+    }
+
+    @Test
+    void shouldApplyLimitsToShortHeaders() {
+        for (RespLimits limits : List.of(RespLimits.DEFAULT.withNumber(1), RespLimits.DEFAULT.withBulk(9))) {
+            assertThatThrownBy(() -> new RespRequestReader(limits).next(bytes("*1\r\n$10\r\n0123456789\r\n")))
+                    .isInstanceOf(RespException.class);
+        }
+    }
+
     @Test
     void shouldReadOtherStreamAfterReset() {
         assertThat(reader.next(bytes("*2\r\n$4\r\nPING\r\n"))).isEqualTo(RespRequestReader.NEED_MORE);

@@ -2,6 +2,7 @@ package io.clusterwire.resp.command;
 
 import io.clusterwire.resp.RespRequestReader;
 import io.clusterwire.resp.RespWriter;
+import io.clusterwire.resp.internal.Words;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Arrays;
@@ -54,15 +55,24 @@ public final class CommandCursor {
      * @param in the buffer that it was read from
      * @return this cursor
      */
+    @SuppressWarnings("ReferenceEquality")
     public CommandCursor read(RespRequestReader reader, ByteBuf in) {
-        request = reader;
-        buffer = reader.arguments(in);
+        // Most requests change neither reference, and with G1 a store into an old object costs a memory fence.
+        ByteBuf arguments = reader.arguments(in);
+        if (request != reader || buffer != arguments) {
+            request = reader;
+            buffer = arguments;
+        }
         arrays = null;
         return examine();
     }
 
     private CommandCursor examine() {
-        info = argumentCount() == 0 ? null : find();
+        CommandInfo found = argumentCount() == 0 ? null : findShort();
+        found = found != null || argumentCount() == 0 ? found : find();
+        if (info != found) {
+            info = found;
+        }
         keyCount = 0;
         keyCount = info == null ? UNKNOWN_KEYS : findKeys(info);
         return this;
@@ -109,6 +119,19 @@ public final class CommandCursor {
     private byte byteAt(int argument, int i) {
         byte[][] wrapped = arrays;
         return wrapped == null ? buffer.getByte(request.argumentIndex(argument) + i) : wrapped[argument][i];
+    }
+
+    private @Nullable CommandInfo findShort() {
+        int length = length(0);
+        if (arrays != null || length == 0 || length > Long.BYTES) {
+            return null;
+        }
+        int index = request.argumentIndex(0);
+        if (Words.writerIndex(buffer) - index < Long.BYTES) {
+            return null;
+        }
+        byte[] array = Words.array(buffer);
+        return table.shortNames.find(Words.eight(buffer, array, Words.offset(buffer, array), index), length);
     }
 
     private @Nullable CommandInfo find() {

@@ -28,6 +28,7 @@ public final class CommandTable {
 
     private final byte[][] names;
     private final int longestName;
+    final ShortNames shortNames;
 
     CommandTable(Collection<CommandInfo> commands) {
         for (CommandInfo command : commands) {
@@ -44,6 +45,7 @@ public final class CommandTable {
             longest = Math.max(longest, name.length);
         }
         longestName = longest;
+        shortNames = new ShortNames(byName.values());
     }
 
     /** {@return the commands of Redis and Valkey without modules} */

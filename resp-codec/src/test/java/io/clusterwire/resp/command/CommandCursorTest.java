@@ -64,6 +64,25 @@ class CommandCursorTest {
         }
     }
 
+    /** Arrays are looked up byte by byte, and buffers by words. */
+    @Test
+    void findsTheSameCommandInABufferAsInArrays() {
+        for (CommandInfo known : CommandTable.builtIn().commands()) {
+            byte[][] request = words(known.name().toUpperCase(Locale.ROOT).replace('|', ' ') + " argument");
+            assertThat(command.read(request).info()).isSameAs(known);
+        }
+        for (String name : List.of("get", "GetRange", "sort_ro")) {
+            for (int at = 0; at <= name.length(); at++) {
+                for (int value = 0; value < 256; value++) {
+                    byte[][] request = words(name + (at == name.length() ? "x" : "") + " argument");
+                    request[0][at] = (byte) value;
+                    CommandInfo expected = command.wrap(request).info();
+                    assertThat(command.read(request).info()).isSameAs(expected);
+                }
+            }
+        }
+    }
+
     @Test
     void theServerWasAskedForManyCommands() {
         assertThat(serverReplies()).hasSize(153);
