@@ -13,6 +13,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A whole reply or push where it is in the buffer of the host. Valid until the buffer changes. */
@@ -27,6 +28,7 @@ public final class ReplyFrame {
     private ByteBuf buffer = Unpooled.EMPTY_BUFFER;
     private int index;
     private int length;
+    private byte type;
 
     public ReplyFrame(RespLimits limits) {
         values = new RespValueReader(limits, pushes::add);
@@ -36,6 +38,7 @@ public final class ReplyFrame {
         buffer = newBuffer;
         index = newIndex;
         length = newLength;
+        type = newBuffer.getByte(newIndex);
         return this;
     }
 
@@ -70,13 +73,9 @@ public final class ReplyFrame {
         return buffer.slice(index, length);
     }
 
-    private byte type() {
-        return buffer.getByte(index);
-    }
-
     /** {@return whether the reply is an error: {@code -text CR LF}} No server sends bulk errors. */
     public boolean isError() {
-        return type() == '-';
+        return type == '-';
     }
 
     public boolean hasCode(String code) {
@@ -94,12 +93,11 @@ public final class ReplyFrame {
 
     /** {@return whether the reply is null: {@code _}, {@code $-1} or {@code *-1}} */
     public boolean isNull() {
-        return type() == '_' || (buffer.getByte(index + 1) == '-' && (type() == '*' || type() == '$'));
+        return type == '_' || (buffer.getByte(index + 1) == '-' && (type == '*' || type == '$'));
     }
 
     /** {@return whether it is a push} RESP2 sends arrays to subscribers, also in reply to PING. */
     public boolean isPush(boolean toSubscriber) {
-        byte type = type();
         return type == '>'
                 || (toSubscriber && type == '*' && !endsKind(PONG))
                 || (type == '|' && value().type() == RespType.PUSH);
@@ -107,7 +105,7 @@ public final class ReplyFrame {
 
     /** {@return whether a push may start or end a subscription: its kind ends in subscribe, or follows an attribute} */
     public boolean changesSubscription() {
-        return type() == '|' || endsKind(Push.SUBSCRIBE);
+        return type == '|' || endsKind(Push.SUBSCRIBE);
     }
 
     /** Whether the first element, the kind of a push, ends with a word. */
@@ -139,6 +137,15 @@ public final class ReplyFrame {
         }
         pushes.clear();
         values.reset();
+        if (type == '$') {
+            // Needs no slice, because the reader stops after a reply. It would go on after a push.
+            int before = buffer.readerIndex();
+            try {
+                return Objects.requireNonNull(values.next(buffer.readerIndex(index)));
+            } finally {
+                buffer.readerIndex(before);
+            }
+        }
         RespValue reply = values.next(bytes());
         return reply == null ? pushes.remove(pushes.size() - 1) : reply;
     }
