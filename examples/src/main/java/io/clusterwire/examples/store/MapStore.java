@@ -8,15 +8,22 @@ import io.clusterwire.slot.SlotHash;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** GET, SET and DEL on one map for each hash slot. It holds values of the other types too, and gives them back. */
 public final class MapStore implements MigratingStore {
-    private final Map<Integer, Map<ByteBuffer, StoredValue>> slots = new HashMap<>();
+    private final List<HashMap<ByteBuffer, StoredValue>> slots = Stream.generate(HashMap<ByteBuffer, StoredValue>::new)
+            .limit(SlotHash.SLOT_COUNT)
+            .toList();
 
     /** Creates an empty store. */
     public MapStore() {}
+
+    @Override
+    public boolean keepsRequests() {
+        return false;
+    }
 
     @Override
     public List<CommandDescription> commands() {
@@ -26,54 +33,49 @@ public final class MapStore implements MigratingStore {
     @Override
     public void execute(Request request) {
         byte[] key = request.bytes(1);
+        StoredValue value = request.name().equals("set") ? null : read(key);
         if (request.name().equals("set")) {
             write(key, StoredValue.ofString(request.bytes(2)));
             request.reply().simpleString("OK");
         } else if (request.name().equals("del")) {
-            request.reply().integer(exists(key) ? 1 : 0);
+            request.reply().integer(value == null ? 0 : 1);
             delete(key);
+        } else if (value == null) {
+            request.reply().nullValue();
         } else {
-            StoredValue value = read(key);
-            if (value == null) {
-                request.reply().nullValue();
-            } else {
-                request.reply().bulkString(value.asString());
-            }
+            request.reply().bulkString(value.asString());
         }
     }
 
     @Override
     public @Nullable StoredValue read(byte[] key) {
-        StoredValue value = map(SlotHash.slot(key)).get(ByteBuffer.wrap(key));
+        StoredValue value = slots.get(SlotHash.slot(key)).get(ByteBuffer.wrap(key));
         return value == null || value.isExpired() ? null : value;
     }
 
     @Override
     public void write(byte[] key, StoredValue value) {
-        map(SlotHash.slot(key)).put(ByteBuffer.wrap(key), value);
+        slots.get(SlotHash.slot(key)).put(ByteBuffer.wrap(key), value);
     }
 
     @Override
     public void delete(byte[] key) {
-        map(SlotHash.slot(key)).remove(ByteBuffer.wrap(key));
+        slots.get(SlotHash.slot(key)).remove(ByteBuffer.wrap(key));
     }
 
     @Override
     public long count(int slot) {
-        return map(slot).size();
+        return slots.get(slot).size();
     }
 
     @Override
     public List<byte[]> keys(int slot, int limit) {
-        return map(slot).keySet().stream().limit(limit).map(ByteBuffer::array).toList();
+        Stream<ByteBuffer> keys = slots.get(slot).keySet().stream();
+        return keys.limit(limit).map(ByteBuffer::array).toList();
     }
 
     @Override
     public void drop(int slot) {
-        slots.remove(slot);
-    }
-
-    private Map<ByteBuffer, StoredValue> map(int slot) {
-        return slots.computeIfAbsent(slot, none -> new HashMap<>());
+        slots.get(slot).clear();
     }
 }
