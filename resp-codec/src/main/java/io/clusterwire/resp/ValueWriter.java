@@ -11,11 +11,40 @@ final class ValueWriter {
         if (root.type() == RespType.ATTRIBUTE) {
             throw new IllegalArgumentException("attribute without a value (expected: the value that it describes)");
         }
-        for (ValueWalk walk = new ValueWalk(root); walk.next(); ) {
-            RespType type = walk.value().type();
-            if (walk.value() instanceof RespText text
-                    && (type == RespType.SIMPLE_STRING || type == RespType.SIMPLE_ERROR)) {
-                requireLine(text.text());
+        if (isLeaf(root)) {
+            checkText(root);
+        } else if (root instanceof RespAggregate flat && isFlat(flat)) {
+            for (int i = 0; i < flat.childCount(); i++) {
+                checkText(flat.child(i));
+            }
+        } else {
+            for (ValueWalk walk = new ValueWalk(root); walk.next(); ) {
+                checkText(walk.value());
+            }
+        }
+    }
+
+    private static boolean isLeaf(RespValue value) {
+        return value instanceof RespText || value instanceof RespScalar;
+    }
+
+    /** Such an aggregate needs no {@link ValueWalk}, which would be allocated. */
+    private static boolean isFlat(RespAggregate aggregate) {
+        for (int i = 0; i < aggregate.childCount(); i++) {
+            if (!isLeaf(aggregate.child(i))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static void checkText(RespValue value) {
+        if (value instanceof RespText text
+                && (text.type() == RespType.SIMPLE_STRING || text.type() == RespType.SIMPLE_ERROR)) {
+            for (byte b : text.bytes()) {
+                if (b == '\r' || b == '\n') {
+                    requireLine(text.text());
+                }
             }
         }
     }
@@ -31,12 +60,32 @@ final class ValueWriter {
 
     /** With {@code oneNull}, the nulls of RESP2 are written as the null of RESP3. */
     static void write(RespValue root, OutputWindow out, boolean resp3, boolean oneNull) {
+        if (isLeaf(root)) {
+            leaf(root, out, resp3, oneNull);
+        } else if (root instanceof RespAggregate flat && isFlat(flat)) {
+            aggregate(flat, false, out, resp3);
+            for (int i = 0; i < flat.childCount(); i++) {
+                leaf(flat.child(i), out, resp3, oneNull);
+            }
+            aggregate(flat, true, out, resp3);
+        } else {
+            nested(root, out, resp3, oneNull);
+        }
+    }
+
+    private static void leaf(RespValue value, OutputWindow out, boolean resp3, boolean oneNull) {
+        if (value instanceof RespText text) {
+            text(text, out, resp3);
+        } else {
+            scalar(oneNull && value.isNull() ? RespScalar.NULL : (RespScalar) value, out, resp3);
+        }
+    }
+
+    private static void nested(RespValue root, OutputWindow out, boolean resp3, boolean oneNull) {
         for (ValueWalk walk = new ValueWalk(root); walk.next(); ) {
             RespValue value = walk.value();
-            if (value instanceof RespText text) {
-                text(text, out, resp3);
-            } else if (value instanceof RespScalar scalar) {
-                scalar(oneNull && scalar.isNull() ? RespScalar.NULL : scalar, out, resp3);
+            if (isLeaf(value)) {
+                leaf(value, out, resp3, oneNull);
             } else if (value.type() == RespType.ATTRIBUTE && !resp3) {
                 walk.skip();
             } else if (value instanceof RespAggregate aggregate) {

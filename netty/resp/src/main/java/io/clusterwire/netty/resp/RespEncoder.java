@@ -91,11 +91,13 @@ public final class RespEncoder extends ChannelOutboundHandlerAdapter {
     private static long estimate(RespValue value) {
         long length = ownLength(value);
         if (value.bare() instanceof RespAggregate outermost) {
-            Queue<RespAggregate> nested = new ArrayDeque<>();
-            for (RespAggregate next = outermost; next != null; next = nested.poll()) {
-                for (RespValue child : next.children()) {
+            Queue<RespAggregate> nested = null;
+            for (RespAggregate next = outermost; next != null; next = nested == null ? null : nested.poll()) {
+                for (int i = 0; i < next.size() * (next.isPairs() ? 2 : 1); i++) {
+                    RespValue child = next.child(i);
                     length += ownLength(child);
                     if (child.bare() instanceof RespAggregate aggregate) {
+                        nested = nested == null ? new ArrayDeque<>() : nested;
                         nested.add(aggregate);
                     }
                 }
