@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 
 /** Prints processor time, throughput and latency of GET through each client. The clients take turns, so that a disturbance affects them alike. */
 final class CompareClients {
@@ -70,8 +71,27 @@ final class CompareClients {
                 "Medians of " + SAMPLES
                         + " samples. Each thread sends `depth` GETs and waits for all replies; p99 is the time of such a round.\n");
         System.out.println(
-                "| client | threads | depth | CPU us/GET (range) | GETs/s | p99 us |\n|---|---:|---:|---:|---:|---:|");
-        loads.forEach(load -> System.out.println(row(load, Objects.requireNonNull(samples.get(load)))));
+                "| client | threads | depth | CPU us/GET (range) | GETs/s | p99 us | CPU of Jedis : this (range) |\n|---|---:|---:|---:|---:|---:|---:|");
+        for (Load load : loads) {
+            Load jedis = loads.stream()
+                    .filter(peer -> peer.client().startsWith("Jedis")
+                            && peer.threads() == load.threads()
+                            && peer.depth() == load.depth())
+                    .findFirst()
+                    .orElseThrow();
+            List<Load.Sample> own = Objects.requireNonNull(samples.get(load));
+            System.out.println(row(load, own) + " " + ratio(Objects.requireNonNull(samples.get(jedis)), own) + " |");
+        }
+    }
+
+    /** Divides samples of the same pass, because the speed of a machine drifts between passes. */
+    static String ratio(List<Load.Sample> peer, List<Load.Sample> own) {
+        double[] ratios = IntStream.range(0, own.size())
+                .mapToDouble(i -> peer.get(i).cpuMicros() / own.get(i).cpuMicros())
+                .sorted()
+                .toArray();
+        return String.format(
+                Locale.ROOT, "%.2f (%.2f-%.2f)", ratios[ratios.length / 2], ratios[0], ratios[ratios.length - 1]);
     }
 
     static String row(Load load, List<Load.Sample> samples) {

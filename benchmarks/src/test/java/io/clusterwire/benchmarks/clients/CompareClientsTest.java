@@ -2,6 +2,7 @@ package io.clusterwire.benchmarks.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -31,5 +32,16 @@ class CompareClientsTest {
                 .toList();
         assertThat(CompareClients.row(new Load("any", 1, 16, () -> {}), samples))
                 .isEqualTo("| any | 1 | 16 | 0.50 (0.25-1.00) | 4,000 | 198 |");
+    }
+
+    @Test
+    void shouldDivideSamplesOfTheSamePass() {
+        assertThat(CompareClients.ratio(costing(2, 8, 3), costing(1, 8, 6))).isEqualTo("1.00 (0.50-2.00)");
+    }
+
+    private static List<Load.Sample> costing(long... nanos) {
+        return Arrays.stream(nanos)
+                .mapToObj(cpu -> new Load.Sample(1, cpu, 1, new long[] {1}))
+                .toList();
     }
 }
