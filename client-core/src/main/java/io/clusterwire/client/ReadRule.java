@@ -4,7 +4,7 @@ package io.clusterwire.client;
 public enum ReadRule {
     /** The primary only. */
     PRIMARY,
-    /** Replicas in turn, then the primary. */
+    /** A replica, chosen by slot, then the primary. */
     REPLICA_PREFERRED,
     /** Replicas in the zone of the client, other replicas, the primary. */
     NEAR_REPLICA,
