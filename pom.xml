@@ -514,7 +514,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- OSGi headers; packages named internal are not exported. -->
+        <!-- OSGi headers; a package named internal is exported only if another library needs it, as in module-info.java. -->
         <groupId>biz.aQute.bnd</groupId>
         <artifactId>bnd-maven-plugin</artifactId>
         <version>7.1.0</version>
@@ -526,7 +526,7 @@
             </goals>
             <configuration>
               <bnd><![CDATA[
--exportcontents: !*.internal.*,!*.internal,io.clusterwire.*
+-exportcontents: *.slot.internal;*.node.internal.rdb;x-internal:=true,!*.internal.*,!*.internal,io.clusterwire.*
 Import-Package: ${osgi.optional};resolution:=optional, io.netty.*;resolution:=optional;version="[4.1,5)", *
 -noextraheaders: true
 -noimportjava: true
