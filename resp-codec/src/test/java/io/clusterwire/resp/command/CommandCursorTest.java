@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.clusterwire.resp.RespRequestReader;
+import io.clusterwire.resp.RespWriter;
 import io.clusterwire.testing.BufferShape;
 import io.clusterwire.testing.TestData;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -69,7 +71,7 @@ class CommandCursorTest {
     void findsTheSameCommandInABufferAsInArrays() {
         for (CommandInfo known : CommandTable.builtIn().commands()) {
             byte[][] request = words(known.name().toUpperCase(Locale.ROOT).replace('|', ' ') + " argument");
-            assertThat(command.read(request).info()).isSameAs(known);
+            assertThat(readFromBuffer(request)).isSameAs(known);
         }
         for (String name : List.of("get", "GetRange", "sort_ro")) {
             for (int at = 0; at <= name.length(); at++) {
@@ -77,10 +79,18 @@ class CommandCursorTest {
                     byte[][] request = words(name + (at == name.length() ? "x" : "") + " argument");
                     request[0][at] = (byte) value;
                     CommandInfo expected = command.wrap(request).info();
-                    assertThat(command.read(request).info()).isSameAs(expected);
+                    assertThat(readFromBuffer(request)).isSameAs(expected);
                 }
             }
         }
+    }
+
+    private CommandInfo readFromBuffer(byte[][] request) {
+        ByteBuf in = Unpooled.buffer();
+        new RespWriter().wrap(in).command(request);
+        RespRequestReader reader = new RespRequestReader();
+        reader.next(in);
+        return command.read(reader, in).info();
     }
 
     @Test
