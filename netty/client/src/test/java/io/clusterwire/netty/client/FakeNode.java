@@ -158,7 +158,7 @@ final class FakeNode implements AutoCloseable {
                         .toList();
                 Request request = new Request(context.channel(), words);
                 out.add(request);
-                request.reply(replies.getOrDefault(
+                String reply = replies.getOrDefault(
                         words.get(0),
                         switch (words.get(0)) {
                             case "HELLO" -> words.contains("expired") ? "-WRONGPASS invalid password\r\n" : "%0\r\n";
@@ -168,8 +168,10 @@ final class FakeNode implements AutoCloseable {
                             case "GET" -> bulk(words.get(1));
                             case "BLPOP" -> "";
                             default -> "+OK\r\n";
-                        }));
+                        });
+                // In this order, a test that has the reply also finds the request.
                 requests.add(request);
+                request.reply(reply);
             }
         }
 
