@@ -57,7 +57,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Redis, and Valkey before 9, cannot safely repeat an election at once. From a shard's second {@link TestNode#failOver} on, the kit pauses
  *       writes, waits for the replica and sends CLUSTER FAILOVER TAKEOVER.
  *   <li>After a failover, Redis can keep the old owner of a held slot, or let a replica follow a replica. The kit corrects both while it waits.
- *   <li>Valkey waits for its replicas at each step of a slot migration. If a replica is frozen, the kit closes the replication links of its primary
+ *   <li>Valkey waits for its replicas at each step of a slot migration. If a replica is frozen or paused, the kit closes the replication links of its primary
  *       first.
  * </ul>
  */
@@ -247,7 +247,7 @@ public final class TestCluster implements AutoCloseable {
         cluster.run(control -> control.awaitDetection("a stable cluster", new Goals(control)::stable));
     }
 
-    /** Waits until the reachable replicas have all that their reachable primaries have now. Without it, a crash can lose the last writes. */
+    /** Waits until the reachable replicas have all that their reachable primaries have now. Without it, a crash can lose the last writes. Paused replicas are left out. */
     public void awaitReplication() {
         cluster.run(control -> control.await("the replication", new Goals(control)::replicated));
     }

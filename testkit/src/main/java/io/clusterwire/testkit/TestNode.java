@@ -13,6 +13,7 @@ import io.clusterwire.testkit.internal.control.Cluster;
 import io.clusterwire.testkit.internal.control.Control;
 import io.clusterwire.testkit.internal.control.EmptyReplacement;
 import io.clusterwire.testkit.internal.control.Failover;
+import io.clusterwire.testkit.internal.control.Goals;
 import io.clusterwire.testkit.internal.control.Membership;
 import io.clusterwire.testkit.internal.control.Status;
 import java.io.IOException;
@@ -257,6 +258,28 @@ public final class TestNode {
         fault(control -> {
             node.isolate(false);
             control.settle("the return of " + node);
+        });
+    }
+
+    /**
+     * Makes this reachable replica lag: it gets all earlier writes, and no later ones. It stays a healthy member and serves stale reads. WAIT does not count
+     * it, and the kit's waits leave it out. If it is elected, the writes that it lacks are lost. A promotion or a restart ends the pause.
+     *
+     * <p>The link to the primary stays up; if it breaks, it returns only after the pause. At a paused real server, PUBLISH and scripts that may write wait too.
+     */
+    public void pauseReplication() {
+        fault(control -> {
+            control.survey().requireReplica(node);
+            control.await("the earlier writes", new Goals(control)::replicated);
+            node.pauseReplication(true);
+        });
+    }
+
+    /** Ends {@link #pauseReplication}. Returns when the node has caught up with a reachable primary. Not for a frozen or loading node. */
+    public void resumeReplication() {
+        fault(control -> {
+            node.pauseReplication(false);
+            control.settle(node + " to catch up");
         });
     }
 

@@ -157,6 +157,78 @@ abstract class SuiteContract {
         }
     }
 
+    private static String readAt(TestNode replica) throws IOException {
+        try (PlainClient client = new PlainClient(replica.address())) {
+            client.call("READONLY");
+            return client.call("GET " + KEY);
+        }
+    }
+
+    @Test
+    void aPausedReplicaStaysHealthyAndServesStaleReads() throws IOException {
+        try (TestCluster cluster = builder().primaries(2).start()) {
+            TestNode primary = cluster.primaryOf(KEY);
+            TestNode replica = primary.replicas().get(0);
+            assertThatThrownBy(primary::pauseReplication).hasMessageContaining("not a reachable replica");
+            primary.text("SET", KEY, "old");
+            replica.pauseReplication();
+            try (PlainClient client = new PlainClient(primary.address())) {
+                client.call("SET " + KEY + " kept");
+                assertThat(client.call("WAIT 1 100")).isEqualTo(":0");
+            }
+            cluster.awaitReplication();
+            cluster.awaitStable();
+            assertThat(readAt(replica)).isEqualTo("old");
+            assertThat(replica.info("master_link_status")).isEqualTo("up");
+            assertThat(cluster.describe()).containsOnlyOnce("replication paused");
+            assertThatThrownBy(primary::failOver).hasMessageContaining("resumeReplication()");
+            assertThatThrownBy(() -> replica.replicate(cluster.node(0))).hasMessageContaining("resumeReplication()");
+            replica.resumeReplication();
+            assertThat(readAt(replica)).isEqualTo("kept");
+
+            replica.pauseReplication();
+            primary.text("APPEND", KEY, "!");
+            cluster.moveSlots(SlotSet.of(0), primary);
+            primary.restart();
+            assertThat(readAt(replica)).as("after its link broke").isEqualTo("kept");
+            replica.restart();
+            assertThat(readAt(replica)).isEqualTo("kept!");
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aPausedReplicaThatIsElectedLacksWritesAndAcceptsNewOnes() throws Exception {
+        try (TestCluster cluster = builder().start()) {
+            TestNode primary = write(cluster);
+            TestNode replica = primary.replicas().get(0);
+            replica.pauseReplication();
+            primary.text("SET", KEY, "lost");
+            primary.kill();
+            // No operation of the kit runs meanwhile.
+            cluster.await("a write", () -> replica.text("APPEND", KEY, "!") != null);
+            primary.restart();
+            assertThat(readAt(primary)).isEqualTo("kept!");
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aPausedReplicaCanBeElectedAfterItsPrimaryHasChanged() {
+        try (TestCluster cluster = builder().start()) {
+            TestNode primary = write(cluster);
+            TestNode paused = primary.replicas().get(0);
+            TestNode other = cluster.addReplica(primary);
+            paused.pauseReplication();
+            assertThat(primary.failOver()).isSameAs(other);
+            other.text("SET", KEY, "lost");
+            primary.kill();
+            other.kill();
+            cluster.awaitStable();
+            assertThat(paused.text("APPEND", KEY, "!")).isEqualTo("5");
+        }
+    }
+
     @Test
     void aLoadingNodeKeepsItsDataAndItsClients() throws IOException {
         try (TestCluster cluster = builder().primaries(2).start();

@@ -59,6 +59,8 @@ final class KitSearch {
         HEAL,
         START_LOADING,
         FINISH_LOADING,
+        PAUSE_REPLICATION,
+        RESUME_REPLICATION,
         FAIL_OVER,
         MOVE_SLOTS,
         HOLD_MOVE,
@@ -76,6 +78,8 @@ final class KitSearch {
             Operation.HEAL,
             Operation.START_LOADING,
             Operation.FINISH_LOADING,
+            Operation.PAUSE_REPLICATION,
+            Operation.RESUME_REPLICATION,
             Operation.HOLD_MOVE,
             Operation.CLOSE_CLIENTS,
             Operation.DENY);
@@ -224,6 +228,8 @@ final class KitSearch {
             case HEAL -> node.heal();
             case START_LOADING -> node.startLoading();
             case FINISH_LOADING -> node.finishLoading();
+            case PAUSE_REPLICATION -> node.pauseReplication();
+            case RESUME_REPLICATION -> node.resumeReplication();
             case FAIL_OVER -> node.failOver();
             case MOVE_SLOTS -> cluster.moveSlots(SlotSet.ofRange(slot, slot + 2), node);
             case HOLD_MOVE -> moves.add(cluster.holdMove(key));
@@ -266,6 +272,7 @@ final class KitSearch {
         }
         cluster.nodes().forEach(TestNode::finishLoading);
         cluster.nodes().forEach(TestNode::heal);
+        cluster.nodes().forEach(TestNode::resumeReplication);
         for (TestNode node : cluster.nodes()) {
             if (diskless.contains(node) && ownsSlots(node)) {
                 if (node.replicas().isEmpty()) {

@@ -122,6 +122,18 @@ public final class InProcessNode extends Node {
     }
 
     @Override
+    public synchronized void pauseReplication(boolean paused) {
+        requireLoaded();
+        run().pauseReplication(paused);
+    }
+
+    @Override
+    public boolean isReplicationPaused() {
+        JavaNode current = run;
+        return current != null && current.host().isRunning() && current.isReplicationPaused();
+    }
+
+    @Override
     public synchronized void kill() {
         if (run != null) {
             run().kill();

@@ -80,6 +80,12 @@ public abstract sealed class Node permits InProcessNode, ServerProcess {
     /** {@return whether {@link #load} is in effect} */
     public abstract boolean isLoading();
 
+    /** Makes a replica that executes commands keep its data as it is, or ends that. A promotion and the end of the run end it too. */
+    public abstract void pauseReplication(boolean paused) throws IOException;
+
+    /** {@return whether {@link #pauseReplication} is in effect} */
+    public abstract boolean isReplicationPaused();
+
     /** Ends the node at once, if it runs. */
     public abstract void kill();
 
@@ -190,6 +196,13 @@ public abstract sealed class Node permits InProcessNode, ServerProcess {
         requireResponsive();
         if (isLoading()) {
             throw new IllegalStateException(this + " is loading: call finishLoading() first");
+        }
+    }
+
+    /** Throws if the node would not get the data of a primary. */
+    public final void requireUnpaused() {
+        if (isReplicationPaused()) {
+            throw new IllegalStateException(this + " does not replicate: call resumeReplication() first");
         }
     }
 

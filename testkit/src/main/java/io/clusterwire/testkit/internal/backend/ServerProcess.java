@@ -29,6 +29,7 @@ public final class ServerProcess extends Node {
     private volatile @Nullable Process process;
     private volatile boolean isStopped;
     private volatile @Nullable HeldLoad load;
+    private volatile @Nullable HeldReplication replication;
     private @Nullable String firstTable;
 
     private record Relayed(RelayProcess relay, ReservedPort port) {}
@@ -162,7 +163,29 @@ public final class ServerProcess extends Node {
     }
 
     @Override
+    public synchronized void pauseReplication(boolean paused) throws IOException {
+        requireLoaded();
+        HeldReplication held = replication;
+        if (paused && held == null) {
+            replication = HeldReplication.start(this);
+        } else if (!paused && held != null) {
+            held.finish();
+            replication = null;
+        }
+    }
+
+    @Override
+    public boolean isReplicationPaused() {
+        return replication != null && isRunning();
+    }
+
+    boolean isHeldBy(HeldReplication held) {
+        return replication == held && isRunning();
+    }
+
+    @Override
     public synchronized void kill() {
+        replication = null;
         if (process != null) {
             Workspace.kill(process());
         }

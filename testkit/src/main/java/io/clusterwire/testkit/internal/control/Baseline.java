@@ -107,7 +107,9 @@ public final class Baseline {
     }
 
     private List<Node> reachableFounders() {
-        return formation.founders.stream().filter(Node::isReachable).toList();
+        return formation.founders.stream()
+                .filter(node -> node.isReachable() && !node.isReplicationPaused())
+                .toList();
     }
 
     /** Returns false if that is not enough. */

@@ -80,6 +80,9 @@ public final class Control implements AutoCloseable {
         Status status =
                 new Status(node, ReplyReader.NODES.read(replies.get(0)), Connection.fields(replies.subList(1, 3)));
         node.identify(status.self().id());
+        if (status.isPrimary() && node.isReplicationPaused() && !node.isLoading()) {
+            node.pauseReplication(false); // No operation returns with a new primary that is still paused.
+        }
         if (status.self().slotCount() > 0) {
             cluster.lastSlots.put(node, status.self().firstSlot(0));
         } else {

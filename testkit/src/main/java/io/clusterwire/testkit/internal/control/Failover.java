@@ -25,6 +25,11 @@ public final class Failover {
     public static Node run(Control control, Node node) throws IOException {
         control.settle("agreement before the failover");
         Node successor = successor(control, node);
+        if (control.survey()
+                .member(control.status(successor).self().primaryId())
+                .isPresent()) {
+            successor.requireUnpaused(); // A reachable primary hands over only to a replica that has all writes.
+        }
         Failover failover = new Failover(control, successor);
         Goals goals = new Goals(control);
         control.awaitGossip("the failover to " + successor, () -> failover.step(goals));
@@ -41,7 +46,8 @@ public final class Failover {
             return survey.owner(slot); // An election was faster.
         }
         return survey.replicasOf(node).stream()
-                .max(Comparator.comparingLong(Status::offset))
+                .max(Comparator.comparingLong(Status::offset)
+                        .thenComparing(replica -> !replica.node().isReplicationPaused()))
                 .orElseThrow(() -> survey.refusal(
                         "no failover for " + node + " (expected: a reachable replica, or a primary that has one)"))
                 .node();

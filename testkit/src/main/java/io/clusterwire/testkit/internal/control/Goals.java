@@ -77,7 +77,7 @@ public final class Goals {
         return unnoticed(survey).or(() -> Poll.unless(!isElectionDue, "no replica has replaced it"));
     }
 
-    /** The replicas have what their primaries had at the start of the wait. */
+    /** The replicas, unless they are paused, have what their primaries had at the start of the wait. */
     public Optional<String> replicated() throws IOException {
         return lagging(control.survey());
     }
@@ -178,7 +178,7 @@ public final class Goals {
     private Optional<String> lagging(Survey survey) {
         for (Status replica : survey.members) {
             Status primary = survey.member(replica.self().primaryId()).orElse(null);
-            if (primary != null) {
+            if (primary != null && !replica.node().isReplicationPaused()) {
                 long wanted = offsets.computeIfAbsent(primary.field("master_replid"), history -> primary.offset());
                 boolean isSending = primary.linkOf(replica.node())
                         .filter(link -> !link.contains("=online"))
@@ -203,6 +203,7 @@ public final class Goals {
                 .filter(status -> status.self().slotCount() > 0)
                 .flatMap(primary -> survey.replicasOf(primary.node()).stream())
                 .filter(replica -> survey.member(replica.self().primaryId()).isPresent())
+                .filter(replica -> !replica.node().isReplicationPaused())
                 .filter(replica -> pingsOften || replica.offset() > 0)
                 .toList();
         for (Status observer : survey.members) {

@@ -109,6 +109,7 @@ public final class Membership {
         if (!node.isReachable()) {
             throw survey.refusal(node + " cannot reach the cluster: restart, resume or heal it, or finish its loading");
         }
+        node.requireUnpaused();
         if (node == primary || (primary != null && control.status(node).self().slotCount() > 0)) {
             throw survey.refusal(
                     node + (node == primary ? " cannot replicate itself" : " owns slots: move them first"));

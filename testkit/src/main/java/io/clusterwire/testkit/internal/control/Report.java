@@ -47,7 +47,9 @@ public final class Report {
         try {
             Status status = control.status(node);
             views.put(node.toString(), status.view());
-            return Goals.role(status.self()) + (status.isServing() ? "" : ", not serving");
+            return Goals.role(status.self())
+                    + (status.isServing() ? "" : ", not serving")
+                    + (node.isReplicationPaused() ? ", replication paused" : "");
         } catch (IOException | RuntimeException e) {
             return e.toString();
         }

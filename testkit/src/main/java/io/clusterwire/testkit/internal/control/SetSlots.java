@@ -21,7 +21,7 @@ final class SetSlots {
 
     /** Sets the state of slots at a primary. Retries while a replica is slow, up to the wait limit. The peer is null for STABLE. */
     void set(Node node, List<Integer> slots, String state, @Nullable Node peer) throws IOException {
-        dropFrozenReplicas(node);
+        dropStalledReplicas(node);
         boolean hasFewConnections =
                 control.cluster.backend.setup.value("maxclients").isPresent();
         int depth = hasFewConnections ? SlotMover.BATCH : SlotMover.BATCH / CONNECTIONS;
@@ -47,14 +47,15 @@ final class SetSlots {
         }
     }
 
-    /** A frozen replica would never confirm. Links cannot be told apart by node, so all are closed, and the other replicas continue at once. */
-    private void dropFrozenReplicas(Node primary) throws IOException {
-        List<Node> frozen =
-                control.cluster.nodes().stream().filter(Node::isFrozen).toList();
-        if (!frozen.isEmpty()) {
+    /** A frozen or paused replica would never confirm. Links cannot be told apart by node, so all are closed, and the other replicas continue at once. */
+    private void dropStalledReplicas(Node primary) throws IOException {
+        List<Node> stalled = control.cluster.nodes().stream()
+                .filter(node -> node.isFrozen() || node.isReplicationPaused())
+                .toList();
+        if (!stalled.isEmpty()) {
             Status status = control.status(primary);
             if (status.version().isValkey(8, 0)
-                    && frozen.stream()
+                    && stalled.stream()
                             .anyMatch(replica -> status.linkOf(replica).isPresent())) {
                 control.ask(primary, "CLIENT", "KILL", "TYPE", "replica");
                 control.await("the other replicas of " + primary, new Goals(control)::replicated);

@@ -127,6 +127,13 @@ public final class Survey {
         }
     }
 
+    /** Throws unless a node is a reachable replica. */
+    public void requireReplica(Node node) {
+        if (!withRole(false).contains(node)) {
+            throw refusal(node + " is not a reachable replica");
+        }
+    }
+
     IllegalStateException refusal(String reason) {
         return new IllegalStateException(reason + "\n" + Report.of(cluster));
     }

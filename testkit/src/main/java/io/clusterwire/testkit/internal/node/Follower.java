@@ -43,6 +43,7 @@ final class Follower {
     private long retryAt;
     private long backOff = RETRY_PERIOD;
     private String lastProblem = "";
+    private volatile boolean isPaused;
 
     Follower(
             NettyNode node,
@@ -69,6 +70,7 @@ final class Follower {
         primary = next;
         stream.replica(next != null);
         if (next == null) {
+            isPaused = false;
             source = null;
             dataTime = 0;
             moves.promoted();
@@ -76,6 +78,20 @@ final class Follower {
         retryAt = millis();
         backOff = RETRY_PERIOD;
         tick();
+    }
+
+    /** While paused, the node keeps its connection but drops the stream, and opens no other. Afterwards it requests what it has missed. */
+    void pause(boolean paused) {
+        boolean resumes = isPaused && !paused;
+        isPaused = paused && primary != null;
+        if (resumes) {
+            follow(primary);
+        }
+    }
+
+    /** Thread-safe. */
+    boolean isPaused() {
+        return isPaused;
     }
 
     /** The data is that of a primary, as of now. */
@@ -108,7 +124,11 @@ final class Follower {
         }
         if (connection != null) {
             connection.tick();
-        } else if (primary != null && primary.port() > 0 && primary.host() != null && millis() >= retryAt) {
+        } else if (!isPaused
+                && primary != null
+                && primary.port() > 0
+                && primary.host() != null
+                && millis() >= retryAt) {
             retryAt = millis() + RETRY_PERIOD;
             Connection next = new Connection();
             connection = next;
@@ -209,6 +229,10 @@ final class Follower {
                 return;
             }
             receivedAt = millis();
+            if (isPaused) {
+                in.skipBytes(in.readableBytes());
+                return;
+            }
             ByteBuf reply = context.alloc().buffer();
             try {
                 boolean wasUp = link.isUp();

@@ -105,6 +105,19 @@ public final class JavaNode implements AutoCloseable {
         return store.isLoading();
     }
 
+    /** Makes a replica apply nothing from its primary, or ends that. A promotion ends it too. */
+    public void pauseReplication(boolean paused) {
+        host.call(core -> {
+            store.follower().pause(paused);
+            return true;
+        });
+    }
+
+    /** {@return whether {@link #pauseReplication} is in effect} For a node that has started. */
+    public boolean isReplicationPaused() {
+        return store.follower().isPaused();
+    }
+
     /** {@return whether the node is frozen} */
     public boolean isFrozen() {
         return !thaw.isDone();

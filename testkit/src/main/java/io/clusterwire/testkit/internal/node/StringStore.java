@@ -74,6 +74,10 @@ final class StringStore implements MigratingStore, ReplicatingStore, Transaction
         return isLoading;
     }
 
+    Follower follower() {
+        return follower;
+    }
+
     /** Takes the data of a store that has stopped, and returns the last view of its node. */
     ClusterView succeed(StringStore stopped) {
         predecessor = stopped;
