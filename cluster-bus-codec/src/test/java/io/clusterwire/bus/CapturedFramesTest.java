@@ -8,10 +8,8 @@ import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("long")
 class CapturedFramesTest {
     private static final List<Corpus.Row> FRAMES =
             Corpus.rows().stream().filter(row -> !row.isStream()).toList();
