@@ -35,6 +35,25 @@ jobs:
       - run: JAVA_HOME_25=$JAVA_HOME_25_X64 JAVA_HOME_17=$JAVA_HOME_17_X64 .ci/run ${{ matrix.stage }}
         env:
           CI_JDK: ${{ matrix.jdk }}
+          CI_OUTCOMES: ${{ runner.temp }}/outcomes
+      - uses: actions/upload-artifact@v4
+        with:
+          name: outcomes-${{ matrix.stage }}-${{ matrix.jdk }}
+          path: ${{ runner.temp }}/outcomes
+          overwrite: true # a job can be run again
+
+  outcomes:
+    name: every test class ran
+    needs: stage
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/download-artifact@v4
+        with:
+          pattern: outcomes-*
+          path: target/outcomes
+      - run: .ci/check-outcomes target/outcomes/*/outcomes
 
   unit:
     name: unit tests, ${{ matrix.os }}
