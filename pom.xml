@@ -699,7 +699,7 @@ Import-Package: ${osgi.optional};resolution:=optional, io.netty.*;resolution:=op
       </dependencies>
     </profile>
     <profile>
-      <!-- Mutation testing of the libraries: mvn -Pmutation test -pl slot-hashing -am. The reports are in target/pit-reports. -->
+      <!-- Mutation testing of the libraries: see .ci/mutation. -->
       <id>mutation</id>
       <build>
         <plugins>
@@ -739,7 +739,9 @@ Import-Package: ${osgi.optional};resolution:=optional, io.netty.*;resolution:=op
                 <excludedTestClass>*StressTest</excludedTestClass>
                 <excludedTestClass>*WithoutNettyTest</excludedTestClass>
               </excludedTestClasses>
-              <outputFormats>HTML,XML</outputFormats>
+              <!-- The defaults negate a condition, which almost any test notices. A condition that is left out is the harder case. -->
+              <mutators>DEFAULTS,REMOVE_CONDITIONALS</mutators>
+              <outputFormats>HTML,XML,CSV</outputFormats>
               <!-- A busy machine must not pass for a detected endless loop. -->
               <timeoutFactor>5</timeoutFactor>
               <timeoutConstant>5000</timeoutConstant>

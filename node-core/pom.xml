@@ -14,7 +14,6 @@
 
   <properties>
     <library.rules.skip>false</library.rules.skip>
-    <mutation.threshold>85</mutation.threshold>
   </properties>
 
   <dependencies>

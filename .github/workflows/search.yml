@@ -23,6 +23,25 @@ jobs:
           name: fuzz-findings
           path: target/fuzz
 
+  mutation:
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: .ci/mutation
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: mutation-reports
+          path: |
+            **/target/pit-reports
+            **/target/mutation.log
+
   long-run:
     runs-on: ubuntu-latest
     timeout-minutes: 45
