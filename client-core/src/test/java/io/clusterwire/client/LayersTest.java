@@ -2,10 +2,13 @@ package io.clusterwire.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -65,6 +68,62 @@ class LayersTest {
                         others.stream().filter(other -> reaches.get(other).contains(type)))
                 .as("the cycle of %s", type)
                 .hasSizeLessThanOrEqualTo(8));
+    }
+
+    /** A callback leads back to its creator without an import. */
+    @Test
+    void hasOnlyTheKnownCallbacks() throws Exception {
+        Set<String> callbacks = new TreeSet<>();
+        for (Class<?> type : classes()) {
+            if (type.isInterface() && type.getDeclaredMethods().length > 0) {
+                callbacks.add(type.getSimpleName());
+            }
+            for (Field field : type.getDeclaredFields()) {
+                if (field.getType().isAnnotationPresent(FunctionalInterface.class) && !field.isSynthetic()) {
+                    callbacks.add(type.getSimpleName() + "." + field.getName());
+                }
+            }
+        }
+        assertThat(callbacks)
+                .containsExactlyInAnyOrder(
+                        // Between packages.
+                        "ReplyHandler",
+                        "Action",
+                        "CommandParser.known",
+                        // Within one package.
+                        "Abortable",
+                        "Outlet",
+                        "Result",
+                        "Start",
+                        "Merge",
+                        "Overlap.deliver",
+                        "SlotQueue.wake");
+    }
+
+    @Test
+    void callsHigherPackagesOnlyForRepliesAndTimers() throws Exception {
+        Set<String> calledFromBelow = new TreeSet<>();
+        for (Class<?> type : classes()) {
+            for (Class<?> contract : type.getInterfaces()) {
+                if (contract.getName().contains(".internal.") && contract.getPackage() != type.getPackage()) {
+                    calledFromBelow.add(contract.getSimpleName());
+                }
+            }
+        }
+        assertThat(calledFromBelow).containsExactly("Action", "ReplyHandler");
+    }
+
+    private static List<Class<?>> classes() throws Exception {
+        List<Class<?>> classes = new ArrayList<>();
+        for (Path file : files()) {
+            String name =
+                    SOURCES.relativize(file).toString().replace(".java", "").replace(File.separatorChar, '.');
+            if (!name.endsWith("package-info")) {
+                classes.addAll(List.of(
+                        Class.forName("io.clusterwire.client.internal." + name).getNestMembers()));
+            }
+        }
+        return classes;
     }
 
     private static Set<String> reachable(String start, Map<String, List<String>> uses) {

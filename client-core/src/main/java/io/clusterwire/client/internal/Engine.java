@@ -6,6 +6,7 @@ import io.clusterwire.client.ClientCounters;
 import io.clusterwire.client.ClientException;
 import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.ClientOptions;
+import io.clusterwire.client.internal.link.Connections;
 import io.clusterwire.client.internal.link.Links;
 import io.clusterwire.client.internal.reply.Inbox;
 import io.clusterwire.client.internal.state.Call;
@@ -14,6 +15,7 @@ import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.Pending;
 import io.clusterwire.client.internal.state.Session;
+import io.clusterwire.client.internal.state.Timer;
 import io.clusterwire.client.internal.state.Timers;
 import io.clusterwire.client.internal.state.TopologyVersion;
 import io.clusterwire.client.internal.state.Trouble;
@@ -23,7 +25,10 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Passes the inputs to the parts of a {@link io.clusterwire.client.ClientCore}, which describes the methods. */
+/**
+ * Passes the inputs to the parts of a {@link io.clusterwire.client.ClientCore}, which describes the methods. It also
+ * passes due timers and the events of connections to the higher parts, at times when no part is running.
+ */
 public final class Engine {
     private final Parts parts;
     private final Timers timers;
@@ -101,6 +106,7 @@ public final class Engine {
         for (Pending pending : found) {
             if (pending.owner() == call) {
                 parts.endings.abort(pending, Trouble.CANCELLED);
+                recover();
             }
         }
         return !found.isEmpty();
@@ -157,17 +163,40 @@ public final class Engine {
         Link lost = links.get(connection);
         if (lost != null) {
             parts.connections.closed(lost, cause, isRefused);
+            recover();
         }
     }
 
     public void advance(long now) {
         timers.setNow(now);
-        if (!isClosed()) {
-            timers.run();
+        for (Timer timer = isClosed() ? null : timers.takeDue(); timer != null; timer = timers.takeDue()) {
+            if (timer instanceof Call call) {
+                parts.dispatcher.due(call);
+            } else if (timer instanceof Link link) {
+                parts.liveness.check(link);
+                if (link.node().health().isSilent()) {
+                    parts.backlog.checkNow();
+                }
+            } else {
+                ((Timer.Action) timer).due();
+            }
+            recover();
+        }
+    }
+
+    /** Handles the events of connections. It has to run before later commands can overtake the calls of a lost one. */
+    private void recover() {
+        Connections connections = parts.connections;
+        for (Connections.Loss loss = connections.takeLoss(); loss != null; loss = connections.takeLoss()) {
+            parts.recovery.lost(loss.link(), loss.trouble());
+        }
+        if (connections.takeSuperseded()) {
+            parts.subscriptions.renewMisplaced();
         }
     }
 
     public void close() {
+        recover();
         state = State.CLOSED;
         for (Pending pending : calls.pending()) {
             calls.fail(pending, Trouble.CLOSED);
@@ -212,6 +241,7 @@ public final class Engine {
         end = null;
         if (!calls.hasEnd()) {
             Inbox.Item item = inbox.next();
+            recover();
             if (item == Inbox.Item.REPLY) {
                 unfinished--;
                 return Event.REPLY;
@@ -243,6 +273,7 @@ public final class Engine {
                 parts.dispatcher.retryWaiting();
             }
             hasChanged = parts.order.run(parts.dispatcher) || parts.backlog.run();
+            recover();
         }
     }
 

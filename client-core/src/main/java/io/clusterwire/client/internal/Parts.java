@@ -26,16 +26,13 @@ import io.clusterwire.client.internal.send.Endings;
 import io.clusterwire.client.internal.send.NodeChoice;
 import io.clusterwire.client.internal.send.NodeOrder;
 import io.clusterwire.client.internal.send.SlotOrder;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
 import io.clusterwire.client.internal.state.Counters;
 import io.clusterwire.client.internal.state.Identity;
-import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.Shard;
 import io.clusterwire.client.internal.state.Timers;
-import io.clusterwire.client.internal.state.Trouble;
 import io.clusterwire.client.internal.wire.ReplyStream;
 import io.clusterwire.resp.RespLimits;
 import java.net.InetSocketAddress;
@@ -56,9 +53,9 @@ final class Parts {
     final NodeOrder nodeOrder;
     final Endings endings;
     final Dispatcher dispatcher;
-    private final Subscriptions subscriptions;
-    private final Liveness liveness;
-    private final Recovery recovery;
+    final Subscriptions subscriptions;
+    final Liveness liveness;
+    final Recovery recovery;
     final Inbox inbox;
     final Refresh refresh;
 
@@ -74,11 +71,10 @@ final class Parts {
         KnownCommands known = new KnownCommands(options.commands());
         long timeout = options.timeout().toMillis();
         Scripts scripts = new Scripts();
-        Upcalls upcalls = new Upcalls();
 
         Identity identity = new Identity(timers, cluster);
-        calls = new Calls(options, timers, upcalls::due);
-        connections = new Connections(options, timers, random, links, calls, counters, identity, upcalls);
+        calls = new Calls(options, timers);
+        connections = new Connections(options, timers, random, links, calls, counters, identity);
 
         order = new SlotOrder(timers, known.newParser());
         nodeOrder = new NodeOrder(calls, cluster);
@@ -148,30 +144,5 @@ final class Parts {
                 scripts,
                 options.limits().reply());
         requests = new Requests(options, timers, cluster, calls, dispatcher, backlog, known.newParser(), jobs, scripts);
-    }
-
-    /** Takes what lower parts report to those that are created after them. */
-    private final class Upcalls implements Connections.Listener {
-        void due(Call call) {
-            dispatcher.due(call);
-        }
-
-        @Override
-        public void lost(Link link, Trouble trouble) {
-            recovery.lost(link, trouble);
-        }
-
-        @Override
-        public void check(Link link) {
-            liveness.check(link);
-            if (link.node().health().isSilent()) {
-                backlog.checkNow();
-            }
-        }
-
-        @Override
-        public void superseded() {
-            subscriptions.renewMisplaced();
-        }
     }
 }

@@ -18,34 +18,28 @@ import io.clusterwire.client.internal.wire.Confirmations;
 import io.clusterwire.client.internal.wire.Greeting;
 import io.clusterwire.client.internal.wire.ReplyFrame;
 import io.netty.buffer.ByteBuf;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** Opens, greets, authenticates and closes the connections to the nodes. */
 public final class Connections {
-    /** Takes care of what happens to connections. */
-    public interface Listener {
-        /** The connection is gone. Its calls are still in its queues. */
-        void lost(Link link, Trouble trouble);
-
-        /** The timer of the connection is due. */
-        void check(Link link);
-
-        /** A new connection takes the subscriptions of its node. */
-        void superseded();
-    }
+    /** A connection that is gone. Its calls are still in its queues. */
+    public record Loss(Link link, Trouble trouble) {}
 
     private final Timers timers;
     private final RandomGenerator random;
     private final Links links;
     private final Calls calls;
     private final Counters counters;
-    private final Listener listener;
     private final Identity identity;
     private final Credentials credentials;
     private final ScriptLoads scripts;
     private final ClientOptions options;
+    private final Queue<Loss> losses = new ArrayDeque<>();
+    private boolean hasSuperseded;
 
     public Connections(
             ClientOptions options,
@@ -54,8 +48,7 @@ public final class Connections {
             Links links,
             Calls calls,
             Counters counters,
-            Identity identity,
-            Listener listener) {
+            Identity identity) {
         this.options = options;
         this.timers = timers;
         this.random = random;
@@ -63,7 +56,6 @@ public final class Connections {
         this.calls = calls;
         this.counters = counters;
         this.identity = identity;
-        this.listener = listener;
         credentials = new Credentials(options, timers, this);
         scripts = new ScriptLoads(calls);
     }
@@ -128,7 +120,7 @@ public final class Connections {
                 return null;
             }
         }
-        Link link = new Link(links.nextId(), node, use, place, options.limits(), listener::check);
+        Link link = new Link(links.nextId(), node, use, place, options.limits());
         link.silence().restart(timers.now());
         links.open(link);
         node.attach(link);
@@ -183,7 +175,7 @@ public final class Connections {
         link.node().health().greeted(true);
         if (link.isSuperseded()) {
             link.node().prefer(link);
-            listener.superseded();
+            hasSuperseded = true;
         }
         credentials.greeted(link);
     }
@@ -256,7 +248,19 @@ public final class Connections {
         if (link.use() == Link.Use.ORDINARY) {
             health.attemptEnded();
         }
-        listener.lost(link, trouble);
+        losses.add(new Loss(link, trouble));
+    }
+
+    /** Removes and returns the oldest loss; null if there is none. */
+    public @Nullable Loss takeLoss() {
+        return losses.poll();
+    }
+
+    /** Returns true once after a new connection has become the one for the subscriptions of its node. */
+    public boolean takeSuperseded() {
+        boolean superseded = hasSuperseded;
+        hasSuperseded = false;
+        return superseded;
     }
 
     /** Keeps an exclusive connection for the next call, if nothing uses it any more. */

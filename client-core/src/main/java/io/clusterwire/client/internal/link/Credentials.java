@@ -17,7 +17,7 @@ import java.util.Objects;
  * Keeps the open connections authenticated with the current credentials. A connection whose node refuses them stays in
  * use with the earlier ones, and tries again with backoff: a new password may reach the client before the servers.
  */
-final class Credentials extends Timer {
+final class Credentials extends Timer implements Timer.Action {
     private static final long FIRST_RETRY = 1_000;
     private static final long LONGEST_RETRY = 30_000;
 
@@ -57,7 +57,7 @@ final class Credentials extends Timer {
     }
 
     @Override
-    protected void due() {
+    public void due() {
         trying.entrySet()
                 .removeIf(entry -> entry.getKey().isClosed() || entry.getValue().isClosed());
         boolean isOutdated = false;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Makes sure that a server does not execute the writes of a lost connection later, by closing that connection there.
  * CLIENT KILL names both its number and its address: after a restart, the number alone may be that of another client.
  */
-final class Fence extends Timer implements ReplyHandler {
+final class Fence extends Timer implements Timer.Action, ReplyHandler {
     private static final long INTERVAL = 100;
     /** How long a node that cannot be reached delays commands for other nodes. */
     private static final long LONGEST_DELAY = 10_000;
@@ -66,7 +66,7 @@ final class Fence extends Timer implements ReplyHandler {
     }
 
     @Override
-    protected void due() {
+    public void due() {
         long now = timers.now();
         String address = lost.greeting().address();
         if (address != null && !isAsking && lost.node().health().retryAt() <= now) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * One channel or pattern, and the connection that delivers its messages. When it moves while its connection works, it
  * subscribes at the new place first, and leaves the old one a second later: nodes get a message at different times.
  */
-final class Subscription extends Timer implements ReplyHandler {
+final class Subscription extends Timer implements Timer.Action, ReplyHandler {
     private static final long OVERLAP_TIME = 1_000;
 
     /** The steps of a move. */
@@ -151,7 +151,7 @@ final class Subscription extends Timer implements ReplyHandler {
     }
 
     @Override
-    protected void due() {
+    public void due() {
         Overlap merged = Objects.requireNonNull(overlap);
         if (phase == Phase.OVERLAPPING) {
             phase = Phase.LEAVING;

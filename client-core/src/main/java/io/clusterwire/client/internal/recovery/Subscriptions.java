@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * The driver sees the push that confirms the renewal. A subscription at a node that the caller has named stays at that
  * node, beside those of the same channel at others.
  */
-public final class Subscriptions extends Timer {
+public final class Subscriptions extends Timer implements Timer.Action {
     /** After this time, a subscription that was refused is tried again. */
     private static final long RETRY_DELAY = 1_000;
 
@@ -183,7 +183,7 @@ public final class Subscriptions extends Timer {
     }
 
     @Override
-    protected void due() {
+    public void due() {
         renewMisplaced();
     }
 

@@ -159,6 +159,7 @@ public final class Inbox {
     private void noteBlocked(Link from) {
         Call call = from.first();
         if (call != null
+                && !from.isClosed()
                 && call.traits().isBlocking()
                 && call.isOrdered()
                 && from.repliesToSkip() == 0

@@ -38,7 +38,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Asks nodes for the topology when the {@link TopologyPolicy} says so or a command needs it, and lets calls follow it. */
-public final class Refresh extends Timer {
+public final class Refresh extends Timer implements Timer.Action {
     /** What a command has to know of the nodes. */
     public enum Need {
         NOTHING,

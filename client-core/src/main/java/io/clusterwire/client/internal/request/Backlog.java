@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * the description of an unknown command, or for calls whose {@link Scope} excludes theirs. Later commands wait behind
  * them, except for those without an order, such as PING and SCRIPT KILL.
  */
-public final class Backlog extends Timer {
+public final class Backlog extends Timer implements Timer.Action {
     /** The time between two checks for a failing node. */
     private static final long INTERVAL = 100;
     /** How long the topology is awaited if nodes refuse it, or if other commands wait and a node fails. */
@@ -140,7 +140,7 @@ public final class Backlog extends Timer {
         }
 
         @Override
-        protected void due() {
+        public void due() {
             List<Call> earlier = cluster.isKnown() && ordered.peek() == this
                     ? calls.select(call -> scope.excludes(call.scope()) || call.handler() == this)
                     : List.of();
@@ -230,7 +230,7 @@ public final class Backlog extends Timer {
     }
 
     @Override
-    protected void due() {
+    public void due() {
         failIfRefused(unordered);
         failIfRefused(ordered);
         Entry first = ordered.peek();

@@ -91,7 +91,7 @@ final class FanOut extends Job {
     }
 
     @Override
-    protected void due() {
+    public void due() {
         long now = timers.now();
         timers.schedule(this, now + INTERVAL);
         for (Call call : unfinishedParts()) {

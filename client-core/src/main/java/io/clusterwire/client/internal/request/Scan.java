@@ -102,7 +102,7 @@ final class Scan extends Job {
     }
 
     @Override
-    protected void due() {
+    public void due() {
         ask(Awaited.INFO);
     }
 

@@ -12,7 +12,7 @@ import java.util.Objects;
 
 /** Ends calls, and takes them out of every place where they are known. */
 public final class Endings {
-    /** A command that is not one call. */
+    /** A command that is not one call. Re-entry ends after one level: it aborts its parts, which are calls. */
     interface Abortable {
         void abort(Trouble trouble);
     }

@@ -4,12 +4,13 @@ import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Pending;
 import io.clusterwire.client.internal.state.ReplyHandler;
+import io.clusterwire.client.internal.state.Timer;
 import io.clusterwire.client.internal.state.Trouble;
 import java.util.ArrayList;
 import java.util.List;
 
 /** A command of the host that is not one call: it has several, or none yet. */
-public abstract class Job extends Pending implements ReplyHandler, Endings.Abortable {
+public abstract class Job extends Pending implements Timer.Action, ReplyHandler, Endings.Abortable {
     protected final Calls calls;
     protected final Endings endings;
     /** Calls are reused: only those that still have this handler are unfinished parts. */
@@ -49,7 +50,7 @@ public abstract class Job extends Pending implements ReplyHandler, Endings.Abort
     }
 
     @Override
-    protected void due() {
+    public void due() {
         abort(Trouble.TIMEOUT);
     }
 }

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Commands of one slot that wait for others of the same slot, in the order in which they were submitted. Part of {@link SlotOrder}. */
-final class SlotQueue extends Timer {
+final class SlotQueue extends Timer implements Timer.Action {
     private final Consumer<SlotQueue> wake;
     int slot;
 
@@ -61,7 +61,7 @@ final class SlotQueue extends Timer {
     }
 
     @Override
-    protected void due() {
+    public void due() {
         wake.accept(this);
     }
 }

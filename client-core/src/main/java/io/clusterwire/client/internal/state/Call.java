@@ -5,7 +5,6 @@ import io.clusterwire.client.internal.command.Scope;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Objects;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One command on its way: its bytes, where it belongs, who gets the reply, and what has happened so far. Reused for later commands. */
@@ -17,7 +16,6 @@ public final class Call extends Pending {
     /** Longer arrays are not kept for the next command. */
     private static final int KEPT_LENGTH = 4096;
 
-    private final Consumer<Call> due;
     private final Traits traits = new Traits();
 
     private CallState state = CallState.FREE;
@@ -53,9 +51,7 @@ public final class Call extends Pending {
     @Nullable
     Call next;
 
-    Call(Consumer<Call> due) {
-        this.due = due;
-    }
+    Call() {}
 
     /**
      * The only way to change the state.
@@ -307,10 +303,5 @@ public final class Call extends Pending {
             return traits.isBlocking() ? this : session != null ? session : traits.use();
         }
         return asked != null ? asked : node != null ? node : mayUseReplica ? ReadRule.REPLICA_PREFERRED : null;
-    }
-
-    @Override
-    protected void due() {
-        due.accept(this);
     }
 }

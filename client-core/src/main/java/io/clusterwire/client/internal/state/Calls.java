@@ -14,7 +14,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +41,6 @@ public final class Calls {
 
     private final ClientOptions options;
     private final Timers timers;
-    private final Consumer<Call> due;
     private final List<Call> all = new ArrayList<>();
     private final ArrayDeque<Call> spare = new ArrayDeque<>();
     private final Set<Pending> jobs = new LinkedHashSet<>();
@@ -59,11 +57,9 @@ public final class Calls {
     private int count;
     private long bytes;
 
-    /** @param due takes a call whose timer is due */
-    public Calls(ClientOptions options, Timers timers, Consumer<Call> due) {
+    public Calls(ClientOptions options, Timers timers) {
         this.options = options;
         this.timers = timers;
-        this.due = due;
     }
 
     /** {@return why there is no room for more calls and bytes, and for one more command at a node; null if there is} */
@@ -110,7 +106,7 @@ public final class Calls {
     private Call take(ByteBuf command, int index, int length, long deadline) {
         Call call = spare.poll();
         if (call == null) {
-            call = new Call(due);
+            call = new Call();
             all.add(call);
         }
         call.start(++sequence, deadline);

@@ -12,7 +12,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -72,7 +71,6 @@ public final class Link extends Timer {
     private final Silence silence;
     private final Queue<Call> unanswered = new ArrayDeque<>();
     private final Queue<Call> unwritten = new ArrayDeque<>();
-    private final Consumer<Link> check;
 
     private Stage stage = Stage.CONNECTING;
     private State state = State.IN_USE;
@@ -80,16 +78,12 @@ public final class Link extends Timer {
 
     private boolean offered;
 
-    /**
-     * @param place which of the ordinary connections of the node it is
-     * @param check is called when the timer of the link is due
-     */
-    public Link(int id, Node node, Use use, int place, RespLimits limits, Consumer<Link> check) {
+    /** @param place which of the ordinary connections of the node it is */
+    public Link(int id, Node node, Use use, int place, RespLimits limits) {
         this.id = id;
         this.node = node;
         this.use = use;
         this.place = place;
-        this.check = check;
         replies = new ReplyStream(limits);
         silence = new Silence(node.health());
     }
@@ -308,10 +302,5 @@ public final class Link extends Timer {
             length += call.length() + (call.asked() == null ? 0 : ASKING.length);
         }
         out.ensureWritable((int) Math.min(length, out.maxWritableBytes()));
-    }
-
-    @Override
-    protected void due() {
-        check.accept(this);
     }
 }

@@ -8,8 +8,11 @@ public abstract class Timer {
     /** Index in the heap of {@link Timers}; negative if not scheduled. */
     int position = -1;
 
-    /** The time has come. The timer is no longer scheduled. */
-    protected abstract void due();
+    /** A timer that acts by itself. Re-entry is impossible: the engine runs timers while no part is running. */
+    public interface Action {
+        /** The time has come. The timer is no longer scheduled. */
+        void due();
+    }
 
     /** {@return when the timer is due; {@link Timers#NEVER} if it is not scheduled} */
     public final long dueAt() {

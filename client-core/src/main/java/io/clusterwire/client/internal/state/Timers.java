@@ -38,12 +38,14 @@ public final class Timers {
         return first == null ? NEVER : first.dueAt;
     }
 
-    /** Runs all timers that are due. */
-    public void run() {
-        for (Timer first = heap[0]; first != null && first.dueAt <= now; first = heap[0]) {
-            cancel(first);
-            first.due();
+    /** Removes and returns the earliest timer that is due; null if none is. */
+    public @Nullable Timer takeDue() {
+        Timer first = heap[0];
+        if (first == null || first.dueAt > now) {
+            return null;
         }
+        cancel(first);
+        return first;
     }
 
     /** Schedules a timer, or moves it to another time. At {@link #NEVER} it is only cancelled. */

@@ -23,7 +23,7 @@ class LinksTest {
 
     private Link open() {
 
-        Link link = new Link(links.nextId(), node, Link.Use.ORDINARY, 0, RespLimits.DEFAULT, due -> {});
+        Link link = new Link(links.nextId(), node, Link.Use.ORDINARY, 0, RespLimits.DEFAULT);
         links.open(link);
         return link;
     }

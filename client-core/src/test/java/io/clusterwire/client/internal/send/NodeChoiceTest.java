@@ -56,7 +56,7 @@ class NodeChoiceTest {
         Shard shard = new Shard(node("P", primary), List.of(node("R", first), node("S", second)));
         cluster.owners().reassign(SLOT, shard);
         ClientOptions options = ClientOptions.DEFAULT.withReadRule(rule).withZone("near");
-        Call call = new Calls(options, timers, due -> {}).internal(Unpooled.EMPTY_BUFFER, null, Timers.NEVER);
+        Call call = new Calls(options, timers).internal(Unpooled.EMPTY_BUFFER, null, Timers.NEVER);
         call.address(SLOT, null);
         call.allowReplica(true);
 

@@ -9,6 +9,7 @@ import io.clusterwire.client.ResendRule;
 import io.clusterwire.client.internal.command.CommandParser;
 import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
+import io.clusterwire.client.internal.state.Timer;
 import io.clusterwire.client.internal.state.Timers;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
@@ -44,11 +45,17 @@ class SlotOrderTest {
 
     @BeforeEach
     void create() {
-        Calls source = new Calls(ClientOptions.DEFAULT, timers, due -> {});
+        Calls source = new Calls(ClientOptions.DEFAULT, timers);
         for (int i = 1; i <= 8; i++) {
             Call call = source.create(Unpooled.EMPTY_BUFFER, 0, 0, null, Timers.NEVER);
             call.address(SLOT, null);
             calls.add(call);
+        }
+    }
+
+    private void runTimers() {
+        for (Timer timer = timers.takeDue(); timer != null; timer = timers.takeDue()) {
+            ((Timer.Action) timer).due();
         }
     }
 
@@ -88,11 +95,11 @@ class SlotOrderTest {
         order.refuse(calls.get(1), 10);
         order.leave(calls.get(2));
         timers.setNow(19);
-        timers.run();
+        runTimers();
         assertEquals(List.of(), sent());
 
         timers.setNow(20);
-        timers.run();
+        runTimers();
         assertEquals(List.of(1L, 2L), sent());
         assertTrue(order.enter(calls.get(3)));
     }

@@ -14,12 +14,13 @@ class TimersTest {
     private final List<Long> due = new ArrayList<>();
 
     private Timer timer() {
-        return new Timer() {
-            @Override
-            protected void due() {
-                due.add(dueAt);
-            }
-        };
+        return new Timer() {};
+    }
+
+    private void run() {
+        for (Timer timer = timers.takeDue(); timer != null; timer = timers.takeDue()) {
+            due.add(timer.dueAt);
+        }
     }
 
     /** The heap grows, and timers are moved and cancelled at all its places. */
@@ -42,7 +43,7 @@ class TimersTest {
                 .toList();
         while (timers.deadline() != Timers.NEVER) {
             timers.setNow(timers.deadline());
-            timers.run();
+            run();
         }
         assertEquals(expected, due);
     }
@@ -51,10 +52,10 @@ class TimersTest {
     void runsATimerAtItsTimeAndNotBefore() {
         timers.schedule(timer(), 10);
         timers.setNow(9);
-        timers.run();
+        run();
         assertEquals(List.of(), due);
         timers.setNow(10);
-        timers.run();
+        run();
         assertEquals(List.of(10L), due);
     }
 
