@@ -304,10 +304,7 @@ public final class Connections {
 
     /** Sends a command on this connection or not at all. */
     public void send(Link link, @Nullable ReplyHandler handler, String... words) {
-        Call call = calls.internal(CommandParser.encode(words), handler, Timers.NEVER);
-        call.traits().require(link.use());
-        call.tryOnce();
-        add(link, call);
+        add(link, calls.internalOn(link, CommandParser.encode(words), handler));
     }
 
     public void add(Link link, Call call) {

@@ -4,7 +4,6 @@ import io.clusterwire.client.internal.command.Scripts;
 import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Link;
-import io.clusterwire.client.internal.state.Timers;
 import io.clusterwire.client.internal.state.Traits;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,10 +41,7 @@ final class ScriptLoads {
         boolean always = traits.earlierReplies() > 0 || call.session() != null;
         for (int i = 0; i < scripts.size(); i++) {
             if ((known.add(scripts.get(i)) || always) && !traits.loadsScripts()) {
-                Call load = calls.internal(scripts.get(i).load(), null, Timers.NEVER);
-                load.traits().require(link.use());
-                load.tryOnce();
-                link.add(load);
+                link.add(calls.internalOn(link, scripts.get(i).load(), null));
             }
         }
     }

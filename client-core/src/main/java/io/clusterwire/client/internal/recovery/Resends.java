@@ -17,6 +17,7 @@ import io.clusterwire.client.internal.state.Trouble;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Decides what becomes of the calls of a lost connection. Only this class repeats what may have been executed. */
@@ -88,13 +89,8 @@ public final class Resends {
      */
     void moveAway(Link link) {
         Trouble trouble = link.describeSilence(timers.now());
-        for (Call call :
-                link.withdraw(one -> one.isMovable() && isHarmless(one) && dispatcher.isServable(one), this::standIn)) {
-            if (call.state() == CallState.WRITTEN) {
-                call.loseReply(trouble);
-            }
-            call.attempts().note(trouble);
-            call.moveTo(CallState.LOOSE);
+        Predicate<Call> moves = call -> call.isMovable() && isHarmless(call) && dispatcher.isServable(call);
+        for (Call call : link.withdraw(moves, trouble, this::standIn)) {
             dispatcher.sendAgain(call, timers.now());
         }
     }
@@ -123,7 +119,7 @@ public final class Resends {
 
     /** The write keeps its place, also if its caller has a failure: later commands must not run before it. */
     private void holdSlot(Call call) {
-        call.moveTo(CallState.FENCING);
+        call.startFencing();
         if (call.isOrdered()) {
             order.hold(call.slot());
             order.executed(call);
@@ -134,7 +130,7 @@ public final class Resends {
 
     private void fenced(List<Call> writes, @Nullable Trouble refusal) {
         for (Call call : writes) {
-            call.moveTo(CallState.LOOSE);
+            call.endFencing();
             if (refusal == null || call.traits().resendRule() == ResendRule.ALWAYS) {
                 dispatcher.sendAgain(call, timers.now());
             } else {

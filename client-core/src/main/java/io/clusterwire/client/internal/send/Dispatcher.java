@@ -169,29 +169,21 @@ public final class Dispatcher implements SlotOrder.Outlet {
     private void delay(Call call, long at) {
         if (call.isOrdered()) {
             order.refuse(call, at);
-        } else if (at == Timers.NEVER) {
-            call.moveTo(CallState.HOMELESS);
         } else if (at <= timers.now()) {
             send(call);
         } else {
-            call.moveTo(CallState.DELAYED);
-            timers.schedule(call, Math.min(at, call.deadline()));
+            call.delay(at, timers);
         }
     }
 
     /** Sends the calls again that wait for a node: slots may have new owners. */
     public void retryWaiting() {
-        for (Call call : calls.select(one -> waitsAlone(one))) {
-            if (waitsAlone(call)) {
-                call.moveTo(CallState.LOOSE);
+        for (Call call : calls.select(Call::isDelayed)) {
+            if (call.endDelay()) {
                 send(call);
             }
         }
         order.wakeAll();
-    }
-
-    private static boolean waitsAlone(Call call) {
-        return call.state() == CallState.HOMELESS || call.state() == CallState.DELAYED;
     }
 
     @Override
@@ -239,7 +231,7 @@ public final class Dispatcher implements SlotOrder.Outlet {
         }
         timers.schedule(call, call.deadline());
         if (call.state() == CallState.DELAYED) {
-            call.moveTo(CallState.LOOSE);
+            call.endDelay();
             send(call);
         }
     }

@@ -2,7 +2,6 @@ package io.clusterwire.client.internal.send;
 
 import io.clusterwire.client.internal.link.Connections;
 import io.clusterwire.client.internal.state.Call;
-import io.clusterwire.client.internal.state.CallState;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Pending;
@@ -94,7 +93,7 @@ public final class Endings {
         switch (call.state()) {
             case LOOSE, QUEUED -> finish(call);
             case DELAYED, HOMELESS -> {
-                call.moveTo(CallState.LOOSE);
+                call.endDelay();
                 finish(call);
             }
             case UNWRITTEN -> {

@@ -7,7 +7,10 @@ import io.netty.buffer.Unpooled;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** One command on its way: its bytes, where it belongs, who gets the reply, and what has happened so far. Reused for later commands. */
+/**
+ * One command on its way: its bytes, where it belongs, who gets the reply, and what has happened so far. Reused for
+ * later commands. Only this class changes its {@link CallState}, with one method for each transition.
+ */
 public final class Call extends Pending {
     /** The slot of a command without keys. */
     public static final int NO_SLOT = -1;
@@ -58,14 +61,14 @@ public final class Call extends Pending {
      *
      * @throws IllegalStateException if the call would be in two places, or is used after its end
      */
-    public void moveTo(CallState target) {
+    private void moveTo(CallState target) {
         if (!state.mayBecome(target)) {
             throw new IllegalStateException("a call cannot go from " + state + " to " + target);
         }
         state = target;
     }
 
-    public void start(long number, long failsAt) {
+    void start(long number, long failsAt) {
         moveTo(CallState.LOOSE);
         sequence = number;
         deadline = failsAt;
@@ -82,7 +85,7 @@ public final class Call extends Pending {
     }
 
     /** Forgets all but the array. */
-    public void clear() {
+    void clear() {
         moveTo(CallState.FREE);
         if (bytes.length > KEPT_LENGTH) {
             bytes = new byte[FIRST_LENGTH];
@@ -151,7 +154,45 @@ public final class Call extends Pending {
         return taken;
     }
 
-    public void enter(Link connection) {
+    /** Waits in the queue of its slot. */
+    void enqueue() {
+        moveTo(CallState.QUEUED);
+    }
+
+    /** Leaves the queue of its slot or of its connection. */
+    void dequeue() {
+        moveTo(CallState.LOOSE);
+    }
+
+    /** Waits outside of all queues until a time; at {@link Timers#NEVER}, until the next topology. */
+    public void delay(long until, Timers timers) {
+        moveTo(until == Timers.NEVER ? CallState.HOMELESS : CallState.DELAYED);
+        timers.schedule(this, Math.min(until, deadline));
+    }
+
+    /** Ends a {@link #delay}. Returns whether there was one. */
+    public boolean endDelay() {
+        boolean wasDelayed = isDelayed();
+        if (wasDelayed) {
+            moveTo(CallState.LOOSE);
+        }
+        return wasDelayed;
+    }
+
+    public boolean isDelayed() {
+        return state == CallState.HOMELESS || state == CallState.DELAYED;
+    }
+
+    /** Waits until the server cannot execute the lost attempt any more. */
+    public void startFencing() {
+        moveTo(CallState.FENCING);
+    }
+
+    public void endFencing() {
+        moveTo(CallState.LOOSE);
+    }
+
+    void enter(Link connection) {
         moveTo(CallState.UNWRITTEN);
         link = connection;
     }
@@ -172,7 +213,7 @@ public final class Call extends Pending {
     }
 
     /** Writes the command, and returns whether it is a retry after a lost reply. */
-    public boolean writeTo(ByteBuf out) {
+    boolean writeTo(ByteBuf out) {
         out.writeBytes(bytes, 0, length);
         moveTo(CallState.WRITTEN);
         return attempts != null && attempts.takeResend();

@@ -37,7 +37,7 @@ public final class CallList {
         } else {
             after.previous = call;
         }
-        call.moveTo(CallState.QUEUED);
+        call.enqueue();
     }
 
     private @Nullable Call predecessor(Call call) {
@@ -71,6 +71,6 @@ public final class CallList {
         }
         call.previous = null;
         call.next = null;
-        call.moveTo(CallState.LOOSE);
+        call.dequeue();
     }
 }

@@ -103,6 +103,14 @@ public final class Calls {
         return call;
     }
 
+    /** {@return an {@link #internal} call that is sent on one connection or not at all} */
+    public Call internalOn(Link link, ByteBuf command, @Nullable ReplyHandler handler) {
+        Call call = internal(command, handler, Timers.NEVER);
+        call.traits().require(link.use());
+        call.tryOnce();
+        return call;
+    }
+
     private Call take(ByteBuf command, int index, int length, long deadline) {
         Call call = spare.poll();
         if (call == null) {

@@ -191,11 +191,11 @@ public final class Link extends Timer {
     /** Takes back a call that has not been written. */
     public void withdraw(Call call) {
         unwritten.remove(call);
-        call.moveTo(CallState.LOOSE);
+        call.dequeue();
     }
 
-    /** Takes back calls. Stand-ins take the replies to those that were written. */
-    public List<Call> withdraw(Predicate<Call> property, Supplier<Call> standIns) {
+    /** Takes back calls because of a trouble. Stand-ins take the replies to those that were written. */
+    public List<Call> withdraw(Predicate<Call> property, Trouble trouble, Supplier<Call> standIns) {
         List<Call> taken = calls().filter(property).toList();
         Set<Call> lookup = new HashSet<>(taken);
         for (int left = unanswered.size(); left > 0; left--) {
@@ -203,6 +203,13 @@ public final class Link extends Timer {
             unanswered.add(lookup.contains(call) ? standIns.get().standIn(call) : call);
         }
         unwritten.removeIf(lookup::contains);
+        for (Call call : taken) {
+            if (call.state() == CallState.WRITTEN) {
+                call.loseReply(trouble);
+            }
+            call.attempts().note(trouble);
+            call.dequeue();
+        }
         return taken;
     }
 
@@ -214,7 +221,7 @@ public final class Link extends Timer {
     /** Removes and returns {@link #first}. */
     public Call takeFirst() {
         Call call = unanswered.remove();
-        call.moveTo(CallState.LOOSE);
+        call.dequeue();
         return call;
     }
 
