@@ -1,8 +1,8 @@
 package io.clusterwire.client.internal.recovery;
 
+import io.clusterwire.client.internal.command.KeyHashes;
 import io.clusterwire.client.internal.wire.ReplyFrame;
 import io.clusterwire.resp.RespValue;
-import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,7 +45,7 @@ final class Overlap {
 
     /** Returns whether the caller gets a message now. */
     boolean passes(ReplyFrame message, boolean isFromOld, long now) {
-        long hash = hash(message.bytes());
+        long hash = KeyHashes.hash(message.bytes(), 0, message.length());
         Copies copies = seen.getOrDefault(hash, new Copies(now));
         if (seen.size() < MOST_MESSAGES) {
             seen.put(hash, copies);
@@ -62,15 +62,6 @@ final class Overlap {
             release();
         }
         return false;
-    }
-
-    /** FNV-1a with 64 bits. */
-    private static long hash(ByteBuf bytes) {
-        long hash = 0xcbf29ce484222325L;
-        for (int i = 0; i < bytes.writerIndex(); i++) {
-            hash = (hash ^ (bytes.getByte(i) & 0xff)) * 0x100000001b3L;
-        }
-        return hash;
     }
 
     /** Stops waiting for copies that will not come. A later message with the same bytes would be taken for one. */

@@ -101,6 +101,9 @@ public final class ErrorReplies {
         Trouble trouble = Trouble.temporary(
                 cause == null || call.traits().earlierReplies() > 0 ? text : text + " after " + cause.toString(UTF_8));
         call.attempts().note(trouble);
+        if (decision == ErrorDecision.FOLLOW_ASKING || ErrorReply.hasCode(error, index, length, ErrorReply.TRYAGAIN)) {
+            call.attempts().noteMigration();
+        }
         if (!redirects) {
             link.node().health().refused(trouble, timers.now());
         }

@@ -269,7 +269,7 @@ public final class Requests {
                         read,
                         parser.routing().isScript(),
                         Objects.requireNonNullElse(own.resendRule(), options.resendRule()));
-        call.makeBarrier(parser.command().keyCount() > 1);
+        call.traits().withKeys(parser.command().keyCount());
         call.allowReplica(
                 read && call.node() == null && (call.slot() == Call.NO_SLOT || options.readRule() != ReadRule.PRIMARY));
         call.keepOrder(options.isOrdered() && call.slot() != Call.NO_SLOT);
@@ -287,7 +287,7 @@ public final class Requests {
         if (transaction != null) {
             call.traits().asTransaction(transaction.commands());
             call.traits().withScripts(scripts.usedBy(call.command()), false);
-            call.makeBarrier(transaction.keys() > 1);
+            call.traits().withKeys(transaction.keys());
         } else if (use == Use.BLOCKING) {
             call.traits().asBlocking(since, BlockingTime.millis(command));
         } else if (use == Use.SUBSCRIPTION) {

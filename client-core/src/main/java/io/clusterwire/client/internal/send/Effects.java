@@ -42,7 +42,8 @@ final class Effects {
 
     boolean overtakes(Call call, Footprint footprint) {
         // While a slot is on two nodes, a script can rely only on the keys that it names.
-        boolean namedOnly = call.asked() != null && !footprint.keys().isEmpty();
+        boolean namedOnly = (call.asked() != null || call.attempts().hasMetMigration())
+                && !footprint.keys().isEmpty();
         if (!namedOnly && (footprint.isOpen() ? all : open).overtakes(call)) {
             return true;
         }

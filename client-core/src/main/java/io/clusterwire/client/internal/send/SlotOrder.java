@@ -19,12 +19,22 @@ import org.jspecify.annotations.Nullable;
  *   <li>To make that rare, nothing is sent after an unanswered {@linkplain Call#isBarrier barrier}. Reads do not wait for reads.
  * </ul>
  *
+ * <p>A migration can start at any time. Its source then refuses a command if one of the keys is missing, and that key
+ * stays missing. A later command that names all these keys is refused too, and one that names none of them does not
+ * conflict. So a command waits for one with several keys only if it names a part of them, or has no known keys. At the
+ * target, keys arrive between two commands, and so they do at the source when the migration is cancelled. While a slot
+ * is known to migrate, each command with several keys is therefore a barrier.
+ *
  * <p>A command <em>enters</em> before it is sent and <em>leaves</em> when it has been answered, or is <em>refused</em>
  * and waits again. Waiting commands move only in {@link #run}. Commands without a slot have one more queue.
  */
 public final class SlotOrder {
+    /** For this time after ASK or TRYAGAIN, a slot counts as migrating. */
+    private static final long MIGRATION_TIME = 1_000;
+
     private final Timers timers;
     private final CommandParser parser;
+    private final KeyGroups groups = new KeyGroups();
 
     // By slot + 1.
     private final int[] unanswered = new int[SlotHash.SLOT_COUNT + 1];
@@ -50,7 +60,7 @@ public final class SlotOrder {
 
     /** {@return whether the command may be sent now; if not, it waits} */
     public boolean enter(Call call) {
-        if (queues[call.slot() + 1] == null && !call.isBarrier() && call.lane() == null) {
+        if (queues[call.slot() + 1] == null && !call.isBarrier() && call.lane() == null && !hasSeveralKeys(call)) {
             unanswered[call.slot() + 1]++;
             return true;
         }
@@ -63,14 +73,38 @@ public final class SlotOrder {
         return true;
     }
 
+    private boolean hasSeveralKeys(Call call) {
+        return call.traits().mayHaveSeveralKeys() && call.keys(parser).count() > 1;
+    }
+
     private boolean isBlocked(SlotQueue queue, Call call) {
-        return queue.isBlocked(call) || (unanswered[call.slot() + 1] > 0 && queue.lane != call.lane());
+        return queue.isBlocked(call)
+                || (unanswered[call.slot() + 1] > 0 && queue.lane != call.lane())
+                || (queue.hasGroupsFor(call)
+                        && (call.keys(parser).count() == 0 || groups.splits(call, call.keys(parser))));
     }
 
     private void admit(SlotQueue queue, Call call) {
         queue.lane = call.lane();
-        queue.countBarrier(call, 1);
-        unanswered[call.slot() + 1]++;
+        // A session must not go on after a refused command, whatever keys the next one has.
+        if (hasSeveralKeys(call)
+                && (call.asked() != null
+                        || queue.migratesUntil > timers.now()
+                        || call.session() != null
+                        || !groups.hasRoom(call.keys(parser)))) {
+            call.makeBarrier(true);
+        }
+        count(queue, call, 1);
+    }
+
+    /** A command is on its way, or not any more. */
+    private void count(SlotQueue queue, Call call, int change) {
+        unanswered[call.slot() + 1] += change;
+        queue.countBarrier(call, change);
+        if (!call.isBarrier() && hasSeveralKeys(call)) {
+            queue.countGroup(call, change);
+            groups.count(call, call.keys(parser), change);
+        }
     }
 
     /** A command that had left holds its slot until it leaves again. */
@@ -101,8 +135,7 @@ public final class SlotOrder {
         if (call.state() == CallState.QUEUED) {
             queue.waiting.remove(call);
         } else {
-            unanswered[call.slot() + 1]--;
-            queue.countBarrier(call, -1);
+            count(queue, call, -1);
         }
         wake(queue);
     }
@@ -114,8 +147,10 @@ public final class SlotOrder {
      */
     public void refuse(Call call, long retryAt) {
         SlotQueue queue = hold(call.slot(), retryAt);
-        unanswered[call.slot() + 1]--;
-        queue.countBarrier(call, -1);
+        count(queue, call, -1);
+        if (call.attempts().hasMetMigration()) {
+            queue.migratesUntil = timers.now() + MIGRATION_TIME;
+        }
         queue.waiting.insert(call);
         wake(queue);
     }
@@ -212,7 +247,9 @@ public final class SlotOrder {
         if (unanswered[queue.slot + 1] == 0) {
             queue.lane = null;
         }
-        if (queue.isUnused() && !queue.awake) {
+        if (queue.isUnused() && queue.migratesUntil > timers.now()) {
+            timers.schedule(queue, queue.migratesUntil);
+        } else if (queue.isUnused() && !queue.awake) {
             timers.cancel(queue);
             queues[queue.slot + 1] = null;
             spare.push(queue);

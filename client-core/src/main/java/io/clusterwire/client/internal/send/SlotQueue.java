@@ -17,6 +17,14 @@ final class SlotQueue extends Timer implements Timer.Action {
     /** The same for reads. They stop only writes. */
     private int readBarriers;
 
+    /** Unanswered writes and reads whose keys are in the {@link KeyGroups}. */
+    private int writeGroups;
+
+    private int readGroups;
+
+    /** Until this time, the slot counts as migrating. */
+    long migratesUntil = Long.MIN_VALUE;
+
     /** A command was refused, or the slot changed its owner: nothing is sent before all commands on their way have been answered. */
     boolean held;
 
@@ -45,8 +53,16 @@ final class SlotQueue extends Timer implements Timer.Action {
         return held || writeBarriers > 0 || (readBarriers > 0 && !call.traits().isRead());
     }
 
+    /** Whether a command with several keys is unanswered, and it or a new command writes. */
+    boolean hasGroupsFor(Call call) {
+        return writeGroups > 0 || (readGroups > 0 && !call.traits().isRead());
+    }
+
     boolean isUnused() {
-        return !held && waiting.first() == null && lane == null && writeBarriers + readBarriers == 0;
+        return !held
+                && waiting.first() == null
+                && lane == null
+                && writeBarriers + readBarriers + writeGroups + readGroups == 0;
     }
 
     /** A command is on its way, or not any more. */
@@ -57,6 +73,14 @@ final class SlotQueue extends Timer implements Timer.Action {
             } else {
                 writeBarriers += change;
             }
+        }
+    }
+
+    void countGroup(Call call, int change) {
+        if (call.traits().isRead()) {
+            readGroups += change;
+        } else {
+            writeGroups += change;
         }
     }
 

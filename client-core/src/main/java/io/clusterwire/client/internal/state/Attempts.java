@@ -7,6 +7,7 @@ public final class Attempts {
     private int redirections;
     private int refusals;
     private boolean lost;
+    private boolean metMigration;
     private boolean awaitsResend;
     private @Nullable Trouble last;
 
@@ -17,6 +18,16 @@ public final class Attempts {
 
     public void note(Trouble trouble) {
         last = trouble;
+        metMigration = false;
+    }
+
+    /** The last trouble is ASK or TRYAGAIN. */
+    public void noteMigration() {
+        metMigration = true;
+    }
+
+    public boolean hasMetMigration() {
+        return metMigration;
     }
 
     /** Counts a redirection, and returns how many there were in a row. */
@@ -34,7 +45,7 @@ public final class Attempts {
     void lost(Trouble trouble, boolean isCounted) {
         lost = true;
         awaitsResend = isCounted;
-        last = trouble;
+        note(trouble);
     }
 
     boolean wasLost() {

@@ -1,6 +1,8 @@
 package io.clusterwire.client.internal.state;
 
 import io.clusterwire.client.ReadRule;
+import io.clusterwire.client.internal.command.CommandParser;
+import io.clusterwire.client.internal.command.KeyHashes;
 import io.clusterwire.client.internal.command.Scope;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -24,6 +26,11 @@ public final class Call extends Pending {
     private CallState state = CallState.FREE;
     private byte[] bytes = new byte[FIRST_LENGTH];
     private int length;
+    /** Wraps the array; null until it is needed. */
+    private @Nullable ByteBuf view;
+
+    private @Nullable KeyHashes keys;
+    private boolean hasReadKeys;
     private long sequence;
     private long deadline;
     private @Nullable ReplyHandler handler;
@@ -79,6 +86,7 @@ public final class Call extends Pending {
     void copy(ByteBuf command, int index, int newLength) {
         if (bytes.length < newLength) {
             bytes = new byte[Math.max(newLength, 2 * bytes.length)];
+            view = null;
         }
         command.getBytes(index, bytes, 0, newLength);
         length = newLength;
@@ -89,7 +97,10 @@ public final class Call extends Pending {
         moveTo(CallState.FREE);
         if (bytes.length > KEPT_LENGTH) {
             bytes = new byte[FIRST_LENGTH];
+            view = null;
+            keys = null;
         }
+        hasReadKeys = false;
         traits.clear();
         deadline = Timers.NEVER;
         handler = null;
@@ -232,9 +243,24 @@ public final class Call extends Pending {
         return traits;
     }
 
-    /** {@return the command, without a copy} */
+    /** {@return the command, without a copy} Each invocation rewinds the same buffer. */
     public ByteBuf command() {
-        return Unpooled.wrappedBuffer(bytes, 0, length);
+        if (view == null) {
+            view = Unpooled.wrappedBuffer(bytes);
+        }
+        return view.setIndex(0, length);
+    }
+
+    /** {@return the keys that the command names} They are read when they are first needed. */
+    public KeyHashes keys(CommandParser parser) {
+        if (keys == null) {
+            keys = new KeyHashes();
+        }
+        if (!hasReadKeys) {
+            hasReadKeys = true;
+            keys.read(command(), parser);
+        }
+        return keys;
     }
 
     public int length() {
@@ -298,7 +324,7 @@ public final class Call extends Pending {
         return ordered;
     }
 
-    /** {@return whether later commands of the slot wait for its reply} A node may refuse it and execute them: it has several keys, or was refused before. */
+    /** {@return whether later commands of the slot wait for its reply} A node may refuse it and execute them. */
     public boolean isBarrier() {
         return barrier;
     }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class Traits {
     private boolean read;
     private boolean script;
+    private boolean severalKeys;
     private boolean blocking;
     private boolean internal;
     private boolean publish;
@@ -26,6 +27,7 @@ public final class Traits {
     void clear() {
         read = false;
         script = false;
+        severalKeys = false;
         blocking = false;
         internal = false;
         publish = false;
@@ -42,6 +44,15 @@ public final class Traits {
         read = isRead;
         script = isScript;
         resendRule = rule;
+    }
+
+    /** The command has this many key arguments, which may be equal. */
+    public void withKeys(int count) {
+        severalKeys = count > 1;
+    }
+
+    public boolean mayHaveSeveralKeys() {
+        return severalKeys;
     }
 
     void asInternal() {
