@@ -10,6 +10,7 @@ import io.clusterwire.client.Oracle.Submitted;
 import io.clusterwire.resp.RespAggregate;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +26,10 @@ final class Conversation {
 
     private static final int MOST_CALLS = 200;
     private static final String DIGEST_OF_X = "11f6ad8ec52a2984abaafd7c3b516503785c2072";
+
+    private static final ReadRule[] READ_RULES = {
+        ReadRule.PRIMARY, ReadRule.PRIMARY, ReadRule.PRIMARY, ReadRule.REPLICA_PREFERRED, ReadRule.NEAR_NODE
+    };
 
     final SimulatedCluster cluster;
     final Outage outage;
@@ -44,7 +49,7 @@ final class Conversation {
                 .withTimeout(Duration.ofMinutes(2))
                 .withProtocol(2 + random.nextInt(2))
                 .withConnections(1 + random.nextInt(2))
-                .withReadRule(random.nextInt(4) > 0 ? ReadRule.PRIMARY : ReadRule.REPLICA_PREFERRED)
+                .withReadRule(READ_RULES[random.nextInt(READ_RULES.length)])
                 .withLoad(MOST_CALLS, MOST_CALLS, 1 << 20);
         cluster = new SimulatedCluster(random, options, random.nextInt(4) > 0);
         outage = new Outage(random, cluster);
@@ -86,6 +91,28 @@ final class Conversation {
         return violations;
     }
 
+    /** Submits commands with one to three keys while a slot migrates once, and nothing else happens. Returns the failures. */
+    List<Submitted> runOneMigration() {
+        settle(1_000);
+        int calm = random.nextInt(10);
+        while (cluster.submitted.size() < COMMANDS / 2) {
+            if (random.nextInt(3) == 0) {
+                List<String> keys = new ArrayList<>(List.of("{0}0", "{0}1", "{0}2", "{0}3"));
+                Collections.shuffle(keys, random);
+                int count = 1 + random.nextInt(3);
+                String name = random.nextInt(4) == 0 ? "FCALL_RO f " : "FCALL f ";
+                cluster.submit(
+                        name + count + " " + String.join(" ", keys.subList(0, count)) + " x", CallOptions.DEFAULT);
+            }
+            if (cluster.submitted.size() > calm && cluster.migrations == 0 && random.nextInt(6) == 0) {
+                cluster.migrate(0);
+            }
+            step();
+        }
+        settle(0);
+        return cluster.submitted.stream().filter(call -> call.failure != null).toList();
+    }
+
     private int anySlot() {
         return random.nextInt(SimulatedCluster.SLOTS.length);
     }
@@ -110,6 +137,8 @@ final class Conversation {
             cluster.silence(cluster.anyServer(), random.nextInt(3_000));
         } else if (breaks && action == 85 && random.nextInt(16) == 0) {
             cluster.dropPackets();
+        } else if (action >= 86 && action < 92) {
+            cluster.cancelMigration(anySlot());
         }
     }
 
@@ -199,7 +228,7 @@ final class Conversation {
             cluster.core.closeSession(session);
             return;
         }
-        String command = switch (random.nextInt(28)) {
+        String command = switch (random.nextInt(34)) {
             case 0, 1, 2 -> "APPEND " + key + " " + number;
             case 3 -> "MULTI; GET " + key + "; SET " + key + " " + number + "; EXEC";
             case 4 -> "MULTI; SET " + key + " " + number + "; SUNIONSTORE " + second + " " + key + "; EXEC";
@@ -214,6 +243,11 @@ final class Conversation {
             case 13 -> (random.nextBoolean() ? "FLUSHALL " : "KEYS ") + number;
             case 14, 15 -> (first > 0 ? "SSUBSCRIBE {" : "SUNSUBSCRIBE {") + slot + "}channel";
             case 16, 17, 18, 19, 20 -> "GET " + key;
+            case 21, 22 -> "FCALL f 2 " + key + " " + second + " " + number;
+            case 23 -> "FCALL f 3 {" + slot + "}0 {" + slot + "}1 {" + slot + "}2 " + number;
+            case 24 -> "FCALL_RO f 2 " + key + " " + second;
+            case 25 -> "FCALL_RO f 1 " + key;
+            case 26 -> "EVAL x 2 " + key + " " + key + " " + number;
             default -> "SET " + key + " " + number;
         };
         submit(command, CallOptions.DEFAULT);

@@ -72,7 +72,7 @@ final class Oracle {
             List<String> written =
                     SimulatedData.keys(writer.get(0).equals("SUNIONSTORE") ? writer.subList(0, 2) : writer);
             List<String> used = SimulatedData.keys(user);
-            return !Set.of("GET", "MGET", "KEYS", "WATCH").contains(writer.get(0))
+            return !Set.of("GET", "MGET", "FCALL_RO", "KEYS", "WATCH").contains(writer.get(0))
                     && (written.isEmpty() || used.isEmpty() || !Collections.disjoint(written, used));
         }
     }

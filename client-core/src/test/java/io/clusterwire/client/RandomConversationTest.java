@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.Test;
  * A failure names its seed. The system properties {@code conversations} and
  * {@code firstSeed} choose other ones.
  */
-@Tag("long")
 class RandomConversationTest {
     private static final int RUNS = Integer.getInteger("conversations", 200);
     private static final int FIRST_SEED = Integer.getInteger("firstSeed", 0);
@@ -25,6 +23,7 @@ class RandomConversationTest {
     @Test
     void behavesLikeOneServerForEachSlot() {
         long migrations = 0;
+        long cancellations = 0;
         long failures = 0;
         long scans = 0;
         Set<Outage.Fault> outages = new HashSet<>();
@@ -34,6 +33,7 @@ class RandomConversationTest {
                 Conversation conversation = new Conversation(seed, true);
                 assertEquals(List.of(), conversation.run());
                 migrations += conversation.cluster.migrations;
+                cancellations += conversation.cluster.cancellations;
                 failures += conversation.cluster.submitted.stream()
                         .limit(Conversation.COMMANDS)
                         .filter(call -> call.failure != null)
@@ -55,10 +55,18 @@ class RandomConversationTest {
         }
         assertThat(outages).hasSize(Outage.Fault.values().length);
         assertThat(migrations).isGreaterThan(RUNS);
+        assertThat(cancellations).isGreaterThan(RUNS);
         assertThat(scans).isGreaterThan(RUNS / 10);
         assertThat(failures)
                 .as("a client that fails everything would pass the oracle")
                 .isLessThan((long) RUNS * Conversation.COMMANDS / 6);
+    }
+
+    @Test
+    void failsNoCommandBecauseOfAMigration() {
+        for (int seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) {
+            assertEquals(List.of(), new Conversation(seed, true).runOneMigration(), "seed " + seed);
+        }
     }
 
     /** Shows that the oracle finds what it looks for. */

@@ -45,6 +45,8 @@ final class SimulatedCluster {
     final boolean hasAllRights;
     /** How often a slot has moved. */
     int migrations;
+    /** How often a migration was cancelled. */
+    int cancellations;
 
     Consumer<RespValue> pushes = push -> {};
     long now;
@@ -338,6 +340,27 @@ final class SimulatedCluster {
             from.endSubscriptions(slot);
             migrations++;
         }
+    }
+
+    /** Cancels a migration that has not reached the lasting keys, and moves the other keys back. */
+    void cancelMigration(int slot) {
+        SimulatedNode from = source(slot);
+        SimulatedNode to = from == null ? null : from.slots[slot].migratingTo;
+        if (to == null
+                || isSilent(from.primary)
+                || isSilent(to.primary)
+                || isBetweenNodes()
+                || to.lasting.stream().anyMatch(key -> SimulatedData.slotOf(key) == slot)) {
+            return;
+        }
+        for (String key : List.copyOf(to.data.keySet())) {
+            if (SimulatedData.slotOf(key) == slot) {
+                from.data.put(key, to.data.remove(key));
+            }
+        }
+        from.slots[slot].migratingTo = null;
+        to.slots[slot].importingFrom = null;
+        cancellations++;
     }
 
     /** FLUSHALL and KEYS are not atomic: no client can make them see a key that moves between two of their parts. */

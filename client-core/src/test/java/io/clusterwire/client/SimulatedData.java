@@ -32,7 +32,8 @@ final class SimulatedData {
         String last = words.get(words.size() - 1);
         return switch (words.get(0)) {
             case "GET" -> text(data.get(keys.get(0)));
-            case "MGET" -> array(keys.stream().map(key -> text(data.get(key))).toList());
+            case "MGET", "FCALL_RO" ->
+                array(keys.stream().map(key -> text(data.get(key))).toList());
             case "KEYS" ->
                 array(data.keySet().stream().sorted().map(SimulatedData::text).toList());
             case "GETDEL", "BLPOP" -> text(data.remove(keys.get(0)));
@@ -41,6 +42,10 @@ final class SimulatedData {
                 String value = data.merge(keys.get(0), last, (old, more) -> old + "," + more);
                 yield words.get(1).equals("fails") ? "-TRYAGAIN " + value + "\r\n" : text(value);
             }
+            case "FCALL" ->
+                array(keys.stream()
+                        .map(key -> text(data.merge(key, last, (old, more) -> old + "," + more)))
+                        .toList());
             case "SET", "MSET" -> {
                 keys.forEach(key -> data.put(key, last));
                 yield OK;

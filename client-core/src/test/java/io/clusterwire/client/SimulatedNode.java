@@ -104,8 +104,9 @@ final class SimulatedNode {
                 words.get(1).equals("KILL")
                         ? cluster.kill(words.get(3))
                         : (words.get(1).equals("ID") ? ":" : "+addr=me:") + wire.id + "\r\n";
-            case "READONLY", "UNWATCH", "ASKING", "SCRIPT" -> {
+            case "READONLY", "READWRITE", "UNWATCH", "ASKING", "SCRIPT" -> {
                 wire.readOnly |= words.get(0).equals("READONLY");
+                wire.readOnly &= !words.get(0).equals("READWRITE");
                 wire.watches &= !words.get(0).equals("UNWATCH");
                 wire.asking = words.get(0).equals("ASKING");
                 yield OK;
@@ -160,7 +161,10 @@ final class SimulatedNode {
                 && !SimulatedData.keys(words).isEmpty()) {
             return "-CLUSTERDOWN Hash slot not served\r\n";
         }
-        boolean mayUseReplica = name.equals("KEYS") || (wire.readOnly && wire.queued == null && name.matches("M?GET"));
+        // A server cannot know that a script without flags writes, so a replica starts it.
+        boolean mayWrite = name.matches("EVAL|EVALSHA|FCALL");
+        boolean mayUseReplica = name.equals("KEYS")
+                || (wire.readOnly && wire.queued == null && (mayWrite || name.matches("M?GET|FCALL_RO")));
         String error = refusal(SimulatedData.keys(words), asking, mayUseReplica || wire.server.equals(primary));
         if (wire.queued != null) {
             wire.isTransactionRefused |= error != null;
@@ -169,6 +173,9 @@ final class SimulatedNode {
         }
         if (error != null) {
             return error;
+        }
+        if (mayWrite && !wire.server.equals(primary)) {
+            return "-READONLY You can't write against a read only replica. script: x\r\n";
         }
         wire.watches |= name.equals("WATCH");
         knowsScript |= name.equals("EVAL");

@@ -2,6 +2,7 @@ package io.clusterwire.client.internal.link;
 
 import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.ClientOptions;
+import io.clusterwire.client.ReadRule;
 import io.clusterwire.client.internal.command.CommandParser;
 import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
@@ -13,6 +14,7 @@ import io.clusterwire.client.internal.state.NodeHealth;
 import io.clusterwire.client.internal.state.ReplyHandler;
 import io.clusterwire.client.internal.state.Session;
 import io.clusterwire.client.internal.state.Timers;
+import io.clusterwire.client.internal.state.Traits;
 import io.clusterwire.client.internal.state.Trouble;
 import io.clusterwire.client.internal.wire.Confirmations;
 import io.clusterwire.client.internal.wire.Greeting;
@@ -122,6 +124,10 @@ public final class Connections {
         }
         Link link = new Link(links.nextId(), node, use, place, options.limits());
         link.silence().restart(timers.now());
+        if (use == Link.Use.ORDINARY && node.health().isMember() && readsAsReplica(node)) {
+            link.setReadOnly(true);
+            link.greeting().allowReplicaReads();
+        }
         links.open(link);
         node.attach(link);
         counters.opened();
@@ -307,7 +313,29 @@ public final class Connections {
         add(link, calls.internalOn(link, CommandParser.encode(words), handler));
     }
 
+    private boolean readsAsReplica(Node node) {
+        return options.readRule() != ReadRule.PRIMARY && !node.isPrimary();
+    }
+
+    /**
+     * Keeps READONLY for the calls that are meant for a replica. In that state, a primary that has been demoted would
+     * run a script or a session's read itself instead of redirecting it.
+     */
+    private void prepareMode(Link link, Call call) {
+        Traits traits = call.traits();
+        boolean mayHaveKeys = call.node() != null || (call.slot() != Call.NO_SLOT && !traits.isPublish());
+        if (mayHaveKeys && !traits.isInternal() && !traits.interrupts() && link.use() != Link.Use.SUBSCRIPTIONS) {
+            boolean readOnly = readsAsReplica(link.node()) && (call.mayUseReplica() || call.node() != null);
+            if (link.setReadOnly(readOnly)) {
+                sendOrReplace(link, readOnly ? "READONLY" : "READWRITE");
+            }
+        }
+    }
+
     public void add(Link link, Call call) {
+        if (options.readRule() != ReadRule.PRIMARY) {
+            prepareMode(link, call);
+        }
         scripts.prepare(link, call);
         link.add(call);
         links.offer(link);

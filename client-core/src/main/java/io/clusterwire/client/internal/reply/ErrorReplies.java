@@ -95,6 +95,9 @@ public final class ErrorReplies {
             return true; // The caller wants this node and no other.
         }
         if (decision == ErrorDecision.REPORT || decision == ErrorDecision.REPORT_MAYBE_EXECUTED) {
+            if (call.traits().isScript() && !call.mayUseReplica()) {
+                checkPlace(link.node(), reply.errorText());
+            }
             return !hidesEarlierAttempt(call, link, reply);
         }
         String text = link.node() + " replied " + error.toString(index, length, UTF_8);
@@ -113,6 +116,17 @@ public final class ErrorReplies {
             case SEND_SCRIPT -> !sendScript(call, link);
             default -> !retry(call, link.node(), decision);
         };
+    }
+
+    /** A script without keys is never redirected. Only its error shows that the node has lost its role or the slot. */
+    private void checkPlace(Node node, String error) {
+        boolean isReplica = error.contains("READONLY ");
+        if (isReplica || error.contains("non local key")) {
+            topology.stale(node, timers.now());
+        }
+        if (isReplica) {
+            topology.unserved(timers.now());
+        }
     }
 
     /** An error about the state of the node would tell the caller that a repeated write has changed nothing. */

@@ -137,6 +137,6 @@ public final class NodeChoice {
         int rank = primary
                 ? (near && rule == ReadRule.NEAR_NODE ? NEAR_PRIMARY : PRIMARY)
                 : (near ? NEAR_REPLICA : REPLICA);
-        return node.health().isUsable(timers.now()) ? rank : rank + UNUSABLE;
+        return node.health().isUsable(timers.now()) && (primary || !node.refusesReadOnly()) ? rank : rank + UNUSABLE;
     }
 }

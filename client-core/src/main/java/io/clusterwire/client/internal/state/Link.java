@@ -77,6 +77,7 @@ public final class Link extends Timer {
     private @Nullable Session session;
 
     private boolean offered;
+    private boolean readOnly;
 
     /** @param place which of the ordinary connections of the node it is */
     public Link(int id, Node node, Use use, int place, RespLimits limits) {
@@ -162,6 +163,13 @@ public final class Link extends Timer {
 
     void lendTo(@Nullable Session borrower) {
         session = borrower;
+    }
+
+    /** Sets whether the next call finds the connection in the state READONLY. Returns whether that is a change. */
+    public boolean setReadOnly(boolean isReadOnly) {
+        boolean changes = readOnly != isReadOnly;
+        readOnly = isReadOnly;
+        return changes;
     }
 
     public Silence silence() {

@@ -83,6 +83,16 @@ public final class Node {
         return role == Role.REPLACED;
     }
 
+    /** {@return whether the node has refused READONLY on a connection that is still open} */
+    public boolean refusesReadOnly() {
+        for (Link link : ordinary) {
+            if (link != null && link.greeting().isReadOnlyRefused()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** {@return the availability zone that the node reports; null if it is unknown} */
     public @Nullable String zone() {
         return zone;

@@ -49,6 +49,7 @@ public final class Greeting {
         NODE_ID,
         TOPOLOGY,
         NAME,
+        READ_ONLY,
         /** An error ends the connection. */
         NECESSARY,
         IGNORED
@@ -65,6 +66,8 @@ public final class Greeting {
     private boolean setUp;
     private boolean isShort;
     private boolean resp3;
+    private boolean readOnly;
+    private boolean readOnlyRefused;
     /** The peer describes its connections as servers do. */
     private boolean describes;
 
@@ -92,6 +95,15 @@ public final class Greeting {
     public void shorten() {
         isShort = true;
         setUp = true;
+    }
+
+    /** Sends READONLY. Its error ends the connection only if reads cannot go to the primary instead. */
+    public void allowReplicaReads() {
+        readOnly = true;
+    }
+
+    public boolean isReadOnlyRefused() {
+        return readOnlyRefused;
     }
 
     public boolean isShort() {
@@ -190,6 +202,8 @@ public final class Greeting {
             // The error for an unknown command repeats its arguments, which may be a password.
             refusal = error.toString().split(", with args", 2)[0];
             return Result.REFUSED;
+        } else if (purpose == Purpose.READ_ONLY) {
+            readOnlyRefused = true;
         }
         if (unanswered.isEmpty() && !setUp) {
             if (!resp3 && Tracking.needsPushes(options)) {
@@ -288,8 +302,8 @@ public final class Greeting {
         if (options.database() != 0) {
             command(Purpose.NECESSARY, "SELECT", String.valueOf(options.database()));
         }
-        if (options.readRule() != ReadRule.PRIMARY) {
-            command(Purpose.NECESSARY, "READONLY");
+        if (readOnly) {
+            command(options.readRule() == ReadRule.REPLICA_ONLY ? Purpose.NECESSARY : Purpose.READ_ONLY, "READONLY");
         }
         for (List<String> command : options.setup()) {
             // These only describe the client, and older servers do not know them.

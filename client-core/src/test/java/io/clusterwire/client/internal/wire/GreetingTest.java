@@ -61,6 +61,7 @@ class GreetingTest {
                 .withSetup("CLIENT", "TRACKING", "ON")
                 .withSetup("CLIENT", "SETINFO", "lib-name", "x");
         Greeting greeting = start(options);
+        greeting.allowReplicaReads();
         written(greeting);
         assertEquals(Result.UNFINISHED, greeting.reply(HELLO));
         assertEquals("SELECT 2; READONLY; CLIENT TRACKING ON; CLIENT SETINFO lib-name x", written(greeting));
