@@ -35,6 +35,7 @@ public final class ClientOptions {
     private ReadRule readRule = ReadRule.PRIMARY;
     private @Nullable String zone;
     private ResendRule resendRule = ResendRule.SAME_REPLY;
+    private boolean retriesWithoutKill;
     private boolean ordered = true;
     private Duration timeout = Duration.ofSeconds(30);
     private int calls = 100_000;
@@ -58,6 +59,7 @@ public final class ClientOptions {
         readRule = other.readRule;
         zone = other.zone;
         resendRule = other.resendRule;
+        retriesWithoutKill = other.retriesWithoutKill;
         ordered = other.ordered;
         timeout = other.timeout;
         calls = other.calls;
@@ -271,6 +273,24 @@ public final class ClientOptions {
      */
     public ClientOptions withResendRule(ResendRule newResendRule) {
         return with(changed -> changed.resendRule = Objects.requireNonNull(newResendRule, "newResendRule"));
+    }
+
+    /** {@return whether writes are retried at a node that offers no way to end their lost connection} */
+    public boolean retriesWithoutKill() {
+        return retriesWithoutKill;
+    }
+
+    /**
+     * {@return these options with or without retries at nodes that refuse CLIENT INFO or CLIENT KILL} By default, a write
+     * whose reply was lost fails there, unless its rule is {@link ResendRule#ALWAYS}.
+     *
+     * <p>With such retries, the first attempt may still arrive. It then overwrites later writes, also those of this client.
+     * Nodes that can end the connection are still asked to, and the {@link ResendRule} still chooses the commands.
+     *
+     * @param newRetriesWithoutKill the default is false
+     */
+    public ClientOptions withRetriesWithoutKill(boolean newRetriesWithoutKill) {
+        return with(changed -> changed.retriesWithoutKill = newRetriesWithoutKill);
     }
 
     /**

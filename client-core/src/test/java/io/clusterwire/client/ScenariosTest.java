@@ -114,6 +114,7 @@ class ScenariosTest {
                 case "connections" -> options.withConnections(Integer.parseInt(value));
                 case "links" -> options.withMaxLinks(Integer.parseInt(value));
                 case "bulk" -> options.withLimits(RespLimits.DEFAULT.withBulk(Integer.parseInt(value)));
+                case "retries-without-kill" -> options.withRetriesWithoutKill(true);
                 case "unordered" -> options.withOrder(false);
                 case "calls-per-node" -> options.withLoad(10, Integer.parseInt(value), 10_000);
                 default -> throw new IllegalArgumentException(name);

@@ -86,8 +86,8 @@ final class Parts {
 
         CacheInvalidation cache = new CacheInvalidation(options, cluster, calls, known.newParser());
         subscriptions = new Subscriptions(timers, cluster, topology, calls, connections, dispatcher);
-        Resends resends = new Resends(
-                timers, cluster, calls, order, endings, dispatcher, consumers, known.newParser(), options.isOrdered());
+        Resends resends =
+                new Resends(timers, cluster, calls, order, endings, dispatcher, consumers, known.newParser(), options);
         liveness = new Liveness(
                 timers,
                 cluster,

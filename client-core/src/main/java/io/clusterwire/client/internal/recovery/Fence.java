@@ -12,6 +12,7 @@ import io.clusterwire.client.internal.state.Timer;
 import io.clusterwire.client.internal.state.Timers;
 import io.clusterwire.client.internal.state.Trouble;
 import io.clusterwire.client.internal.wire.ReplyFrame;
+import io.clusterwire.resp.ErrorReply;
 import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes sure that a server does not execute the writes of a lost connection later, by closing that connection there.
  * CLIENT KILL names both its number and its address: after a restart, the number alone may be that of another client.
+ * If the server reports no number or takes only one filter, it names the address alone.
  */
 final class Fence extends Timer implements Timer.Action, ReplyHandler {
     private static final long INTERVAL = 100;
@@ -36,9 +38,11 @@ final class Fence extends Timer implements Timer.Action, ReplyHandler {
     /** Null when it has the result. */
     private @Nullable Result result;
 
+    private final boolean isOptional;
     private boolean isAsking;
+    private boolean namesId;
 
-    /** Takes the end of a fence. */
+    /** Takes the end of a fence, once. */
     interface Result {
         /** Takes why the writes may still take effect; null if they cannot */
         void accept(@Nullable Trouble refusal);
@@ -51,13 +55,16 @@ final class Fence extends Timer implements Timer.Action, ReplyHandler {
             Dispatcher dispatcher,
             Link lost,
             List<Call> writes,
+            boolean isOptional,
             Result result) {
         this.timers = timers;
         this.cluster = cluster;
         this.calls = calls;
         this.dispatcher = dispatcher;
         this.lost = lost;
+        this.isOptional = isOptional;
         this.result = result;
+        namesId = lost.greeting().connectionId() >= 0;
         slots = writes.stream()
                 .mapToInt(call -> call.scope().isWide() ? Call.NO_SLOT : call.slot())
                 .distinct()
@@ -71,8 +78,10 @@ final class Fence extends Timer implements Timer.Action, ReplyHandler {
         String address = lost.greeting().address();
         if (address != null && !isAsking && lost.node().health().retryAt() <= now) {
             isAsking = true;
-            ByteBuf kill = CommandParser.encode(
-                    "CLIENT", "KILL", "ID", String.valueOf(lost.greeting().connectionId()), "ADDR", address);
+            String id = String.valueOf(lost.greeting().connectionId());
+            ByteBuf kill = namesId
+                    ? CommandParser.encode("CLIENT", "KILL", "ID", id, "ADDR", address)
+                    : CommandParser.encode("CLIENT", "KILL", "ADDR", address);
             dispatcher.sendOnce(calls.internal(kill, this, Timers.NEVER), lost.node());
         }
         if (lost.node().isReplaced() && now - lost.silence().since() >= Liveness.REPLACED_SILENCE && now > start) {
@@ -80,7 +89,7 @@ final class Fence extends Timer implements Timer.Action, ReplyHandler {
             // To exclude that, the slots would have to wait for ever for a node that has crashed.
             end(null);
         } else if (address == null && !lost.node().isReplaced()) {
-            refuse("CLIENT INFO has not reported its address");
+            unsupported("CLIENT INFO has not reported its address");
         } else if (now - start >= LONGEST_DELAY && !Arrays.stream(slots).allMatch(this::delaysNoOtherNode)) {
             refuse("the node does not answer");
         } else if (result != null) {
@@ -95,10 +104,14 @@ final class Fence extends Timer implements Timer.Action, ReplyHandler {
 
     @Override
     public void reply(Call call, ReplyFrame reply) {
-        if (reply.isError()) {
-            refuse(reply.errorText());
-        } else {
+        if (!reply.isError()) {
             end(null);
+        } else if (namesId && !reply.hasCode(ErrorReply.NOPERM) && result != null) {
+            namesId = false;
+            isAsking = false;
+            due();
+        } else {
+            unsupported(reply.errorText());
         }
     }
 
@@ -107,6 +120,14 @@ final class Fence extends Timer implements Timer.Action, ReplyHandler {
         isAsking = false;
         if (trouble.isRefusal()) {
             refuse(trouble.text());
+        }
+    }
+
+    private void unsupported(String why) {
+        if (isOptional) {
+            end(null);
+        } else {
+            refuse(why);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.clusterwire.client.internal.recovery;
 
+import io.clusterwire.client.ClientOptions;
 import io.clusterwire.client.ResendRule;
 import io.clusterwire.client.internal.command.CommandParser;
 import io.clusterwire.client.internal.send.Consumers;
@@ -31,7 +32,7 @@ public final class Resends {
     private final Dispatcher dispatcher;
     private final Consumers consumers;
     private final CommandParser parser;
-    private final boolean isOrdered;
+    private final ClientOptions options;
 
     public Resends(
             Timers timers,
@@ -42,7 +43,7 @@ public final class Resends {
             Dispatcher dispatcher,
             Consumers consumers,
             CommandParser parser,
-            boolean isOrdered) {
+            ClientOptions options) {
         this.timers = timers;
         this.cluster = cluster;
         this.calls = calls;
@@ -51,7 +52,7 @@ public final class Resends {
         this.dispatcher = dispatcher;
         this.consumers = consumers;
         this.parser = parser;
-        this.isOrdered = isOrdered;
+        this.options = options;
     }
 
     public void lost(Link link, Trouble trouble) {
@@ -79,7 +80,16 @@ public final class Resends {
             }
         }
         if (!writes.isEmpty()) {
-            new Fence(timers, cluster, calls, dispatcher, link, writes, refusal -> fenced(writes, refusal)).due();
+            new Fence(
+                            timers,
+                            cluster,
+                            calls,
+                            dispatcher,
+                            link,
+                            writes,
+                            options.retriesWithoutKill(),
+                            refusal -> fenced(writes, refusal))
+                    .due();
         }
     }
 
@@ -123,7 +133,7 @@ public final class Resends {
         if (call.isOrdered()) {
             order.hold(call.slot());
             order.executed(call);
-        } else if (isOrdered && call.traits().use() == Link.Use.EXCLUSIVE && call.slot() != Call.NO_SLOT) {
+        } else if (options.isOrdered() && call.traits().use() == Link.Use.EXCLUSIVE && call.slot() != Call.NO_SLOT) {
             order.reenter(call);
         }
     }

@@ -204,6 +204,8 @@ public final class Greeting {
             return Result.REFUSED;
         } else if (purpose == Purpose.READ_ONLY) {
             readOnlyRefused = true;
+        } else if (purpose == Purpose.CONNECTION_ID) {
+            describes = true; // The address alone is enough for CLIENT KILL.
         }
         if (unanswered.isEmpty() && !setUp) {
             if (!resp3 && Tracking.needsPushes(options)) {
@@ -261,8 +263,9 @@ public final class Greeting {
             try {
                 HelloReply facts = HelloReply.of(reply);
                 connectionId = facts.number("id");
-                resp3 = true;
-                describes = connectionId >= 0 && facts.find("proto") != null;
+                // Kvrocks reports no id, and stays with RESP2 unless RESP3 is enabled.
+                resp3 = facts.number("proto") != 2;
+                describes = facts.find("proto") != null && (connectionId >= 0 || facts.find("server") != null);
                 zone = facts.text("availability_zone");
             } catch (IllegalArgumentException e) {
                 return false;
