@@ -141,6 +141,7 @@ final class Parts {
                 endings,
                 dispatcher,
                 cache,
+                subscriptions,
                 scripts,
                 options.limits().reply());
         requests = new Requests(options, timers, cluster, calls, dispatcher, backlog, known.newParser(), jobs, scripts);

@@ -4,7 +4,9 @@ import io.clusterwire.client.ClientException;
 import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.CommandRouting;
 import io.clusterwire.client.CommandRouting.Target;
+import io.clusterwire.resp.Push;
 import io.clusterwire.resp.command.CommandCursor;
+import io.clusterwire.resp.command.CommandInfo;
 import io.clusterwire.slot.ByteBufSlotHash;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -91,13 +93,21 @@ public final class Refusals {
                 !inSession && isWait(routing) ? "refers to the writes of its connection; use a session" : null;
             case SESSION -> "changes the connection, which other commands share; see ClientOptions";
             case SUBSCRIPTION ->
-                inSession || routing.command().argumentCount() == 1 ? "name the channels, without a session" : null;
+                inSession || (routing.command().argumentCount() == 1 && !endsAllSubscriptions(routing.command()))
+                        ? "name the channels, without a session"
+                        : null;
             case TRANSACTION -> {
                 boolean watches = routing.command().isWord(0, "watch")
                         || routing.command().isWord(0, "unwatch");
                 yield !watches ? "submit all commands from MULTI to EXEC at once" : !inSession ? "use a session" : null;
             }
         };
+    }
+
+    /** {@return whether it is UNSUBSCRIBE, PUNSUBSCRIBE or SUNSUBSCRIBE without channels} */
+    public static boolean endsAllSubscriptions(CommandCursor command) {
+        CommandInfo info = command.info();
+        return command.argumentCount() == 1 && info != null && info.name().endsWith(Push.UNSUBSCRIBE);
     }
 
     private static boolean isWait(CommandRouting routing) {

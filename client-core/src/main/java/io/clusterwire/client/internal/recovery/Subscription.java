@@ -2,6 +2,7 @@ package io.clusterwire.client.internal.recovery;
 
 import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Link;
+import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.ReplyHandler;
 import io.clusterwire.client.internal.state.Timer;
 import io.clusterwire.client.internal.state.Timers;
@@ -55,6 +56,10 @@ final class Subscription extends Timer implements Timer.Action, ReplyHandler {
     @Nullable
     Link link() {
         return link;
+    }
+
+    boolean isAt(Node node) {
+        return node.address().equals(named) || (link != null && link.node() == node);
     }
 
     boolean uses(Link connection) {

@@ -1,5 +1,9 @@
 package io.clusterwire.client.internal.recovery;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
 import io.clusterwire.client.TopologyPolicy;
 import io.clusterwire.client.internal.command.CommandParser;
 import io.clusterwire.client.internal.link.Connections;
@@ -20,10 +24,13 @@ import io.clusterwire.resp.Push;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -140,6 +147,25 @@ public final class Subscriptions extends Timer implements Timer.Action {
                 subscription.renew();
             }
         }
+    }
+
+    /**
+     * {@return the names that callers have subscribed to, by slot} It includes those that are not confirmed yet.
+     *
+     * @param kind subscribe, psubscribe or ssubscribe
+     * @param named only those at this node; null for all
+     */
+    public Map<Integer, List<String>> names(String kind, @Nullable Node named) {
+        Set<Channel> found = new LinkedHashSet<>();
+        all().filter(one -> one.channel.kind().equals(kind) && (named == null || one.isAt(named)))
+                .forEach(one -> found.add(one.channel));
+        for (Call call : calls.select(one -> named == null || one.node() == named)) {
+            Confirmations expected = call.traits().confirmations();
+            if (expected != null && call.owner() != null) {
+                expected.namesOf(kind).forEach(name -> found.add(new Channel(kind, name)));
+            }
+        }
+        return found.stream().collect(groupingBy(Channel::slot, TreeMap::new, mapping(Channel::name, toList())));
     }
 
     /** {@return whether a connection has a subscription} */

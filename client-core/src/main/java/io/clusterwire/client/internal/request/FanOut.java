@@ -150,7 +150,7 @@ final class FanOut extends Job {
 
     @Override
     public @Nullable Node successor(Call call) {
-        if (call.slot() == Call.NO_SLOT) {
+        if (call.slot() == Call.NO_SLOT || call.traits().confirmations() != null) {
             return call.node();
         }
         Shard shard = cluster.owner(call.slot());

@@ -2,10 +2,13 @@ package io.clusterwire.client.internal.request;
 
 import io.clusterwire.client.CommandRouting;
 import io.clusterwire.client.ReplyMerge;
+import io.clusterwire.client.ResendRule;
 import io.clusterwire.client.SplitCommand;
+import io.clusterwire.client.internal.command.CommandParser;
 import io.clusterwire.client.internal.command.PubSubMerge;
 import io.clusterwire.client.internal.command.Scripts;
 import io.clusterwire.client.internal.recovery.CacheInvalidation;
+import io.clusterwire.client.internal.recovery.Subscriptions;
 import io.clusterwire.client.internal.send.Dispatcher;
 import io.clusterwire.client.internal.send.Endings;
 import io.clusterwire.client.internal.state.Call;
@@ -14,6 +17,10 @@ import io.clusterwire.client.internal.state.Cluster;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.Timers;
+import io.clusterwire.client.internal.wire.Confirmations;
+import io.clusterwire.resp.Push;
+import io.clusterwire.resp.RespAggregate;
+import io.clusterwire.resp.RespScalar;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.command.CommandCursor;
@@ -23,6 +30,8 @@ import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.function.Consumer;
@@ -39,6 +48,7 @@ public final class Jobs {
     private final Endings endings;
     private final Dispatcher dispatcher;
     private final CacheInvalidation cache;
+    private final Subscriptions subscriptions;
     private final Scripts scripts;
     private final long longestReply;
 
@@ -50,6 +60,7 @@ public final class Jobs {
             Endings endings,
             Dispatcher dispatcher,
             CacheInvalidation cache,
+            Subscriptions subscriptions,
             Scripts scripts,
             long longestReply) {
         this.timers = timers;
@@ -59,6 +70,7 @@ public final class Jobs {
         this.endings = endings;
         this.dispatcher = dispatcher;
         this.cache = cache;
+        this.subscriptions = subscriptions;
         this.scripts = scripts;
         this.longestReply = longestReply;
     }
@@ -123,6 +135,28 @@ public final class Jobs {
             call.keepOrder(false);
             call.traits().withScripts(loaded, true);
         }));
+    }
+
+    /** Ends all subscriptions of a kind, with one command for each slot that has some. They are on many connections. */
+    void unsubscribeAll(Object owner, String kind, @Nullable Node named, boolean isOrdered, long deadline) {
+        RespValue done = RespAggregate.array(RespText.bulk(kind), RespScalar.NULL, RespScalar.of(0));
+        Map<Integer, List<String>> names = subscriptions.names(kind.replace(Push.UNSUBSCRIBE, Push.SUBSCRIBE), named);
+        List<FanOut.Part> parts = new ArrayList<>();
+        names.forEach((slot, some) ->
+                parts.add(new FanOut.Part(CommandParser.encode(some, kind.toUpperCase(Locale.ROOT)), slot, named)));
+        if (parts.isEmpty()) {
+            calls.end(owner, done);
+            return;
+        }
+        FanOut job = fanOut(replies -> replies.stream()
+                .filter(Objects::nonNull)
+                .filter(RespValue::isError)
+                .findFirst()
+                .orElse(done));
+        job.start(owner, parts, deadline, call -> {
+            call.traits().describe(false, false, ResendRule.ALWAYS);
+            call.subscribe(new Confirmations(kind, Objects.requireNonNull(names.get(call.slot()))), isOrdered);
+        });
     }
 
     /** A replica runs the scripts that only read. */

@@ -165,6 +165,8 @@ public final class Requests {
             backlog.add(owner, entry, deadline, hasOrder, waited != null);
         } else if (scans) {
             jobs.scan(owner, command, deadline);
+        } else if (Refusals.endsAllSubscriptions(command)) {
+            jobs.unsubscribeAll(owner, parser.name(), nodeOf(own), options.isOrdered(), deadline);
         } else if (spreads) {
             ByteBuf bytes = in.slice(start, in.readerIndex() - start);
             jobs.spread(
@@ -177,15 +179,18 @@ public final class Requests {
         } else if (target == Target.SLOTS) {
             jobs.split(owner, routing, deadline, call -> describe(call, own, scope));
         } else {
-            InetSocketAddress address = own.node();
-            Call call =
-                    create(owner, in, start, slot, address == null ? null : cluster.node(address), session, deadline);
+            Call call = create(owner, in, start, slot, nodeOf(own), session, deadline);
             if (call != null) {
                 describe(call, own, scope);
                 specialize(call, transaction, session, since);
                 dispatcher.dispatch(call);
             }
         }
+    }
+
+    private @Nullable Node nodeOf(CallOptions own) {
+        InetSocketAddress address = own.node();
+        return address == null ? null : cluster.node(address);
     }
 
     private Set<String> unknown(@Nullable Transaction transaction) {
@@ -294,11 +299,7 @@ public final class Requests {
             List<String> names = IntStream.range(1, command.argumentCount())
                     .mapToObj(i -> CommandParser.text(command, i))
                     .toList();
-            call.traits()
-                    .asSubscription(new Confirmations(
-                            Objects.requireNonNull(command.info()).name(), names));
-            call.makeBarrier(true);
-            call.keepOrder(options.isOrdered() && call.node() == null);
+            call.subscribe(new Confirmations(parser.name(), names), options.isOrdered());
         } else if (call.slot() == Call.NO_SLOT
                 && call.node() == null
                 && command.argumentCount() == 3

@@ -4,6 +4,7 @@ import io.clusterwire.client.ReadRule;
 import io.clusterwire.client.internal.command.CommandParser;
 import io.clusterwire.client.internal.command.KeyHashes;
 import io.clusterwire.client.internal.command.Scope;
+import io.clusterwire.client.internal.wire.Confirmations;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Objects;
@@ -143,6 +144,13 @@ public final class Call extends Pending {
 
     public void makeBarrier(boolean isBarrier) {
         barrier = isBarrier;
+    }
+
+    /** The command starts or ends subscriptions. */
+    public void subscribe(Confirmations expected, boolean keepsOrder) {
+        traits.asSubscription(expected);
+        barrier = true;
+        ordered = keepsOrder && node == null;
     }
 
     public void join(Session joined) {

@@ -24,6 +24,11 @@ public final class Confirmations {
         return !kind.endsWith(Push.UNSUBSCRIBE);
     }
 
+    /** {@return the names if the pushes are of a kind; otherwise none} */
+    public Set<String> namesOf(String pushKind) {
+        return kind.equals(pushKind) ? names : Set.of();
+    }
+
     /** {@return whether servers also send these pushes without a command} */
     public boolean areAmbiguous() {
         return kind.equals(Push.SUNSUBSCRIBE);
