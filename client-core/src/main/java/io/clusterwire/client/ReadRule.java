@@ -1,10 +1,13 @@
 package io.clusterwire.client;
 
-/** Which nodes of a shard serve reads, in order of preference. Replicas may return old values. */
+/**
+ * Which nodes of a shard serve reads, in order of preference. Replicas may return old values. A client reads a slot from one replica, unless
+ * it does so more than 32 times in a second: then the replicas of equal preference take turns.
+ */
 public enum ReadRule {
     /** The primary only. */
     PRIMARY,
-    /** A replica, chosen by slot, then the primary. */
+    /** A replica, then the primary. */
     REPLICA_PREFERRED,
     /** Replicas in the zone of the client, other replicas, the primary. */
     NEAR_REPLICA,

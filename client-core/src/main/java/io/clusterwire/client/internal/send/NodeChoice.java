@@ -8,6 +8,8 @@ import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.Shard;
 import io.clusterwire.client.internal.state.Timers;
+import io.clusterwire.slot.SlotHash;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.random.RandomGenerator;
@@ -23,12 +25,22 @@ public final class NodeChoice {
     /** Added for a node that serves no reads at present. */
     private static final int UNUSABLE = 4;
 
+    /** After this many reads of a slot within a second, the next replica has its turn. */
+    private static final int READS_PER_TURN = 32;
+
     private final ClientOptions options;
     private final Timers timers;
     private final RandomGenerator random;
     private final Cluster cluster;
     /** The node for plain subscriptions, which every node accepts. */
     private @Nullable Node subscriptions;
+
+    /** The reads of each slot in the current second; empty until a shard has several replicas. */
+    private int[] reads = new int[0];
+
+    private long second;
+    /** Makes clients start at different replicas. */
+    private int offset;
 
     public NodeChoice(ClientOptions options, Timers timers, RandomGenerator random, Cluster cluster) {
         this.options = options;
@@ -112,13 +124,26 @@ public final class NodeChoice {
         return usable == null ? nodes.get(first % nodes.size()) : usable;
     }
 
-    /** The same node each time for a slot, as long as it works, so that later reads do not return older values. */
+    /** The same replica each time for a slot, so that later reads do not return older values, unless the slot is hot. */
+    private int firstReplica(int slot) {
+        if (reads.length == 0) {
+            reads = new int[SlotHash.SLOT_COUNT];
+            offset = random.nextInt(SlotHash.SLOT_COUNT);
+        }
+        if (second != timers.now() / 1_000) {
+            second = timers.now() / 1_000;
+            Arrays.fill(reads, 0);
+        }
+        return slot + offset + reads[slot]++ / READS_PER_TURN;
+    }
+
     private Node forRead(Shard shard, int slot) {
         Node best = shard.primary();
         int rank = options.readRule() == ReadRule.REPLICA_ONLY ? Integer.MAX_VALUE : rank(best, true);
         List<Node> replicas = shard.replicas();
+        int first = replicas.size() > 1 ? firstReplica(slot) : 0;
         for (int i = 0; i < replicas.size(); i++) {
-            Node replica = replicas.get((slot + i) % replicas.size());
+            Node replica = replicas.get((first + i) % replicas.size());
             int other = rank(replica, false);
             if (other < rank) {
                 best = replica;

@@ -1,5 +1,8 @@
 package io.clusterwire.client.internal.send;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.clusterwire.client.ClientOptions;
@@ -13,8 +16,16 @@ import io.clusterwire.client.internal.state.Timers;
 import io.clusterwire.client.internal.state.Trouble;
 import io.netty.buffer.Unpooled;
 import java.net.InetSocketAddress;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -54,13 +65,47 @@ class NodeChoiceTest {
     })
     void readsFromTheBestNode(ReadRule rule, String primary, String first, String second, String expected) {
         Shard shard = new Shard(node("P", primary), List.of(node("R", first), node("S", second)));
+        assertEquals(expected, reader(shard, rule, () -> 0).get());
+    }
+
+    @Test
+    void spreadsOnlyAHotSlotOverItsReplicas() {
+        Supplier<String> read = reader(threeReplicas(), ReadRule.REPLICA_PREFERRED, new SplittableRandom(1));
+        Set<String> used = new HashSet<>();
+        for (int i = 0; i < 300; i++) {
+            timers.setNow(50L * i);
+            used.add(read.get());
+        }
+        assertEquals(1, used.size());
+
+        timers.setNow(20_000);
+        assertEquals(
+                Map.of("R", 96L, "S", 96L, "T", 96L),
+                Stream.generate(read).limit(288).collect(groupingBy(name -> name, counting())));
+    }
+
+    @Test
+    void letsClientsStartAtDifferentReplicas() {
+        assertEquals(
+                Set.of("R", "S", "T"),
+                IntStream.range(0, 20)
+                        .mapToObj(seed -> reader(threeReplicas(), ReadRule.REPLICA_ONLY, new SplittableRandom(seed))
+                                .get())
+                        .collect(toSet()));
+    }
+
+    private Shard threeReplicas() {
+        return new Shard(node("P", "near"), List.of(node("R", "near"), node("S", "near"), node("T", "near")));
+    }
+
+    /** Returns the host of the node for each next read. */
+    private Supplier<String> reader(Shard shard, ReadRule rule, RandomGenerator random) {
         cluster.owners().reassign(SLOT, shard);
         ClientOptions options = ClientOptions.DEFAULT.withReadRule(rule).withZone("near");
         Call call = new Calls(options, timers).internal(Unpooled.EMPTY_BUFFER, null, Timers.NEVER);
         call.address(SLOT, null);
         call.allowReplica(true);
-
-        Node chosen = new NodeChoice(options, timers, new SplittableRandom(1), cluster).choose(call);
-        assertEquals(expected, chosen.address().getHostString());
+        NodeChoice choice = new NodeChoice(options, timers, random, cluster);
+        return () -> choice.choose(call).address().getHostString();
     }
 }
