@@ -204,8 +204,6 @@ public final class Greeting {
             return Result.REFUSED;
         } else if (purpose == Purpose.READ_ONLY) {
             readOnlyRefused = true;
-        } else if (purpose == Purpose.CONNECTION_ID) {
-            describes = true; // The address alone is enough for CLIENT KILL.
         }
         if (unanswered.isEmpty() && !setUp) {
             if (!resp3 && Tracking.needsPushes(options)) {
