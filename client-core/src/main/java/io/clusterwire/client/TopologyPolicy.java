@@ -39,6 +39,7 @@ public final class TopologyPolicy<N, T> {
     private static final long FIRST_RETRY = 500;
     private static final long LONGEST_RETRY = 5_000;
     private static final long URGENT_DELAY = 100;
+    private static final long URGENT_INTERVAL = 1_000;
     private static final long DELAY = 500;
     private static final long DELAY_PER_PRIMARY = 40;
     private static final long LONGEST_DELAY = 40_000;
@@ -118,13 +119,15 @@ public final class TopologyPolicy<N, T> {
 
     /**
      * Reports that a command waits because its slot has no usable owner. The next query starts within 100 ms, or after
-     * the retry interval of 0.5 to 5 seconds.
+     * the retry interval. That starts at 0.5 seconds, and doubles up to a second plus 40 ms for each primary, at most 5.
      *
      * @param now the current time
      */
     public void unserved(long now) {
         if (!urgent && !refreshing) {
-            schedule(now + random.nextLong(URGENT_DELAY + 1), lastEnd + retryInterval);
+            // Commands wait for the result, and the topology of a small cluster is cheap.
+            long interval = Math.min(retryInterval, URGENT_INTERVAL + DELAY_PER_PRIMARY * primaries);
+            schedule(now + random.nextLong(URGENT_DELAY + 1), lastEnd + interval);
             retryInterval = Math.min(2 * retryInterval, LONGEST_RETRY);
         }
         urgent = true;

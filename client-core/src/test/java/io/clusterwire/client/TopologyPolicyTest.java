@@ -255,7 +255,8 @@ class TopologyPolicyTest {
             answer();
         }
         assertThat(pauses.get(0)).isBetween(0L, 100L);
-        assertThat(pauses.subList(1, 8)).containsExactly(1000L, 2000L, 4000L, 5000L, 5000L, 5000L, 5000L);
+        // A second, and 40 ms for each of the three primaries.
+        assertThat(pauses.subList(1, 8)).containsExactly(1000L, 1120L, 1120L, 1120L, 1120L, 1120L, 1120L);
     }
 
     @Test

@@ -109,6 +109,9 @@ public final class Dispatcher implements SlotOrder.Outlet {
             if (trouble != null) {
                 call.attempts().note(trouble);
             }
+            if (node.isPrimary() && node.health().isUnreachable()) {
+                topology.unserved(timers.now()); // The backoff of its connections must not delay a failover.
+            }
             sendAgain(call, Math.max(node.health().retryAt(), timers.now() + 1));
         }
     }
