@@ -3,6 +3,8 @@ package io.clusterwire.it.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterwire.client.CallOptions;
+import io.clusterwire.client.ClientException;
 import io.clusterwire.examples.Address;
 import io.clusterwire.examples.Connection;
 import io.clusterwire.examples.proxy.ClusterProxy;
@@ -16,19 +18,20 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The client and the proxy in a process whose heap is smaller than the replies. */
+/** The client and the proxy in a process whose heap is smaller than the replies and commands. */
 @Live
 class SmallHeapIT {
     @RegisterExtension
     static final ClusterExtension LIVE = LiveServers.extension(1, 0);
 
     @Test
-    void shouldFailOnlyTheCallsWhoseRepliesDoNotFit(@TempDir Path folder) throws Exception {
+    void shouldFailOnlyTheCallsThatDoNotFit(@TempDir Path folder) throws Exception {
         Path output = folder.resolve("output");
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -73,7 +76,28 @@ class SmallHeapIT {
                     assertThat(proxied.call(command).text()).contains("limit");
                     assertThat(proxied.text("PING")).isEqualTo("PONG");
                 }
+                writeDuringAPause(client);
             }
+        }
+
+        /** The commands have several times the size of the heap. */
+        private static void writeDuringAPause(ClusterClient client) {
+            CallOptions atNode =
+                    CallOptions.DEFAULT.withNode(client.primaries().join().get(0));
+            client.call(atNode, "CLIENT", "PAUSE", "120000", "WRITE").join();
+            List<?> write = List.of("SET", "page", new byte[50_000]);
+            List<CompletableFuture<String>> outcomes = new ArrayList<>();
+            for (int i = 0; i < 4_000; i++) {
+                outcomes.add(client.call(write)
+                        .handle((reply, failure) -> failure instanceof ClientException e && e.getCause() == null
+                                ? e.reason().name()
+                                : failure == null ? reply.text() : failure.toString()));
+            }
+            client.counters().join();
+            client.call(atNode.withTimeout(Duration.ofMinutes(1)), "CLIENT", "UNPAUSE")
+                    .join();
+            assertThat(outcomes.stream().map(CompletableFuture::join).distinct())
+                    .containsOnly("OK", "OVERLOAD");
         }
     }
 }

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 public final class ClientBuilder {
     /** The limit of Linux. */
     private static final int LONGEST_KEEP_ALIVE = 32_767;
+    /** A few times what a short command needs with its future and its failure. */
+    private static final int HEAP_PER_CALL = 2048;
 
     Lookups.Resolver resolver = Lookups::resolve;
 
@@ -44,7 +46,8 @@ public final class ClientBuilder {
 
     /**
      * Sets timeouts, limits and the other options of the core. Credentials and a database in the addresses replace those given here.
-     * Unless {@link RespLimits#withReply} sets a limit, a reply may have an eighth of the maximum heap.
+     * Unless {@link RespLimits#withReply} sets a limit, a reply may have an eighth of the maximum heap. The default limits of
+     * {@link ClientOptions#withLoad} are lowered to an eighth of the heap, and to one command for each 2 KiB of it.
      *
      * @param newOptions the default is {@link ClientOptions#DEFAULT}
      * @return this builder
@@ -201,7 +204,7 @@ public final class ClientBuilder {
         Host host;
         try {
             host = new Host(
-                    withReplyLimit(seeds.applyTo(options)),
+                    withinHeap(seeds.applyTo(options), Runtime.getRuntime().maxMemory()),
                     seeds.nodes(),
                     transport,
                     lookups,
@@ -215,12 +218,17 @@ public final class ClientBuilder {
         return new ClusterClient(host, seeds.nodes(), options);
     }
 
-    /** One reply must not use up the heap, which would end the client. It needs up to three times its length. */
-    private static ClientOptions withReplyLimit(ClientOptions options) {
+    /** Lowers the default limits, because a full heap would end the client. A reply or command needs up to three times its length. */
+    static ClientOptions withinHeap(ClientOptions options, long heap) {
+        ClientOptions usual = ClientOptions.DEFAULT;
         RespLimits limits = options.limits();
-        return limits.reply() == RespLimits.DEFAULT.reply()
-                ? options.withLimits(limits.withReply(Runtime.getRuntime().maxMemory() / 8))
-                : options;
+        return options.withLimits(limits.reply() == usual.limits().reply() ? limits.withReply(heap / 8) : limits)
+                .withLoad(
+                        options.calls() == usual.calls()
+                                ? (int) Math.min(usual.calls(), heap / HEAP_PER_CALL)
+                                : options.calls(),
+                        options.callsPerNode(),
+                        options.bytes() == usual.bytes() ? Math.min(usual.bytes(), heap / 8) : options.bytes());
     }
 
     private @Nullable Tls tlsSettings() {

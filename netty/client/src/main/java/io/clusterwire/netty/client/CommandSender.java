@@ -121,6 +121,9 @@ abstract class CommandSender implements ClusterCommands {
             command = new Command(words);
         } catch (IllegalArgumentException e) {
             return invalid(Command.nameOf(words), result, String.valueOf(e.getMessage()));
+        } catch (OutOfMemoryError e) {
+            String message = Command.name(words[0]) + ": no memory for a copy of the command";
+            return refused(Command.nameOf(words), result, new ClientException(Reason.OVERLOAD, false, message, e));
         }
         return submit(newCall(options, List.of(command), result));
     }
@@ -147,8 +150,13 @@ abstract class CommandSender implements ClusterCommands {
 
     private <T extends @Nullable Object> Call<T> invalid(
             Command name, Function<ClientCore<?>, T> result, String message) {
+        return refused(name, result, new ClientException(Reason.UNSUPPORTED, false, message));
+    }
+
+    private <T extends @Nullable Object> Call<T> refused(
+            Command name, Function<ClientCore<?>, T> result, ClientException failure) {
         Call<T> call = newCall(CallOptions.DEFAULT, List.of(name), result);
-        call.refuse(new ClientException(Reason.UNSUPPORTED, false, message));
+        call.refuse(failure);
         return call;
     }
 }
