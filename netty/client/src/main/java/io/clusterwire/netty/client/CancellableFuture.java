@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 abstract class CancellableFuture<T extends @Nullable Object> extends LoopFuture<T> {
     private volatile boolean withdrawn;
 
-    CancellableFuture(EventLoop loop) {
+    CancellableFuture(@Nullable EventLoop loop) {
         super(loop);
     }
 

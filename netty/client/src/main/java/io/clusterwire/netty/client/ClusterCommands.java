@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The calls that {@link ClusterClient} and {@link Session} have in common. Code that depends on this interface can be tested with a mock. A fake needs only
- * {@link #call(CallOptions, List)} and {@link #transaction(CallOptions, Batch)}: all other methods are built on these two.
+ * {@link #call(CallOptions, List)} and {@link #transaction(CallOptions, Batch)}: all other methods are built on these two. They pass a
+ * cancellation on to the futures of these two, so a wrapper should return the futures that it gets, and not stages that depend on them.
  *
  * <p>A call copies its words and never blocks. Its future fails with a {@link ClientException} if there is no reply, also for an invalid command. What an
  * error reply does depends on the method:
@@ -76,7 +77,7 @@ public interface ClusterCommands {
      * @return the result; null for a missing value
      */
     default <T> CompletableFuture<@Nullable T> call(CallOptions options, ReplyDecoder<T> decoder, List<?> words) {
-        return call(options, words).<@Nullable T>thenApply(decoder::decode);
+        return DecodedFuture.of(call(options, words), decoder);
     }
 
     /**
@@ -114,7 +115,7 @@ public interface ClusterCommands {
      * Sends a command with binary or mixed words and its own options.
      *
      * @param options what is different for this command
-     * @param words the name and the arguments. Each is a {@code String}, {@code byte[]}, {@link RespText}, {@code Integer} or {@code Long}
+     * @param words the name and the arguments. Each is a {@code String}, {@code byte[]}, {@link RespText}, {@code Integer}, {@code Long} or {@code Double}
      * @return the reply, which may be an error
      */
     CompletableFuture<RespValue> call(CallOptions options, List<?> words);
@@ -186,4 +187,29 @@ public interface ClusterCommands {
      * @return as for {@link #transaction(Batch)}
      */
     CompletableFuture<RespValue> transaction(CallOptions options, Batch batch);
+
+    /**
+     * Sends commands for one slot between MULTI and EXEC, and decodes the array of their replies.
+     *
+     * @param <T> the type of the result
+     * @param decoder such as {@code listOf(LONG)}
+     * @param batch the commands, without MULTI and EXEC
+     * @return the result. If one command has an error, it fails with {@link ErrorReplyException}, although the others have been executed
+     */
+    default <T> CompletableFuture<@Nullable T> transaction(ReplyDecoder<T> decoder, Batch batch) {
+        return transaction(CallOptions.DEFAULT, decoder, batch);
+    }
+
+    /**
+     * Sends commands for one slot between MULTI and EXEC, with their own options, and decodes the array of their replies.
+     *
+     * @param <T> the type of the result
+     * @param options what is different for this transaction
+     * @param decoder such as {@code listOf(LONG)}
+     * @param batch the commands, without MULTI and EXEC
+     * @return as for {@link #transaction(ReplyDecoder, Batch)}
+     */
+    default <T> CompletableFuture<@Nullable T> transaction(CallOptions options, ReplyDecoder<T> decoder, Batch batch) {
+        return DecodedFuture.of(transaction(options, batch), decoder);
+    }
 }

@@ -16,6 +16,7 @@ final class Command {
 
     private static final String NO_NAME = "INVALID";
     private static final int LONGEST_NAME = 64;
+    private static final double LARGEST_WHOLE = 0x1p63;
 
     /** {@code $n CR LF} and {@code CR LF} */
     private static final int FRAMING = 6;
@@ -52,9 +53,24 @@ final class Command {
         if (word instanceof Integer || word instanceof Long) {
             return word.toString();
         }
+        if (word instanceof Double number) {
+            return text(number, index);
+        }
         throw new IllegalArgumentException(name(words[0]) + ": word " + index + " is "
                 + (word == null ? "null" : "a " + word.getClass().getTypeName())
-                + " (expected: a String, byte[], RespText, Integer or Long)");
+                + " (expected: a String, byte[], RespText, Integer, Long or Double)");
+    }
+
+    /** A whole number has no fraction, so that it is also valid where servers expect an integer. */
+    private String text(double number, int index) {
+        if (Double.isNaN(number)) {
+            throw new IllegalArgumentException(name(words[0]) + ": word " + index + " is NaN, which no server accepts");
+        }
+        return Double.isInfinite(number)
+                ? (number > 0 ? "+inf" : "-inf")
+                : number == Math.rint(number) && Math.abs(number) < LARGEST_WHOLE
+                        ? Long.toString((long) number)
+                        : Double.toString(number);
     }
 
     /** Returns a command that stands for invalid words in the listener. */

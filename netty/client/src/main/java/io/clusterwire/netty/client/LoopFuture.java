@@ -9,9 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A future that refuses to be waited for on the event loop that has to complete it. So do the stages that depend on it. */
 class LoopFuture<T extends @Nullable Object> extends CompletableFuture<T> {
-    private final EventLoop loop;
+    /** Null if the future does not come from a client. */
+    final @Nullable EventLoop loop;
 
-    LoopFuture(EventLoop loop) {
+    LoopFuture(@Nullable EventLoop loop) {
         this.loop = loop;
     }
 
@@ -39,7 +40,7 @@ class LoopFuture<T extends @Nullable Object> extends CompletableFuture<T> {
     }
 
     private void checkThread() {
-        if (!isDone() && loop.inEventLoop()) {
+        if (!isDone() && loop != null && loop.inEventLoop()) {
             throw new IllegalStateException("waiting on the event loop of the client would stop it;"
                     + " use thenCompose, or wait on another thread");
         }

@@ -27,14 +27,18 @@ final class Replies {
     <T> @Nullable T decode(ClientCore<?> core, ReplyDecoder<T> decoder) {
         byte type = type(core);
         if (type == '>' || type == '|') {
-            // Under RESP3, a push stands for the reply to SUBSCRIBE. A reader would skip it and take the next reply.
-            RespValue reply = core.replyValue();
-            if (reply.bare() instanceof RespAggregate push && push.type() == RespType.PUSH) {
-                return decoder.decode(RespAggregate.of(RespType.ARRAY, false, push.children()));
-            }
+            return decode(core.replyValue(), decoder);
         }
         reader.reset();
         return reader.read(core.reply(), decoder);
+    }
+
+    /** Under RESP3, a push stands for the reply to SUBSCRIBE. A reader would skip it and take the next reply. */
+    static <T> @Nullable T decode(RespValue reply, ReplyDecoder<T> decoder) {
+        return decoder.decode(
+                reply.bare() instanceof RespAggregate push && push.type() == RespType.PUSH
+                        ? RespAggregate.of(RespType.ARRAY, false, push.children())
+                        : reply);
     }
 
     private static byte type(ClientCore<?> core) {

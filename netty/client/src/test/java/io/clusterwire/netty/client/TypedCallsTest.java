@@ -22,6 +22,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -95,7 +97,54 @@ class TypedCallsTest {
                 .hasMessageContainingAll("SET: word 2", "char[]");
         assertThat(failure(client.call(STRING, Arrays.asList(null, "k"))).reason())
                 .isEqualTo(Reason.UNSUPPORTED);
-        assertThatIllegalArgumentException().isThrownBy(() -> new Batch().add(List.of("SET", "k", 1.5)));
+        assertThatIllegalArgumentException().isThrownBy(() -> new Batch().add(List.of("SET", "k", Double.NaN)));
+    }
+
+    @Test
+    void shouldSendDoublesAsServersReadThem() throws Exception {
+        client.call(List.of("RPUSH", "k", 1.5, 1.7e12, -3.0, 1e300, 1e-9, 1 / 0.0, -1 / 0.0))
+                .get();
+        assertThat(node.next("RPUSH").words())
+                .endsWith("1.5", "1700000000000", "-3", "1.0E300", "1.0E-9", "+inf", "-inf");
+    }
+
+    @Test
+    void shouldDecodeTheRepliesOfATransaction() throws Exception {
+        Batch batch = new Batch().add("INCR", "k").add("EXPIRE", "k", "9");
+        node.replies.put("EXEC", "*2\r\n:7\r\n:1\r\n");
+        assertThat(client.transaction(listOf(LONG), batch).get()).containsExactly(7L, 1L);
+        node.replies.put("EXEC", "*2\r\n-WRONGTYPE x\r\n:1\r\n");
+        assertThatThrownBy(client.transaction(listOf(LONG), batch)::get).hasCauseInstanceOf(ErrorReplyException.class);
+    }
+
+    @Test
+    void shouldCancelThroughAWrapperBeforeItsCallbacksRun() throws Exception {
+        CompletableFuture<List<String>> pop = wrapper().call(listOf(STRING), "BLPOP", "k", "0");
+        node.next("BLPOP");
+        CompletableFuture<Long> abandoned = pop.handle(
+                (reply, failure) -> client.counters().join().closedLinks().get("abandoned"));
+        assertThatThrownBy(pop.orTimeout(1, TimeUnit.MILLISECONDS)::get).hasCauseInstanceOf(TimeoutException.class);
+        assertThat(abandoned.get()).isEqualTo(1);
+    }
+
+    @Test
+    void shouldDecodeASubscriptionThroughAWrapper() throws Exception {
+        node.replies.put("SUBSCRIBE", ">3\r\n+subscribe\r\n+news\r\n:1\r\n");
+        assertThat(wrapper().call(listOf(STRING), "SUBSCRIBE", "news").get()).containsExactly("subscribe", "news", "1");
+    }
+
+    private ClusterCommands wrapper() {
+        return new ClusterCommands() {
+            @Override
+            public CompletableFuture<RespValue> call(CallOptions options, List<?> words) {
+                return client.call(options, words);
+            }
+
+            @Override
+            public CompletableFuture<RespValue> transaction(CallOptions options, Batch batch) {
+                return client.transaction(options, batch);
+            }
+        };
     }
 
     @Test

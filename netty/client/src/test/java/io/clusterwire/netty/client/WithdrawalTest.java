@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Named.named;
 
 import io.clusterwire.client.ClientOptions;
+import io.clusterwire.resp.ReplyDecoder;
 import io.clusterwire.resp.RespScalar;
 import io.clusterwire.resp.RespValue;
 import io.netty.channel.Channel;
@@ -92,6 +93,7 @@ class WithdrawalTest {
                 ClusterClient::replicas,
                 client -> client.pipeline(batch).get(0),
                 client -> client.transaction(batch),
+                client -> client.transaction(ReplyDecoder.VALUE, batch),
                 client -> client.session("k").call("GET", "k"));
         for (Function<ClusterClient, CompletableFuture<?>> kind : kinds) {
             ClusterClient client = node.client()
