@@ -29,10 +29,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * A cluster client for any number of platform or virtual threads. A caller that waits for a reply drives the sockets itself, so a round trip wakes no other
+ * A cluster client for any number of platform or virtual threads. A platform thread that waits for a reply drives the sockets itself, so a round trip wakes no other
  * thread; {@link Turns} decides which caller does. The sockets never block, so a slow node delays no other node.
  *
  * <p>Commands are written when a caller waits, or otherwise within a few milliseconds. Callbacks run on the thread that drives, and must not block.
+ * {@code cancel} and {@code orTimeout} cancel a command. Unfinished commands may fill a quarter of the heap.
  */
 public final class BlockingClient implements AutoCloseable {
     private static final int PIECE = 64 << 10;
@@ -43,18 +44,21 @@ public final class BlockingClient implements AutoCloseable {
     /** Guards the core and the connections. Unlike {@code synchronized}, it does not pin a virtual thread. */
     private final ReentrantLock lock = new ReentrantLock();
 
-    private final ClientCore<CompletableFuture<RespValue>> core;
+    private final ClientCore<Reply> core;
     private final Map<Integer, Connection> connections = new HashMap<>();
     private final Consumer<RespValue> pushes;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Selector selector;
     private final Turns turns = new Turns(this::advance, this::poll, lock::isHeldByCurrentThread);
+    private final Consumer<Reply> cancellation = this::cancel;
     private final List<SelectionKey> ready = new ArrayList<>();
     private final ByteBuf in = Unpooled.buffer(PIECE);
 
     /** Connects to the cluster of some seed nodes. Messages of channels go to a callback, which must not block. */
     public BlockingClient(ClientOptions options, List<InetSocketAddress> seeds, Consumer<RespValue> pushes) {
         this.pushes = pushes;
+        long bytes = Math.min(options.bytes(), Runtime.getRuntime().maxMemory() / 4);
+        options = options.withLoad(options.calls(), options.callsPerNode(), bytes);
         core = new ClientCore<>(options, seeds, ThreadLocalRandom.current().nextLong(), now());
         try {
             selector = Selector.open();
@@ -76,21 +80,31 @@ public final class BlockingClient implements AutoCloseable {
 
     /** Sends a command without waiting. */
     public CompletableFuture<RespValue> send(String... words) {
-        CompletableFuture<RespValue> reply = turns.newFuture();
+        Reply reply = new Reply(turns, cancellation);
         update(() -> core.submit(reply, now(), words));
         return reply;
     }
 
     /** Sends a command as bytes without waiting. */
     public CompletableFuture<RespValue> send(CallOptions options, ByteBuf command) {
-        CompletableFuture<RespValue> reply = turns.newFuture();
+        Reply reply = new Reply(turns, cancellation);
         update(() -> core.submit(reply, command, options, now()));
         return reply;
     }
 
+    private void cancel(Reply reply) {
+        update(() -> core.cancel(reply, now()));
+    }
+
     /** Reports an input to the core and executes the events. A callback that submits a command leaves its events to the loop that runs already. */
     private void update(Runnable input) {
-        lock.lock();
+        while (!lock.tryLock()) {
+            if (!Turns.isVirtual()) {
+                lock.lock();
+                break;
+            }
+            Thread.yield(); // In the queue of the lock, a virtual thread without a carrier would stop those after it.
+        }
         try {
             input.run();
             if (lock.getHoldCount() == 1) {
@@ -107,8 +121,8 @@ public final class BlockingClient implements AutoCloseable {
                 case OPEN -> open(core.link(), core.address());
                 case OUTPUT -> output(Objects.requireNonNull(connections.get(core.link())));
                 case CLOSE -> close(core.link());
-                case REPLY -> core.call().complete(core.replyValue());
-                case FAILURE -> core.call().completeExceptionally(core.failure());
+                case REPLY -> core.call().succeed(core.replyValue());
+                case FAILURE -> core.call().fail(core.failure());
                 default -> push(core.replyValue());
             }
         }

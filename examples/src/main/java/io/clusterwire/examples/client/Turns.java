@@ -3,15 +3,14 @@ package io.clusterwire.examples.client;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
  * Decides which thread drives the sockets: the one that has waited longest. The others sleep until their reply is there or their turn comes. While no caller
  * waits, a background thread stands in, so that callbacks and subscriptions work too.
+ *
+ * <p>A virtual thread never drives. It may have to wait for a carrier thread, and all other callers would wait with it.
  */
 final class Turns {
     /** How long the stand-in leaves the sockets to a caller that may wait again. */
@@ -33,35 +32,17 @@ final class Turns {
         this.isInCallback = isInCallback;
     }
 
+    /** Java 17 has no {@code Thread.isVirtual}. */
+    static boolean isVirtual() {
+        return Thread.currentThread().getClass().getName().endsWith("VirtualThread");
+    }
+
     boolean isMine() {
         return Thread.currentThread().equals(waiting.peek());
     }
 
     boolean isTaken() {
         return !waiting.isEmpty();
-    }
-
-    /** Returns a future whose {@code join} and {@code get} take a turn. */
-    <T> CompletableFuture<T> newFuture() {
-        return new CompletableFuture<>() {
-            @Override
-            public T join() {
-                await(this, Long.MAX_VALUE);
-                return super.join(); // After an interrupt, this waits while another thread drives.
-            }
-
-            @Override
-            public T get() throws InterruptedException, ExecutionException {
-                await(this, Long.MAX_VALUE);
-                return super.get();
-            }
-
-            @Override
-            public T get(long time, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
-                await(this, unit.toNanos(time));
-                return super.get(0, unit);
-            }
-        };
     }
 
     /** Drives whenever no caller does, for as long as the client is open. */
@@ -76,13 +57,17 @@ final class Turns {
         }
     }
 
+    /** Drives in its turn until a future is done, the time is over or the thread is interrupted. A virtual thread returns at once. */
     @SuppressWarnings("FutureReturnValueIgnored") // Waking a thread does not fail.
-    private void await(CompletableFuture<?> future, long nanos) {
+    void await(CompletableFuture<?> future, long nanos) {
         if (future.isDone()) {
             return;
         }
         if (isInCallback.getAsBoolean()) {
             throw new IllegalStateException("waiting in a callback would stop the client; use thenCompose");
+        }
+        if (isVirtual()) {
+            return;
         }
         Thread caller = Thread.currentThread();
         future.whenComplete((result, failure) -> {

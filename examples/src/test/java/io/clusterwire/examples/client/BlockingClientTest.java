@@ -1,5 +1,6 @@
 package io.clusterwire.examples.client;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,10 +11,13 @@ import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -28,6 +32,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.JRE;
 
 @Timeout(120)
 @SuppressWarnings("FutureReturnValueIgnored") // Later calls show the effect.
@@ -123,6 +129,45 @@ class BlockingClientTest {
         CompletableFuture<RespValue> nested = reply.exceptionally(closed -> client.call("PING"));
         client.close();
         assertThatThrownBy(nested::join).hasRootCauseInstanceOf(IllegalStateException.class);
+    }
+
+    @Test
+    void shouldCloseTheConnectionOfACancelledPop() throws Exception {
+        InetSocketAddress node = (InetSocketAddress) silent.getLocalSocketAddress();
+        ByteBuf pop = Unpooled.buffer();
+        new RespWriter().wrap(pop).command("BLPOP", "jobs", "0");
+        CompletableFuture<RespValue> reply = client.send(CallOptions.DEFAULT.withNode(node), pop);
+        try (Socket peer = silent.accept()) {
+            BufferedReader lines = new BufferedReader(new InputStreamReader(peer.getInputStream(), US_ASCII));
+            assertThat(lines.lines().filter("HELLO"::equals).findFirst()).isPresent();
+            peer.getOutputStream().write("%0\r\n".getBytes(US_ASCII));
+            assertThat(lines.lines().filter("BLPOP"::equals).findFirst()).isPresent();
+            peer.getOutputStream().write("+PONG\r\n".getBytes(US_ASCII));
+            assertThatThrownBy(reply.orTimeout(50, TimeUnit.MILLISECONDS)::join)
+                    .hasCauseInstanceOf(TimeoutException.class);
+            peer.setSoTimeout((int) LIMIT.toMillis());
+            assertThat(lines.lines().toList()).endsWith("0");
+        }
+    }
+
+    @Test
+    @EnabledForJreRange(min = JRE.JAVA_21)
+    void shouldLetNoVirtualThreadDrive() throws Exception {
+        ExecutorService threads = (ExecutorService)
+                Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
+        for (int i = 0; i < 100; i++) {
+            threads.submit(() -> {
+                        CompletableFuture<RespValue> reply = client.send("PING");
+                        CompletableFuture<Boolean> wasDriving = reply.thenApply(any -> Turns.isVirtual()
+                                && StackWalker.getInstance()
+                                        .walk(frames -> frames.anyMatch(
+                                                frame -> frame.getMethodName().equals("poll"))));
+                        reply.get(1, TimeUnit.MINUTES);
+                        return assertThat(wasDriving.get()).isFalse();
+                    })
+                    .get();
+        }
+        threads.shutdown();
     }
 
     private CompletableFuture<RespValue> unanswered() {
