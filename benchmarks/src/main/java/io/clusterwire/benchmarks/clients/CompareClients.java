@@ -3,6 +3,7 @@ package io.clusterwire.benchmarks.clients;
 import io.clusterwire.testkit.TestCluster;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,17 +13,20 @@ import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.LongSupplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Prints processor time, throughput and latency of GET through each client. The clients take turns, so that a disturbance affects them alike. */
+/** Prints processor time, throughput and latency of each client. The clients take turns, so that a disturbance affects them alike. */
 final class CompareClients {
     private static final String USAGE = """
-            Usage: clients.sh [--short] SERVER
+            Usage: clients.sh [--short] [--gets | --mixed] SERVER
             Starts SERVER (the path of valkey-server or redis-server, 7.0 or later) on loopback and compares clients.
-            Takes about five minutes, with --short about one.""";
+            --gets measures only GETs on one primary, and --mixed only calls of several kinds on three primaries.
+            Both together take about four minutes, with --short about one.""";
 
-    private static final int WARM_UPS = 4;
+    private static final int WARM_UPS = 3;
     private static final int SAMPLES = 5;
 
     private CompareClients() {}
@@ -33,20 +37,27 @@ final class CompareClients {
             System.out.println(USAGE);
             return;
         }
-        long millis = rest.remove("--short") ? 480 : 2000;
+        long millis = rest.remove("--short") ? 220 : 850;
+        boolean gets = !rest.remove("--mixed");
+        boolean mixed = !gets || !rest.remove("--gets");
         if (rest.size() != 1 || rest.get(0).startsWith("-")) {
             System.err.println(USAGE);
             System.exit(64);
         }
         ExecutorService pool = Executors.newCachedThreadPool();
-        try (TestCluster cluster = TestCluster.builder()
-                        .servers(Path.of(rest.get(0)))
-                        .primaries(1)
-                        .replicas(0)
-                        .setting("appendonly", "no")
-                        .start();
-                Loads loads = new Loads(cluster.node(0).port())) {
-            compare(loads.all(), pool, millis);
+        try {
+            if (gets) {
+                try (TestCluster cluster = start(rest.get(0), 1);
+                        Loads loads = new Loads(cluster.node(0).port())) {
+                    compare(loads.all(), pool, millis);
+                }
+            }
+            if (mixed) {
+                try (TestCluster cluster = start(rest.get(0), 3);
+                        MixedLoads loads = new MixedLoads(cluster.node(0).port())) {
+                    compare(loads, pool, millis);
+                }
+            }
         } catch (IllegalStateException | UncheckedIOException e) {
             System.err.println("the comparison failed: " + e.getMessage());
             System.exit(1);
@@ -55,18 +66,68 @@ final class CompareClients {
         }
     }
 
-    private static void compare(List<Load> loads, ExecutorService pool, long millis)
+    private static TestCluster start(String server, int primaries) {
+        return TestCluster.builder()
+                .servers(Path.of(server))
+                .primaries(primaries)
+                .replicas(0)
+                .nodeTimeout(Duration.ofSeconds(15))
+                .setting("appendonly", "no")
+                .start();
+    }
+
+    private static Map<Load, List<Load.Sample>> measure(
+            List<Load> loads, ExecutorService pool, long millis, LongSupplier foreignCpuNanos)
             throws InterruptedException, ExecutionException {
         Map<Load, List<Load.Sample>> samples = new HashMap<>();
         for (int pass = 1; pass <= WARM_UPS + SAMPLES; pass++) {
             System.err.println("pass " + pass + " of " + (WARM_UPS + SAMPLES));
             for (Load load : loads) {
-                Load.Sample sample = load.measure(pool, millis);
+                long before = foreignCpuNanos.getAsLong();
+                Load.Sample sample = load.measure(pool, millis).without(foreignCpuNanos.getAsLong() - before);
                 if (pass > WARM_UPS) {
                     samples.computeIfAbsent(load, key -> new ArrayList<>()).add(sample);
                 }
             }
         }
+        return samples;
+    }
+
+    private static void compare(MixedLoads loads, ExecutorService pool, long millis)
+            throws InterruptedException, ExecutionException {
+        List<MixedLoads.Kind> kinds = new ArrayList<>(loads.near());
+        int near = kinds.size();
+        kinds.add(loads.distant());
+        List<Load> all = kinds.stream()
+                .flatMap(kind -> Stream.of(kind.clusterwire(), kind.jedis()))
+                .toList();
+        Map<Load, List<Load.Sample>> samples = measure(all, pool, millis, loads::foreignCpuNanos);
+        System.out.println(
+                "\n| call | CPU us | Jedis, CPU us | ratio | 1000 calls/s | Jedis |\n|---|---:|---:|---:|---:|---:|");
+        double product = 1;
+        for (int i = 0; i < kinds.size(); i++) {
+            List<Load.Sample> own =
+                    Objects.requireNonNull(samples.get(kinds.get(i).clusterwire()));
+            List<Load.Sample> peer =
+                    Objects.requireNonNull(samples.get(kinds.get(i).jedis()));
+            product *= i < near ? ratios(peer, own)[SAMPLES / 2] : 1;
+            System.out.printf(
+                    Locale.ROOT,
+                    "| %s | %.1f | %.1f | %s | %.1f | %.1f |%n",
+                    kinds.get(i).name(),
+                    sorted(own, Load.Sample::cpuMicros)[SAMPLES / 2],
+                    sorted(peer, Load.Sample::cpuMicros)[SAMPLES / 2],
+                    ratio(peer, own),
+                    sorted(own, Load.Sample::perSecond)[SAMPLES / 2] / 1000,
+                    sorted(peer, Load.Sample::perSecond)[SAMPLES / 2] / 1000);
+        }
+        System.out.printf(
+                Locale.ROOT, "%nGeometric mean of the first %d ratios: %.2f%n", near, Math.pow(product, 1.0 / near));
+    }
+
+    private static void compare(List<Load> loads, ExecutorService pool, long millis)
+            throws InterruptedException, ExecutionException {
+        Map<Load, List<Load.Sample>> samples = measure(loads, pool, millis, () -> 0);
         System.out.println(
                 "Medians of " + SAMPLES
                         + " samples. Each thread sends `depth` GETs and waits for all replies; p99 is the time of such a round.\n");
@@ -85,11 +146,15 @@ final class CompareClients {
     }
 
     /** Divides samples of the same pass, because the speed of a machine drifts between passes. */
-    static String ratio(List<Load.Sample> peer, List<Load.Sample> own) {
-        double[] ratios = IntStream.range(0, own.size())
+    private static double[] ratios(List<Load.Sample> peer, List<Load.Sample> own) {
+        return IntStream.range(0, own.size())
                 .mapToDouble(i -> peer.get(i).cpuMicros() / own.get(i).cpuMicros())
                 .sorted()
                 .toArray();
+    }
+
+    static String ratio(List<Load.Sample> peer, List<Load.Sample> own) {
+        double[] ratios = ratios(peer, own);
         return String.format(
                 Locale.ROOT, "%.2f (%.2f-%.2f)", ratios[ratios.length / 2], ratios[0], ratios[ratios.length - 1]);
     }

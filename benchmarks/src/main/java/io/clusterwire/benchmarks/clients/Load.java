@@ -10,13 +10,17 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
 
-/** One way to use a client: each thread repeats a round that sends some GETs and waits for all their replies. */
+/** One way to use a client: each thread repeats a round that sends some commands and waits for all their replies. */
 record Load(String client, int threads, int depth, Runnable round) {
     /** @param latencies the duration of each round in nanoseconds, sorted */
     @SuppressWarnings("ArrayRecordComponent") // Millions of values, never compared.
     record Sample(long commands, long cpuNanos, long nanos, long[] latencies) {
         double cpuMicros() {
             return cpuNanos / 1e3 / commands;
+        }
+
+        Sample without(long foreignCpuNanos) {
+            return new Sample(commands, cpuNanos - foreignCpuNanos, nanos, latencies);
         }
 
         double perSecond() {
