@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.client.ClientCore.Event;
+import io.clusterwire.resp.RespWriter;
 import io.clusterwire.testing.Allocation;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -38,7 +39,8 @@ class ClientCoreAllocationTest {
             strings = {
                 "*2\r\n$3\r\nGET\r\n$3\r\nkey\r\n",
                 "*3\r\n$3\r\nSET\r\n$3\r\nkey\r\n$5\r\nvalue\r\n",
-                "*3\r\n$4\r\nMGET\r\n$5\r\n{k}y1\r\n$5\r\n{k}y2\r\n"
+                "*3\r\n$4\r\nMGET\r\n$5\r\n{k}y1\r\n$5\r\n{k}y2\r\n",
+                "*3\r\n$3\r\nDEL\r\n$5\r\n{k}y1\r\n$5\r\n{k}y2\r\n"
             })
     void shouldExchangeCommandsAndRawRepliesWithoutAllocation(String command) {
         ByteBuf bytes = Unpooled.copiedBuffer(command, US_ASCII);
@@ -65,6 +67,19 @@ class ClientCoreAllocationTest {
                 }))
                 .isZero();
         assertThat(replies).isPositive();
+    }
+
+    @Test
+    void shouldReuseTheCopyOfALargeCommand() {
+        ByteBuf command = Unpooled.buffer();
+        new RespWriter().wrap(command).command("SET", "key", "x".repeat(8_000));
+        byte[] reply = "+OK\r\n".getBytes(US_ASCII);
+        assertThat(Allocation.bytesPerCall(() -> {
+                    core.submit(call, command.readerIndex(0), 0);
+                    work();
+                    receive(reply, 1);
+                }))
+                .isZero();
     }
 
     private void receive(byte[] reply, int times) {

@@ -19,7 +19,7 @@ public final class Call extends Pending {
     public static final int NO_SLOT = -1;
 
     private static final int FIRST_LENGTH = 64;
-    /** Longer arrays are not kept for the next command. */
+    /** Arrays up to this length are always kept for the next command. */
     private static final int KEPT_LENGTH = 4096;
 
     private final Traits traits = new Traits();
@@ -53,6 +53,8 @@ public final class Call extends Pending {
     /** Belongs to {@link Calls}: the node whose limit includes this call. */
     @Nullable
     Node countedAt;
+    /** The length of the long array that the last command has left; 0 for none. */
+    int kept;
     /** Belongs to {@link Link}: replies that it still owes before the final one. */
     int skip;
     /** Belongs to {@link CallList}. */
@@ -86,21 +88,22 @@ public final class Call extends Pending {
     /** Copies a command of the given length from an index. */
     void copy(ByteBuf command, int index, int newLength) {
         if (bytes.length < newLength) {
-            bytes = new byte[Math.max(newLength, 2 * bytes.length)];
+            bytes = new byte[Math.max(newLength, Math.min(2 * bytes.length, KEPT_LENGTH))];
             view = null;
         }
         command.getBytes(index, bytes, 0, newLength);
         length = newLength;
     }
 
-    /** Forgets all but the array. */
-    void clear() {
+    /** Forgets all but the array. A long array is kept only if it fits into some room. */
+    void clear(long room) {
         moveTo(CallState.FREE);
-        if (bytes.length > KEPT_LENGTH) {
+        if (bytes.length > Math.max(KEPT_LENGTH, room)) {
             bytes = new byte[FIRST_LENGTH];
             view = null;
             keys = null;
         }
+        kept = bytes.length > KEPT_LENGTH ? bytes.length : 0;
         hasReadKeys = false;
         traits.clear();
         deadline = Timers.NEVER;

@@ -38,6 +38,8 @@ public final class Calls {
     }
 
     private static final Scope[] SCOPES = Scope.values();
+    /** Long arrays are kept for later commands up to this total, because a new one costs more than the copy into it. */
+    private static final long MOST_KEPT = 4 << 20;
 
     private final ClientOptions options;
     private final Timers timers;
@@ -56,6 +58,7 @@ public final class Calls {
     private long sequence;
     private int count;
     private long bytes;
+    private long kept;
 
     public Calls(ClientOptions options, Timers timers) {
         this.options = options;
@@ -302,7 +305,9 @@ public final class Calls {
         if (node != null) {
             node.countCalls(-1);
         }
-        call.clear();
+        kept -= call.kept;
+        call.clear(MOST_KEPT - kept);
+        kept += call.kept;
         spare.push(call);
     }
 

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 /** Gives calls to the core and completes them. It knows the unfinished ones, so that they end even if the core fails. Used on the event loop. */
 final class Calls {
     private static final int SCRATCH = 16 << 10;
+    /** The scratch buffer grows for commands up to this length. Longer ones get a buffer of their own. */
+    private static final int LONGEST_SCRATCH = 512 << 10;
 
     private final ClientCore<Call<?>> core;
     private final List<Call<?>> unfinished = new ArrayList<>();
@@ -50,7 +52,7 @@ final class Calls {
 
     private ByteBuf encode(Call<?> call) {
         try {
-            boolean isShort = call.length <= SCRATCH;
+            boolean isShort = call.length <= LONGEST_SCRATCH;
             ByteBuf out = isShort ? scratch.clear() : Unpooled.buffer(Math.toIntExact(call.length + SCRATCH));
             // A writer keeps its last buffer.
             call.moveTo((isShort ? writer.reset() : new RespWriter()).wrap(out));
