@@ -8,6 +8,7 @@ import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.netty.client.Batch;
 import io.clusterwire.netty.client.ClusterClient;
 import io.clusterwire.netty.client.Session;
+import io.clusterwire.resp.ReplyDecoder;
 import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespLimits;
 import io.clusterwire.resp.RespValue;
@@ -19,6 +20,7 @@ import io.clusterwire.testkit.TestCluster;
 import io.clusterwire.testkit.TestNode;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -98,6 +100,28 @@ class ClientPromisesIT {
         // The client cannot know of the flush, so one pipeline may fail.
         long count = client.pipeline(batch).get(1).join().longValue();
         assertThat(client.pipeline(batch).get(0).join().longValue()).isEqualTo(count + 1);
+    }
+
+    @Test
+    void shouldEndAllShardedSubscriptionsAtOnce() {
+        client.call("SSUBSCRIBE", key(0) + "a", key(0) + "b");
+        client.call("SSUBSCRIBE", key(16383));
+        client.call("SUBSCRIBE", "news");
+        assertThat(client.call("SUNSUBSCRIBE").join().isError()).isFalse();
+        assertThat(client.call("PUBSUB", "SHARDCHANNELS").join()).hasToString("*[]");
+        assertThat(client.call("PUBSUB", "CHANNELS").join()).hasToString("*[$\"news\"]");
+        assertThat(client.call("UNSUBSCRIBE").join().isError()).isFalse();
+        assertThat(client.call("PUBSUB", "CHANNELS").join()).hasToString("*[]");
+    }
+
+    @Test
+    void shouldSendDoublesThatTheServerReadsBackUnchanged() {
+        for (double score : new double[] {0.1, -3, 1.7e12, 1e300, 1e-9, Double.NEGATIVE_INFINITY}) {
+            client.call(List.of("ZADD", "scores", score, "member"));
+            assertThat(client.call(ReplyDecoder.DOUBLE, "ZSCORE", "scores", "member")
+                            .join())
+                    .isEqualTo(score);
+        }
     }
 
     @Test
