@@ -6,8 +6,10 @@ import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Runs each disturbance while all clients write at the same rate, and prints a table. Arguments: seconds, then names of clients and disturbances; none for all. */
 final class CompareLaws {
@@ -25,9 +27,8 @@ final class CompareLaws {
                 clients.put(kind.name(), kind::connect);
             }
         }
-        System.out.println(
-                "| disturbance | client | commands | errors | failed writes | old values | repeated | lost | first error |");
-        System.out.println("|---|---|---:|---:|---:|---:|---:|---:|---|");
+        System.out.println("| fault | " + String.join(" | ", clients.keySet()) + " |");
+        System.out.println("|---".repeat(clients.size() + 1) + "|");
         for (Disturbance disturbance : Disturbance.values()) {
             if (isChosen(disturbance, Disturbance.values(), chosen)) {
                 compare(disturbance, clients, seconds);
@@ -41,27 +42,32 @@ final class CompareLaws {
             throws Exception {
         try (TestCluster cluster = LiveServers.builder().start()) {
             if (disturbance.isPossible(cluster)) {
-                Laws.run(cluster, disturbance, clients, INTERVAL_NANOS, seconds)
-                        .forEach((kind, found) -> print(disturbance, kind, found));
+                Map<String, Laws.Result> results = Laws.run(cluster, disturbance, clients, INTERVAL_NANOS, seconds);
+                System.out.println(results.values().stream()
+                        .map(found -> cell(disturbance, found))
+                        .collect(Collectors.joining(" | ", "| " + disturbance + " | ", " |")));
+                results.forEach((kind, found) -> {
+                    if (found.firstError() != null) {
+                        System.err.println("first error of " + kind + ": " + found.firstError());
+                    }
+                });
             }
         } catch (IllegalStateException e) {
             System.out.println("| " + disturbance + " | " + e.getMessage() + " |");
         }
     }
 
-    private static void print(Disturbance disturbance, String kind, Laws.Result found) {
-        String error = String.valueOf(found.firstError()).replaceAll("[\\n|]", " ");
-        System.out.printf(
-                "| %s | %s | %d | %d | %d | %d | %d | %d | %s |%n",
-                disturbance,
-                kind,
-                found.commands(),
-                found.errors(),
-                found.failedSets(),
-                found.stale(),
-                found.twice(),
-                found.lost(),
-                found.firstError() == null ? "" : error.substring(0, Math.min(90, error.length())));
+    /** Where servers lose writes, an old value says nothing about the client's order. */
+    private static String cell(Disturbance disturbance, Laws.Result found) {
+        return String.format(Locale.ROOT, "%,d sent", found.commands())
+                + note(found.errors(), "failed")
+                + note(found.twice(), "ran twice")
+                + note(disturbance.keepsWrites() ? found.stale() : 0, "out of order")
+                + note(found.lost(), "lost");
+    }
+
+    private static String note(int count, String what) {
+        return count == 0 ? "" : ", " + count + " " + what;
     }
 
     private static boolean isChosen(Enum<?> one, Enum<?>[] all, List<String> chosen) {
