@@ -6,6 +6,7 @@ import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.MessageFlags;
 import io.clusterwire.bus.NodeFlags;
 import io.clusterwire.bus.RefusalReason;
+import io.clusterwire.node.NodeCommands.Failover;
 import io.clusterwire.node.internal.wire.Frame;
 import io.clusterwire.node.internal.wire.FrameReader;
 import io.clusterwire.node.internal.wire.FrameWriter;
@@ -35,6 +36,39 @@ class RefusedVoteTest extends TestNode {
         assertThat(ask(4, request -> request.currentEpoch--)).containsExactly("7 already-voted");
         assertThat(core.state().info().get("cluster_stats_messages_auth-nack_sent"))
                 .contains("5");
+    }
+
+    @Test
+    void shouldRefuseAReplicaWhosePrimaryIsUnknown() {
+        start(0, options("valkey-9.2.0", 15_000));
+        connect(4);
+        forget(1);
+        events();
+        assertThat(ask(4, request -> {})).containsExactly("4 " + RefusalReason.nameOf(RefusalReason.NO_PRIMARY));
+    }
+
+    @Test
+    void shouldGiveTheFirstReasonThatApplies() {
+        start(0, options("valkey-9.2.0", 15_000));
+        connect(4);
+        assertThat(ask(4, request -> {
+                    request.messageFlags = 0;
+                    request.slots = at(2).slots();
+                }))
+                .containsExactly("4 primary-up");
+    }
+
+    @Test
+    void shouldSayWhetherItStillWaitsForThePrimaryThatItReplaced() {
+        start(3, options("valkey-9.2.0", 15_000));
+        connect(0);
+        connect(4);
+        core.commands().failover(Failover.TAKEOVER, now);
+        events();
+        assertThat(ask(4, request -> {})).containsExactly("5 not-safe");
+        follow(0, 3);
+        events();
+        assertThat(ask(4, request -> request.currentEpoch--)).containsExactly("5 already-voted");
     }
 
     @Test

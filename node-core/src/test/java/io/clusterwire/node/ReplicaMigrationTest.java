@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.slot.SlotSet;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -40,6 +44,25 @@ class ReplicaMigrationTest extends TestNode {
         advanceTo(16_000);
         advanceTo(16_000 + wait);
         return id(1).equals(core.state().primary());
+    }
+
+    /** Of ten nodes, node 0 has the replicas 5, 7 and 8. The only replicas of the nodes 1 and 4 fail. */
+    @Test
+    void shouldMoveToTheFirstOrphanInPlaceOfAFailedReplica() {
+        LargeCluster cluster = new LargeCluster(10);
+        List<Integer> replicas =
+                Stream.of(5, 7, 8).sorted(Comparator.comparing(cluster::id)).toList();
+        start(cluster.view(replicas.get(1)), LargeCluster.OPTIONS, 5000);
+        core.commands().replicate(id(0), now);
+        follow(replicas.get(0), 0);
+        follow(replicas.get(2), 0);
+        for (int failed : List.of(replicas.get(0), 6, 9)) {
+            receive(BusMessageType.FAIL, 2, fail -> fail.subject = id(failed));
+        }
+        advanceTo(100);
+        assertThat(core.deadline()).isLessThanOrEqualTo(now + 100);
+        advanceTo(5200);
+        assertThat(core.state().primary()).isEqualTo(id(1));
     }
 
     @ParameterizedTest

@@ -57,6 +57,57 @@ class ReplicationProgressTest extends TestNode {
     }
 
     @Test
+    void shouldCountAReportThatNamesTheNewPrimaryBeforeAllEventsAreHandled() {
+        core.commands().replicate(id(1), now);
+        long synchronised = now;
+        core.replicated(901, synchronised, now);
+        core.replicated(id(1), 7, synchronised, ++now);
+        fail(1);
+        advanceTo(5000);
+        assertThat(notices()).containsExactly("election of epoch 4 started");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"900, 0", "7, 7"})
+    void shouldCountOnlyANewOffsetInTheMillisecondOfTheChange(long reported, long counted) {
+        core.commands().replicate(id(1), now);
+        events();
+        core.replicated(reported, now, now);
+        assertThat(offset()).isEqualTo(counted);
+    }
+
+    @Test
+    void shouldNotTakeATimeInTheFutureForANewSynchronisation() {
+        long future = now + 5;
+        core.replicated(900, future, now);
+        core.commands().replicate(id(1), now);
+        events();
+        core.replicated(id(1), 901, future + 1, now);
+        now = future;
+        core.replicated(902, future, now);
+        assertThat(offset()).isZero();
+    }
+
+    /** Node 0 is a primary and node 3 a replica. An empty primary has no data of another shard. */
+    @ParameterizedTest
+    @CsvSource({
+        "0, 9, true, the data is that of another shard",
+        "3, 0, true, the data is that of another shard",
+        "0, 0, true, this replica has not synchronised with its primary",
+        "3, 0, false, this replica has not synchronised with its primary"
+    })
+    void shouldNotBeElectedInANewShardBeforeItHasSynchronised(int position, long offset, boolean reports, String why) {
+        start(position, LargeCluster.OPTIONS);
+        if (reports) {
+            core.replicated(offset, now, now);
+        }
+        core.slotCommands().flush(now);
+        assertThat(core.commands().replicate(id(1), now)).isNull();
+        fail(1);
+        assertThat(notices()).containsExactly("election not started: " + why);
+    }
+
+    @Test
     void shouldForgetTheProgressWhenItsPrimaryHasChangedItsShard() {
         pong(0, pong -> pong.shard = UNKNOWN);
         assertThat(offset()).isZero();

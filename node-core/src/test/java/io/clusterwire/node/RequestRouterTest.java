@@ -64,12 +64,17 @@ class RequestRouterTest {
         3, -, FLUSHALL, READONLY
         3, -, NOSUCH, null
         4, asking, SET b x, MOVED 3300
+        4, asking, GET b, MOVED 3300
+        4, asking readonly, GET b, null
+        4, asking readonly, SET b x, MOVED 3300
+        3, -, PING, null
+        0, -, SUNSUBSCRIBE a, MOVED 15495
         """)
     void shouldDecideAboutCommands(int index, String mode, String request, String refusal) {
         RequestFixture node = node(index);
         CommandCursor command = new CommandCursor(CommandTable.builtIn()).read(words(request));
         assertThat(String.valueOf(
-                        node.router.refusal(command, node.client, mode.equals("asking"), mode.equals("readonly"))))
+                        node.router.refusal(command, node.client, mode.contains("asking"), mode.contains("readonly"))))
                 .startsWith(refusal);
     }
 
@@ -80,6 +85,56 @@ class RequestRouterTest {
         List<byte[]> all = keys == null ? List.of() : List.of(words(keys));
         assertThat(String.valueOf(node.router.refusal(all, true, node.client, false, true)))
                 .startsWith(refusal);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, null", "false, MOVED"})
+    void shouldServeATransactionThatReadsAtAReplicaOnlyAfterReadonly(boolean readOnly, String refusal) {
+        RequestFixture node = node(3);
+        assertThat(String.valueOf(node.router.refusal(List.of(words("{b}1")), false, node.client, false, readOnly)))
+                .startsWith(refusal);
+    }
+
+    /** Node 1 imports the slot of the channel, and node 4 is its replica. Node 3 is a replica of the owner. */
+    @ParameterizedTest
+    @CsvSource({
+        "1, true, true, null",
+        "1, false, true, MOVED",
+        "4, true, false, null",
+        "4, true, true, MOVED",
+        "3, false, true, MOVED"
+    })
+    void shouldLetNoReplicaExecuteATransactionWithChannelsThatWrites(
+            int index, boolean asking, boolean isWrite, String refusal) {
+        RequestFixture node = node(index);
+        assertThat(String.valueOf(
+                        node.router.refusal(List.of(), List.of(words("b")), isWrite, node.client, asking, false)))
+                .startsWith(refusal);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SUNSUBSCRIBE a, null", "SSUBSCRIBE a, MOVED"})
+    void shouldUnsubscribeAtAnyNodeAsRedis88Does(String request, String refusal) {
+        RequestFixture node = new RequestFixture(0, "redis-8.8.0");
+        CommandCursor command = new CommandCursor(CommandTable.builtIn()).read(words(request));
+        assertThat(String.valueOf(node.router.refusal(command, node.client, false, false)))
+                .startsWith(refusal);
+    }
+
+    @Test
+    void shouldReportASlotWithoutOwnerBeforeKeysOfSeveralSlots() {
+        RequestFixture node = new RequestFixture(0, "valkey-9.1.0");
+        node.cluster("DELSLOTS 3300");
+        CommandCursor command = new CommandCursor(CommandTable.builtIn()).read(words("MGET b a"));
+        assertThat(node.router.refusal(command, node.client, false, false)).startsWith("CLUSTERDOWN");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SET a b, true", "EVAL x 0, true", "EVAL_RO x 0, false", "PING, false", "NOSUCH, false"})
+    void shouldKnowWhichCommandsAPauseStops(String request, boolean isWrite) {
+        CommandCursor command = new CommandCursor(CommandTable.builtIn()).read(words(request));
+        assertThat(RequestRouter.isWrite(command)).isEqualTo(isWrite);
+        assertThat(RequestRouter.isShardChannel(command)).isFalse();
     }
 
     @Test

@@ -16,15 +16,6 @@ class SlotClaimsTest extends TestNode {
         super(0);
     }
 
-    /** Receives the slots of a primary, or of a replica that has become one. */
-    private void claim(int claimant, long epoch, SlotSet slots) {
-        Frame pong = frame(BusMessageType.PONG, claimant);
-        pong.primary = null;
-        pong.configEpoch = epoch;
-        pong.slots = slots;
-        receive(pong);
-    }
-
     @Test
     void shouldCorrectANodeThatClaimsASlotOfANewerOwner() {
         connect(1);

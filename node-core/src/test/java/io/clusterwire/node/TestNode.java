@@ -13,6 +13,7 @@ import io.clusterwire.node.internal.wire.Frame;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.slot.NodeId;
+import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -107,6 +108,21 @@ abstract class TestNode {
         });
     }
 
+    /** Receives the slots of a primary, or of a replica that has become one. */
+    final void claim(int claimant, long epoch, SlotSet slots) {
+        pong(claimant, pong -> {
+            pong.primary = null;
+            pong.configEpoch = epoch;
+            pong.slots = slots;
+        });
+    }
+
+    /** Learns by gossip of a primary that has sent no frame yet, and returns its position. */
+    final int addStranger() {
+        gossip(5, UNKNOWN, NodeFlags.MASTER, new Address("10.9.9.9", 7000, 0, 17_000), 0);
+        return core.parts.table.find(UNKNOWN).index;
+    }
+
     /** Node 5 reports that a majority agrees on a failure. */
     final void fail(int subject) {
         receive(BusMessageType.FAIL, 5, fail -> fail.subject = id(subject));
@@ -175,6 +191,19 @@ abstract class TestNode {
             }
         }
         return events;
+    }
+
+    /** Handles all events and returns the slots whose keys are to be deleted. */
+    final SlotSet dropped() {
+        SlotSet dropped = SlotSet.EMPTY;
+        for (Event event = core.next(); event != Event.NONE; event = core.next()) {
+            if (event == Event.SAVE) {
+                core.saved(now);
+            } else if (event == Event.DROP) {
+                dropped = dropped.union(core.slots());
+            }
+        }
+        return dropped;
     }
 
     final List<String> notices() {
