@@ -91,6 +91,7 @@ public final class ClientView {
             }
             return missing == keys ? redirect(true, slot, target) : TRY_AGAIN;
         }
+        // A replica knows which slots its primary imports, but must not take their writes.
         if (asking && (readOnly || self.isPrimary()) && openSlots.source(slot) != null) {
             return keys > 1 && missing > 0 ? TRY_AGAIN : null;
         }

@@ -129,7 +129,7 @@ public final class RequestRouter {
             return CROSS_SLOT;
         }
         return keys.isEmpty()
-                ? client.redirectionWhileDown(slot, asking && (!isWrite || state.primary() == null), !isWrite, 1, 0)
+                ? client.redirectionWhileDown(slot, asking, !isWrite, 1, 0)
                 : redirection(slot, isOpen(slot) ? keys : List.of(), client, asking, readOnly && !isWrite);
     }
 
@@ -153,10 +153,8 @@ public final class RequestRouter {
 
     private @Nullable String redirection(
             int slot, List<byte[]> needed, ClientView client, boolean asking, boolean reading) {
-        // A replica knows which slots its primary imports, but must not take their writes.
-        boolean isAsking = asking && (reading || state.primary() == null);
         if (needed.isEmpty()) {
-            return client.redirection(slot, isAsking, reading, 1, 0);
+            return client.redirection(slot, asking, reading, 1, 0);
         }
         List<ByteBuffer> distinct =
                 needed.stream().map(ByteBuffer::wrap).distinct().toList();
@@ -164,7 +162,7 @@ public final class RequestRouter {
                 .map(ByteBuffer::array)
                 .filter(key -> !stored.exists(key))
                 .count();
-        return client.redirection(slot, isAsking, reading, distinct.size(), (int) missing);
+        return client.redirection(slot, asking, reading, distinct.size(), (int) missing);
     }
 
     private static int slot(CommandCursor command, int key) {
