@@ -82,6 +82,21 @@ class ClientCoreAllocationTest {
                 .isZero();
     }
 
+    @Test
+    void shouldReuseTheBufferOfAReplyThatArrivesInPieces() {
+        String[] command = {"GET", "key"};
+        byte[] start = "$10\r\n01234".getBytes(US_ASCII);
+        byte[] end = "56789\r\n".getBytes(US_ASCII);
+        assertThat(Allocation.bytesPerCall(() -> {
+                    core.submit(call, 0, command);
+                    work();
+                    receive(start, 1);
+                    receive(end, 1);
+                }))
+                .isZero();
+        assertThat(replies).isPositive();
+    }
+
     private void receive(byte[] reply, int times) {
         in.clear();
         for (int i = 0; i < times; i++) {

@@ -23,6 +23,8 @@ import io.clusterwire.resp.RespException;
 import io.clusterwire.resp.RespLimits;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what has arrived on a connection and finds the call of each reply. */
@@ -43,6 +45,7 @@ public final class Inbox {
     private final ErrorReplies errors;
     private final Subscriptions subscriptions;
     private final ReplyFrame frame;
+    private final Deque<ByteBuf> spareBuffers = new ArrayDeque<>();
 
     /** The connection that is being read; null between two inputs. */
     private @Nullable Link link;
@@ -141,7 +144,7 @@ public final class Inbox {
             }
         }
         noteBlocked(from);
-        from.replies().keepRest(in);
+        from.replies().keepRest(in, spareBuffers);
         link = null;
         in = Unpooled.EMPTY_BUFFER;
         return Item.NONE;

@@ -5,6 +5,7 @@ import io.clusterwire.resp.RespLimits;
 import io.clusterwire.resp.RespReader;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the replies in the bytes of one connection, and keeps what belongs to an incomplete one. */
@@ -14,6 +15,9 @@ public final class ReplyStream {
 
     /** A larger buffer is not kept for the next reply. */
     private static final int KEPT_LENGTH = 1 << 20;
+
+    /** So many buffers are kept for all connections together. */
+    private static final int MOST_SPARE = 4;
 
     private final RespReader frames;
     private final long longestReply;
@@ -55,14 +59,21 @@ public final class ReplyStream {
         return length;
     }
 
-    /** Keeps the start of an incomplete reply: the driver may use its buffer for other bytes now. */
-    public void keepRest(ByteBuf in) {
+    /**
+     * Keeps the start of an incomplete reply: the driver may use its buffer for other bytes now.
+     *
+     * @param spare buffers that the connections share, so that a large reply needs no new one
+     */
+    public void keepRest(ByteBuf in, Deque<ByteBuf> spare) {
         if (!in.isReadable()) {
+            if (rest.capacity() > 0 && rest.capacity() <= KEPT_LENGTH && spare.size() < MOST_SPARE) {
+                spare.push(rest.clear());
+            }
             rest = Unpooled.EMPTY_BUFFER;
         } else if (rest.isReadable() && (in.readerIndex() == 0 || in.capacity() <= KEPT_LENGTH)) {
             in.discardReadBytes();
         } else {
-            rest = Unpooled.buffer().writeBytes(in);
+            rest = (spare.isEmpty() ? Unpooled.buffer() : spare.pop()).writeBytes(in);
         }
     }
 
