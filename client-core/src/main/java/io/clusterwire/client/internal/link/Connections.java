@@ -2,7 +2,6 @@ package io.clusterwire.client.internal.link;
 
 import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.ClientOptions;
-import io.clusterwire.client.ReadRule;
 import io.clusterwire.client.internal.command.CommandParser;
 import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
@@ -14,7 +13,6 @@ import io.clusterwire.client.internal.state.NodeHealth;
 import io.clusterwire.client.internal.state.ReplyHandler;
 import io.clusterwire.client.internal.state.Session;
 import io.clusterwire.client.internal.state.Timers;
-import io.clusterwire.client.internal.state.Traits;
 import io.clusterwire.client.internal.state.Trouble;
 import io.clusterwire.client.internal.wire.Confirmations;
 import io.clusterwire.client.internal.wire.Greeting;
@@ -39,6 +37,7 @@ public final class Connections {
     private final Identity identity;
     private final Credentials credentials;
     private final ScriptLoads scripts;
+    private final ReadModes readModes;
     private final ClientOptions options;
     private final Queue<Loss> losses = new ArrayDeque<>();
     private boolean hasSuperseded;
@@ -60,6 +59,7 @@ public final class Connections {
         this.identity = identity;
         credentials = new Credentials(options, timers, this);
         scripts = new ScriptLoads(calls);
+        readModes = new ReadModes(options.readRule());
     }
 
     /** {@return a connection for a call; null before {@link NodeHealth#retryAt}, while it drains, or above the limit} */
@@ -124,10 +124,7 @@ public final class Connections {
         }
         Link link = new Link(links.nextId(), node, use, place, options.limits());
         link.silence().restart(timers.now());
-        if (use == Link.Use.ORDINARY && node.health().isMember() && readsAsReplica(node)) {
-            link.setReadOnly(true);
-            link.greeting().allowReplicaReads();
-        }
+        readModes.opened(link);
         links.open(link);
         node.attach(link);
         counters.opened();
@@ -313,28 +310,10 @@ public final class Connections {
         add(link, calls.internalOn(link, CommandParser.encode(words), handler));
     }
 
-    private boolean readsAsReplica(Node node) {
-        return options.readRule() != ReadRule.PRIMARY && !node.isPrimary();
-    }
-
-    /**
-     * Keeps READONLY for the calls that are meant for a replica. In that state, a primary that has been demoted would
-     * run a script or a session's read itself instead of redirecting it.
-     */
-    private void prepareMode(Link link, Call call) {
-        Traits traits = call.traits();
-        boolean mayHaveKeys = call.node() != null || (call.slot() != Call.NO_SLOT && !traits.isPublish());
-        if (mayHaveKeys && !traits.isInternal() && !traits.interrupts() && link.use() != Link.Use.SUBSCRIPTIONS) {
-            boolean readOnly = readsAsReplica(link.node()) && (call.mayUseReplica() || call.node() != null);
-            if (link.setReadOnly(readOnly)) {
-                sendOrReplace(link, readOnly ? "READONLY" : "READWRITE");
-            }
-        }
-    }
-
     public void add(Link link, Call call) {
-        if (options.readRule() != ReadRule.PRIMARY) {
-            prepareMode(link, call);
+        String mode = readModes.prepare(link, call);
+        if (mode != null) {
+            sendOrReplace(link, mode);
         }
         scripts.prepare(link, call);
         link.add(call);
