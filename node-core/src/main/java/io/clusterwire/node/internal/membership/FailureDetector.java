@@ -78,7 +78,9 @@ public final class FailureDetector {
         FailureReports reports = member.reports();
         if (reports != null) {
             reports.remove(reporter);
-            dropOld(member);
+            if (reports.areOld(clock.now(), reportValidity())) {
+                member.reports(null);
+            }
         }
     }
 
@@ -126,13 +128,6 @@ public final class FailureDetector {
     private void clear(KnownNode member) {
         suspected.clear(member.index);
         member.change(KnownNode.SUSPECTED_OR_FAILED, 0);
-    }
-
-    private void dropOld(KnownNode member) {
-        FailureReports reports = member.reports();
-        if (reports != null && reports.areOld(clock.now(), reportValidity())) {
-            member.reports(null);
-        }
     }
 
     private long reportValidity() {

@@ -126,9 +126,6 @@ public final class Gossip {
             failures.reported(reporter, member);
             return;
         }
-        if (member == table.self()) {
-            return;
-        }
         failures.withdrawn(reporter, member);
         if (member.is(KnownNode.SUSPECTED_OR_FAILED)
                 && (flags & NodeFlags.NOADDR) == 0
