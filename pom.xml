@@ -739,7 +739,7 @@ Import-Package: ${osgi.optional};resolution:=optional, io.netty.*;resolution:=op
                 <excludedTestClass>*StressTest</excludedTestClass>
                 <excludedTestClass>*WithoutNettyTest</excludedTestClass>
               </excludedTestClasses>
-              <!-- The defaults negate a condition, which almost any test notices. A condition that is left out is the harder case. -->
+              <!-- Each condition is left out in both ways. Almost any test notices a negated condition. -->
               <mutators>DEFAULTS,REMOVE_CONDITIONALS</mutators>
               <outputFormats>HTML,XML,CSV</outputFormats>
               <!-- A busy machine must not pass for a detected endless loop. -->

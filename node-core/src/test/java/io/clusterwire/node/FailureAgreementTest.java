@@ -63,6 +63,18 @@ class FailureAgreementTest extends TestNode {
         assertThat(hasFailed()).isTrue();
     }
 
+    /** A report keeps only 32 bits of its time. */
+    @ParameterizedTest
+    @CsvSource({"31, true", "32, false"})
+    void shouldNotCountAReportThatIsWeeksOld(int bits, boolean hasNewReport) {
+        report(2, 1);
+        advanceTo((1L << bits) + 1000);
+        if (hasNewReport) {
+            report(3, 1);
+        }
+        assertThat(core.state().failureReports(id(1))).isEqualTo(hasNewReport ? 1 : 0);
+    }
+
     @Test
     void shouldNotMarkANodeThatItDoesNotSuspectItself() {
         report(2, 1);
@@ -118,7 +130,9 @@ class FailureAgreementTest extends TestNode {
         report(2, 0);
         report(3, 0);
         report(3, 1);
+        report(3, 4);
         fail(1);
+        forget(4);
         forget(3);
         assertThat(core.state().failureReports(id(0))).isEqualTo(1);
     }

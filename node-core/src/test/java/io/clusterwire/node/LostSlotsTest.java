@@ -91,6 +91,7 @@ class LostSlotsTest extends TestNode {
     void shouldNotFollowAnotherShardWhileItKeepsKeys() {
         take(addStranger(), FIVE);
         take(1, at(0).slots());
+        assertThat(at(0).shard()).isEqualTo(at(3).shard());
         assertThat(core.state().primary()).isNull();
         assertThat(notices()).containsExactly("stays a primary without slots: it keeps keys");
         assertKeys(BOTH, SlotSet.EMPTY);
@@ -101,6 +102,8 @@ class LostSlotsTest extends TestNode {
         take(addStranger(), FIVE);
         take(3, at(0).slots());
         assertThat(core.state().primary()).isEqualTo(id(3));
+        take(1, at(3).slots());
+        assertThat(core.state().primary()).as("as a replica").isEqualTo(id(1));
     }
 
     @Test

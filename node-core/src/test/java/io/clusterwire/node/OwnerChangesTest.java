@@ -234,6 +234,30 @@ class OwnerChangesTest extends TestNode {
     }
 
     @Test
+    void shouldFinishAnImportAsTheHolderOfTheCurrentEpoch() {
+        start(2, LargeCluster.OPTIONS);
+        core.slotCommands().setImporting(0, id(0), now);
+        assertThat(events()).contains("CHANGED");
+        assertThat(core.state().importingFrom(0)).isEqualTo(id(0));
+        release(0, 0);
+        assertThat(core.state().owner(0)).isEqualTo(id(2));
+        assertThat(core.state().importingFrom(0)).isNull();
+    }
+
+    @Test
+    void shouldNotLowerTheEpochOfASuccessorThatOnceWasAPrimary() {
+        claim(4, 9, SlotSet.EMPTY);
+        pong(4, pong -> {
+            pong.primary = id(1);
+            pong.configEpoch = 2;
+        });
+        assertThat(at(4).primary()).isSameAs(at(1));
+        follow(1, 4);
+        assertThat(core.state().owner(6000)).isEqualTo(id(4));
+        assertThat(at(4).configEpoch()).isEqualTo(9);
+    }
+
+    @Test
     void shouldRefuseToAssignASlotAtAReplica() {
         start(3, LargeCluster.OPTIONS);
         assertThat(core.slotCommands().setOwner(5, id(1), now)).isEqualTo("Please use SETSLOT only with masters.");

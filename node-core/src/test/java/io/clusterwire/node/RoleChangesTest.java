@@ -77,6 +77,15 @@ class RoleChangesTest extends TestNode {
     }
 
     @Test
+    void shouldNoticeAnOutageWhenItIsPromotedRightAfterItsStart() {
+        start(new LargeCluster(6).view(3), LargeCluster.OPTIONS, 0);
+        core.commands().failover(Failover.TAKEOVER, now);
+        assertThat(core.state().isServing()).isTrue();
+        fail(1);
+        assertThat(core.state().isServing()).isFalse();
+    }
+
+    @Test
     void shouldTellTheHostThatAPrimaryStopsServingAfterLoading() {
         start(0, LargeCluster.OPTIONS);
         core.loaded(now);

@@ -240,6 +240,8 @@ class VoteCountTest extends TestNode {
         refuse(3);
         assertThat(notices()).isEmpty();
         advanceTo(1000);
+        advanceTo(1100);
+        assertThat(notices()).containsExactly("election of epoch 11 started");
         vote(0, 2, 3);
         assertThat(isElected()).isTrue();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.MessageFlags;
 import io.clusterwire.node.NodeCommands.Failover;
+import io.clusterwire.node.NodeCore.Event;
 import io.clusterwire.slot.SlotSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,20 @@ class VoterTest extends TestNode {
     void shouldNotVoteAsAReplica() {
         start(3, LargeCluster.OPTIONS);
         assertThat(requestVote(4)).isFalse();
+    }
+
+    @Test
+    void shouldSendNoVoteUntilItIsOnDisk() {
+        connect(4);
+        assertThat(requestVote(4)).isTrue();
+        assertThat(core.next()).isEqualTo(Event.SAVE);
+        assertThat(requestVote(5)).isTrue();
+        assertThat(core.next()).as("during the first save").isEqualTo(Event.NONE);
+        core.saved(now);
+        assertThat(core.next()).isEqualTo(Event.SAVE);
+        assertThat(core.next()).as("during the second save").isEqualTo(Event.NONE);
+        core.saved(now);
+        assertThat(core.next()).isEqualTo(Event.SEND);
     }
 
     @Test
