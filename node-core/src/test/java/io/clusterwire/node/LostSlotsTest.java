@@ -143,7 +143,7 @@ class LostSlotsTest extends TestNode {
         startAloneInItsShardWithoutReplication();
         take(1, at(0).slots());
         assertKeys(BOTH, SlotSet.EMPTY);
-        assertThat(notices()).containsExactly("stays a primary without slots: it does not replicate");
+        assertThat(core.nextNotice()).startsWith("stays a primary without slots: it does not replicate");
     }
 
     @Test

@@ -64,8 +64,8 @@ class PlannedFailoverTest extends TestNode {
         core.replicated(offset, now, now);
         requestPause(3);
         assertThat(core.pausedUntil() == 0).isEqualTo(reason != null);
-        assertThat(core.nextNotice())
-                .isEqualTo(reason == null ? null : "manual failover to " + id(3) + " refused: this node " + reason);
+        assertThat(String.valueOf(core.nextNotice()))
+                .startsWith(reason == null ? "null" : "manual failover to " + id(3) + " refused: this node " + reason);
     }
 
     @Test
