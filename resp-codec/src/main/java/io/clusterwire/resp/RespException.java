@@ -147,7 +147,11 @@ public final class RespException extends RuntimeException {
         UNAUTH_MULTIBULK(
                 "unauth-multibulk", "too many arguments before authentication", "unauthenticated multibulk length"),
         /** An argument is longer than {@link RespLimits#UNAUTHENTICATED_BULK} before authentication. */
-        UNAUTH_BULK("unauth-bulk", "too long argument before authentication", "unauthenticated bulk length");
+        UNAUTH_BULK("unauth-bulk", "too long argument before authentication", "unauthenticated bulk length"),
+        /** The reply to PSYNC, or the line before a snapshot, is not one that {@link ReplicationReader} knows. */
+        PSYNC("psync", "invalid reply to PSYNC"),
+        /** A replication stream or an append-only file ends inside a snapshot, a command or a transaction. */
+        TRUNCATED("truncated", "truncated input");
 
         private final String code;
         private final String description;

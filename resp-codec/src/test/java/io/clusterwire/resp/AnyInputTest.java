@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class AnyInputTest {
     static Stream<FuzzTarget> targets() {
-        return Stream.of(new ReplyFuzz(), new RequestFuzz(), new CommandReplyFuzz());
+        return Stream.of(new ReplyFuzz(), new RequestFuzz(), new ReplicationFuzz(), new CommandReplyFuzz());
     }
 
     @ParameterizedTest
