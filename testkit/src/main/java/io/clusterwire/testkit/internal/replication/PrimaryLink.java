@@ -1,14 +1,19 @@
 package io.clusterwire.testkit.internal.replication;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.clusterwire.nodes.ServerVersion;
+import io.clusterwire.resp.ErrorReplyException;
+import io.clusterwire.resp.ReplicationReader;
+import io.clusterwire.resp.ReplicationReader.Event;
+import io.clusterwire.resp.RespLimits;
+import io.clusterwire.resp.RespValueReader;
 import io.clusterwire.resp.RespWriter;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.testkit.internal.data.DataCommands;
 import io.clusterwire.testkit.internal.data.Keyspace;
 import io.clusterwire.testkit.internal.data.SnapshotReader;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The connection of a replica to its primary. The replica requests the stream from its own offset, reads a snapshot if the primary no longer has that part,
@@ -20,41 +25,31 @@ import io.netty.buffer.ByteBuf;
  * REPLCONF listening-port port      +OK
  * REPLCONF capa eof capa psync2     +OK
  * REPLCONF version 9.1.0            +OK                               ; from Valkey 8.0 on, such replicas get CLUSTER SETSLOT
- * PSYNC id offset                   +CONTINUE [id]                    ; then the stream
- *                                   +FULLRESYNC id offset             ; then a snapshot, then the stream
- * snapshot = "$" length CR LF bytes
- *          / "$EOF:" mark CR LF bytes mark                            ; 40 bytes
+ * PSYNC id offset                   see {@link ReplicationReader}
  * </pre>
  *
  * <p>Until a snapshot is complete, the node keeps its old data. Not thread-safe.
  */
 public final class PrimaryLink {
-    private static final int MAX_LINE = 1024;
+    private static final RespLimits HANDSHAKE_LIMITS = RespLimits.DEFAULT.withReply(1024);
     private static final long ACK_PERIOD = 1000;
-
-    private enum State {
-        HANDSHAKE,
-        SNAPSHOT_START,
-        SNAPSHOT,
-        SNAPSHOT_END,
-        STREAM
-    }
 
     private final ReplicationStream stream;
     private final Keyspace keyspace;
     private final ClusterEffects cluster;
     private final StreamCommands commands;
     private final SnapshotReader snapshot = new SnapshotReader();
-    private State state = State.HANDSHAKE;
+    /** Bytes of the snapshot that are not a whole record yet. */
+    private final ByteBuf records = Unpooled.buffer();
+
+    private final RespValueReader handshake = new RespValueReader(HANDSHAKE_LIMITS, push -> {});
     /** Number of replies to expect before PSYNC is sent. */
     private int replies = 4;
+    /** Null until PSYNC is sent. */
+    private @Nullable ReplicationReader reader;
 
-    private String id = "";
-    private long offset;
-    private String mark = "";
-    /** Bytes that are left of a snapshot without a mark. */
-    private long unread;
-
+    private boolean isAccepted;
+    private boolean isUp;
     private long acknowledgedAt;
 
     /**
@@ -99,12 +94,12 @@ public final class PrimaryLink {
 
     /** {@return whether the primary has accepted PSYNC} A failure after that makes the copy unusable. */
     public boolean isAccepted() {
-        return state != State.HANDSHAKE;
+        return isAccepted;
     }
 
     /** {@return whether this node has the data of its primary and follows it} */
     public boolean isUp() {
-        return state == State.STREAM;
+        return isUp;
     }
 
     /**
@@ -118,87 +113,72 @@ public final class PrimaryLink {
      */
     public void receive(ByteBuf in, ByteBuf out) {
         try {
-            while (state != State.STREAM) {
-                if (!advance(in, out)) {
-                    return;
+            while (reader == null && handshake.next(in) != null) {
+                if (--replies == 0) { // Servers refuse PSYNC while they have other replies to send.
+                    command(out, "PSYNC", stream.id(), Long.toString(stream.offset() + 1));
+                    reader = ReplicationReader.afterPsync(stream.id(), stream.offset() + 1);
                 }
             }
-            commands.read(in, out);
+            if (reader != null) {
+                read(reader, in, out);
+            }
+        } catch (ErrorReplyException e) {
+            throw new ReplicationException("reply to PSYNC: -" + e.getMessage());
         } catch (RuntimeException | OutOfMemoryError e) {
-            if (isAccepted()) {
+            if (isAccepted) {
                 stream.invalidate();
             }
             throw e;
         }
     }
 
-    /** Handles one part of what comes before the stream. Returns false if it is incomplete. */
-    private boolean advance(ByteBuf in, ByteBuf out) {
-        if (state == State.SNAPSHOT) {
+    private void read(ReplicationReader primary, ByteBuf in, ByteBuf out) {
+        Event event;
+        do {
             int start = in.readerIndex();
-            boolean isComplete = snapshot.read(in);
-            unread -= in.readerIndex() - start;
-            if (mark.isEmpty() && (isComplete ? unread != 0 : unread <= in.readableBytes())) {
-                throw new ReplicationException("the snapshot does not have the announced length");
+            boolean wasUp = isUp;
+            event = primary.next(in);
+            switch (event) {
+                case FULL_RESYNC -> isAccepted = true;
+                case CONTINUE -> {
+                    isAccepted = true;
+                    stream.continueAs(primary.replicationId());
+                    follow(out);
+                }
+                case SNAPSHOT -> load(in, primary.index(), primary.length());
+                case SNAPSHOT_END -> loaded(primary, out);
+                case COMMAND -> commands.handle(primary.command().copyArguments(in), out);
+                default -> {}
             }
-            if (!isComplete) {
-                return false;
+            if (wasUp) {
+                commands.record(in, start, in.readerIndex() - start);
             }
-            if (!snapshot.continuesInDatabase0()) {
-                throw new ReplicationException("the stream continues in another database (expected: 0)");
-            }
-            state = State.SNAPSHOT_END;
-        } else if (state == State.SNAPSHOT_END) {
-            if (in.readableBytes() < mark.length()) {
-                return false;
-            }
-            if (!in.readCharSequence(mark.length(), ISO_8859_1).toString().equals(mark)) {
-                throw new ReplicationException("end of the snapshot: " + mark + " is missing");
-            }
-            keyspace.takeFrom(snapshot.keyspace());
-            stream.restart(id, offset);
-            cluster.loaded(snapshot);
-            follow(out);
-        } else {
-            int length = in.bytesBefore((byte) '\n');
-            if (length < 0 && in.readableBytes() > MAX_LINE) {
-                throw new ReplicationException("reply: more than " + MAX_LINE + " bytes");
-            }
-            if (length < 0) {
-                return false;
-            }
-            String line = in.readCharSequence(length + 1, ISO_8859_1).toString().strip();
-            if (!line.isEmpty()) { // A primary sends empty lines while it creates the snapshot.
-                handle(line, out);
-            }
-        }
-        return true;
+        } while (event != Event.NEED_MORE);
     }
 
-    private void handle(String line, ByteBuf out) {
-        String[] words = line.split(" ", -1);
-        if (replies > 0) {
-            if (--replies == 0) { // Servers refuse PSYNC while they have other replies to send.
-                command(out, "PSYNC", stream.id(), Long.toString(stream.offset() + 1));
-            }
-        } else if (state == State.SNAPSHOT_START && line.matches("\\$(EOF:.{40}|\\d+)")) {
-            mark = line.startsWith("$EOF:") ? line.substring(5) : "";
-            unread = mark.isEmpty() ? Long.parseLong(line.substring(1)) : 0;
-            state = State.SNAPSHOT;
-        } else if (state == State.HANDSHAKE && line.matches("\\+FULLRESYNC \\S{40} \\d{1,18}")) {
-            id = words[1];
-            offset = Long.parseLong(words[2]);
-            state = State.SNAPSHOT_START;
-        } else if (state == State.HANDSHAKE && words[0].equals("+CONTINUE") && stream.isUsable()) {
-            stream.continueAs(words.length > 1 ? words[1] : stream.id());
-            follow(out);
-        } else {
-            throw new ReplicationException("reply to PSYNC: " + line);
+    private void load(ByteBuf in, int index, int length) {
+        records.discardSomeReadBytes().writeBytes(in, index, length);
+        if (snapshot.read(records) && records.isReadable()) {
+            throw new ReplicationException("the snapshot has bytes after its checksum");
         }
+    }
+
+    private void loaded(ReplicationReader primary, ByteBuf out) {
+        if (!snapshot.read(records)) {
+            throw new ReplicationException("the snapshot ends before its checksum");
+        }
+        if (!snapshot.continuesInDatabase0()) {
+            throw new ReplicationException("the stream continues in another database (expected: 0)");
+        }
+        records.clear().capacity(0);
+        keyspace.takeFrom(snapshot.keyspace());
+        stream.restart(primary.replicationId(), primary.offset());
+        cluster.loaded(snapshot);
+        follow(out);
     }
 
     private void follow(ByteBuf out) {
-        state = State.STREAM;
+        isUp = true;
         acknowledge(stream, out);
     }
 

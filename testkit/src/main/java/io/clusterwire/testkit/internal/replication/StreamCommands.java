@@ -2,7 +2,6 @@ package io.clusterwire.testkit.internal.replication;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.clusterwire.resp.RespRequestReader;
 import io.clusterwire.resp.RespWriter;
 import io.clusterwire.testkit.internal.data.DataCommands;
 import io.netty.buffer.ByteBuf;
@@ -22,7 +21,6 @@ final class StreamCommands {
     private final ReplicationStream stream;
     private final DataCommands data;
     private final ClusterEffects cluster;
-    private final RespRequestReader reader = new RespRequestReader();
     private final ByteBuf reply = Unpooled.buffer();
     private final RespWriter writer = new RespWriter().wrap(reply);
     private final List<byte[][]> queued = new ArrayList<>();
@@ -35,25 +33,19 @@ final class StreamCommands {
         this.cluster = cluster;
     }
 
-    /** Runs all complete commands; a request for an acknowledgement is answered in {@code out}. */
-    void read(ByteBuf in, ByteBuf out) {
-        int start = in.readerIndex();
-        for (int count = reader.next(in); count != RespRequestReader.NEED_MORE; count = reader.next(in)) {
-            if (count > 0) {
-                handle(reader.copyArguments(in), out);
-            }
-            if (transaction) {
-                bytes.writeBytes(in, start, in.readerIndex() - start);
-            } else {
-                stream.append(bytes, 0, bytes.writerIndex());
-                bytes.clear();
-                stream.append(in, start, in.readerIndex() - start);
-            }
-            start = in.readerIndex();
+    /** Adds bytes to the stream of this node, after their command has been handled. */
+    void record(ByteBuf in, int index, int length) {
+        if (transaction) {
+            bytes.writeBytes(in, index, length);
+        } else {
+            stream.append(bytes, 0, bytes.writerIndex());
+            bytes.clear();
+            stream.append(in, index, length);
         }
     }
 
-    private void handle(byte[][] command, ByteBuf out) {
+    /** Runs or queues a command; a request for an acknowledgement is answered in {@code out}. */
+    void handle(byte[][] command, ByteBuf out) {
         switch (word(command, 0)) {
             case "multi" -> transaction = true;
             case "exec" -> transaction = false;

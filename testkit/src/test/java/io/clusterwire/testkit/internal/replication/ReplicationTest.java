@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Connects nodes in memory, with the smallest possible parts. */
@@ -251,7 +252,7 @@ class ReplicationTest {
         Node primary = new Node();
         Node replica = new Node();
         Wire wire = new Wire(primary, replica).run(100);
-        wire.toReplica.writeCharSequence("SET a 1 PX 9999999\r\n", ISO_8859_1);
+        new RespWriter().wrap(wire.toReplica).command("SET", "a", "1", "PX", "9999999");
         wire.run(100);
         assertThat(replica.keyspace.get(new byte[] {'a'}).expiresAt()).isGreaterThan(System.currentTimeMillis());
     }
@@ -275,7 +276,7 @@ class ReplicationTest {
         Node primary = new Node();
         Node replica = new Node();
         Wire wire = new Wire(primary, replica).run(100);
-        wire.toReplica.writeCharSequence(command + "\r\n", ISO_8859_1);
+        new RespWriter().wrap(wire.toReplica).command(command.split(" ", -1));
         assertThatThrownBy(() -> wire.run(100))
                 .isInstanceOf(ReplicationException.class)
                 .hasMessageContaining(command.split(" ", -1)[0]);
@@ -294,6 +295,19 @@ class ReplicationTest {
         assertThat(wire.feed.isLost()).isFalse();
         replica.replica(false);
         assertThat(wire.feed.isLost()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"17, ends before", "19, has bytes after"})
+    void snapshotOfAnotherLengthIsRefused(int length, String problem) {
+        Node node = new Node();
+        PrimaryLink link = new PrimaryLink(node.stream, node.keyspace, node.data, words -> {});
+        ByteBuf in = Unpooled.copiedBuffer(
+                "+OK\r\n".repeat(4) + "+FULLRESYNC id 5\r\n$" + length + "\r\nREDIS0010\377" + "\0".repeat(9),
+                ISO_8859_1);
+        assertThatThrownBy(() -> link.receive(in, Unpooled.buffer()))
+                .hasMessage("the snapshot " + problem + " its checksum");
+        assertThat(node.stream.isUsable()).isFalse();
     }
 
     @Test
