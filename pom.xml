@@ -526,7 +526,7 @@
             </goals>
             <configuration>
               <bnd><![CDATA[
--exportcontents: *.slot.internal;*.node.internal.rdb;x-internal:=true,!*.internal.*,!*.internal,io.clusterwire.*
+-exportcontents: *.slot.internal;*.resp.command.internal;*.node.internal.rdb;x-internal:=true,!*.internal.*,!*.internal,io.clusterwire.*
 Import-Package: ${osgi.optional};resolution:=optional, io.netty.*;resolution:=optional;version="[4.1,5)", *
 -fixupmessages: "Unused Export-Package instructions"
 -noextraheaders: true

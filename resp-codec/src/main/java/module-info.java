@@ -1,7 +1,8 @@
 /** RESP2 and RESP3 codecs for both sides of a connection. */
 @SuppressWarnings({
     "requires-automatic", // Netty 4.1 jars are automatic modules
-    "requires-transitive-automatic"
+    "requires-transitive-automatic",
+    "module" // the module that reads the internal package is compiled later
 })
 module io.clusterwire.resp {
     requires transitive io.netty.buffer;
@@ -10,4 +11,6 @@ module io.clusterwire.resp {
 
     exports io.clusterwire.resp;
     exports io.clusterwire.resp.command;
+    exports io.clusterwire.resp.command.internal to
+            io.clusterwire.netty.node;
 }

@@ -102,7 +102,8 @@ final class BuiltInCommands {
                         words(columns[0]),
                         keys,
                         policies.isEmpty() ? "" : policies.get(0),
-                        policies.size() < 2 ? "" : policies.get(1)));
+                        policies.size() < 2 ? "" : policies.get(1),
+                        false));
             }
         }
         return commands;

@@ -24,6 +24,7 @@ public final class CommandInfo {
     private final KeySpec[] keys;
     private final String requestPolicy;
     private final String responsePolicy;
+    private final boolean provisional;
 
     CommandInfo(
             String name,
@@ -31,7 +32,8 @@ public final class CommandInfo {
             List<String> flags,
             List<KeySpec> keys,
             String requestPolicy,
-            String responsePolicy) {
+            String responsePolicy,
+            boolean provisional) {
         this.name = name;
         this.hasSubcommands = hasSubcommands;
         this.flags = FLAGS.stream().filter(flags::contains).toList();
@@ -42,6 +44,16 @@ public final class CommandInfo {
         this.keys = keys.toArray(KeySpec[]::new);
         this.requestPolicy = requestPolicy;
         this.responsePolicy = responsePolicy;
+        this.provisional = provisional;
+    }
+
+    /** A command without subcommands and policies. */
+    CommandInfo(String name, List<String> flags, List<KeySpec> keys) {
+        this(name, false, flags, keys, "", "", false);
+    }
+
+    CommandInfo withSubcommands() {
+        return new CommandInfo(name, true, flags, List.of(keys), requestPolicy, responsePolicy, provisional);
     }
 
     /** {@return the name in lower case; that of a subcommand follows its command and a bar: {@code config|set}} */
@@ -86,6 +98,15 @@ public final class CommandInfo {
      */
     public String responsePolicy() {
         return responsePolicy;
+    }
+
+    /**
+     * {@return whether a server's own description replaces this one in {@link CommandTable#extendedBy}} That holds
+     * for the built-in descriptions of module commands, which differ between distributions, and of commands that are
+     * newer than Redis 8.10 and Valkey 9.1.
+     */
+    public boolean isProvisional() {
+        return provisional;
     }
 
     boolean hasSubcommands() {

@@ -49,7 +49,7 @@ final class CommandReply {
         place = ", " + name;
         List<String> flags = texts(fields.get(2));
         if (fields.size() < MAX_FIELDS) {
-            commands.putIfAbsent(name, new CommandInfo(name, false, flags, range(fields, flags), "", ""));
+            commands.putIfAbsent(name, new CommandInfo(name, flags, range(fields, flags)));
             return;
         }
         List<KeySpec> keys = new ArrayList<>();
@@ -66,7 +66,8 @@ final class CommandReply {
                         flags,
                         keys,
                         tip(tips, "request_policy:"),
-                        tip(tips, "response_policy:")));
+                        tip(tips, "response_policy:"),
+                        false));
         for (RespValue subcommand : subcommands) {
             if (!top) {
                 throw bad("no subcommands of a subcommand", subcommand);
@@ -77,15 +78,7 @@ final class CommandReply {
 
     /** The keys as releases before 7.0 describe them. */
     private List<KeySpec> range(List<RespValue> fields, List<String> flags) {
-        int first = number(fields.get(3));
-        int last = number(fields.get(4));
-        int step = number(fields.get(5));
-        if (flags.contains("movablekeys")) {
-            return List.of(KeySpec.UNKNOWN);
-        }
-        return first == 0
-                ? List.of()
-                : List.of(KeySpec.of(null, first, false, last < 0 ? last : last - first, step, 0, false));
+        return KeySpec.ofRange(flags, number(fields.get(3)), number(fields.get(4)), number(fields.get(5)));
     }
 
     private static String tip(List<String> tips, String name) {

@@ -3,9 +3,11 @@ package io.clusterwire.resp.command;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.clusterwire.resp.RespValue;
+import io.clusterwire.resp.command.internal.Declaration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +66,49 @@ public final class CommandTable {
     public CommandTable extendedBy(RespValue commandReply) {
         Map<String, CommandInfo> all = new LinkedHashMap<>(byName);
         new CommandReply(all).add(commandReply);
+        return new CommandTable(all.values());
+    }
+
+    /**
+     * Returns a table with commands that you declare. A declaration replaces a known command of the same name, and no
+     * reply to COMMAND replaces a declaration. Each line declares one command, with the first six fields of such a
+     * reply:
+     *
+     * <pre>
+     * # name arity [flag,… [first-key last-key step]]
+     * cache.mget  -2 readonly       1 -1 1
+     * cache.mset  -3 write,denyoom  1 -1 2
+     * queue|take   4 write,blocking 2  2 1
+     * </pre>
+     *
+     * <p>A bar joins a command and its subcommand. The arity is the number of arguments with the name, or negative for
+     * at least so many; the table does not check it. A negative last key counts from the end of the arguments. The
+     * flags {@code readonly}, {@code write} and {@code blocking} are reported by {@link CommandInfo}. With {@code
+     * movablekeys}, the keys are {@linkplain CommandCursor#UNKNOWN_KEYS unknown}. Other flags have no effect.
+     *
+     * @param declarations the lines; blank ones and those that start with {@code #} are ignored
+     * @return a new table
+     * @throws IllegalArgumentException if a line has another form; the message contains it
+     */
+    public CommandTable declaring(String declarations) {
+        Map<String, CommandInfo> all = new LinkedHashMap<>(byName);
+        for (Declaration line : Declaration.parse(declarations)) {
+            if (!line.name().matches("[!-{}~]+(\\|[!-{}~]+)?")) {
+                throw new IllegalArgumentException("command: '" + line.name()
+                        + "' (expected: a name in ASCII, and at most one subcommand after a bar)");
+            }
+            List<KeySpec> keys = KeySpec.ofRange(line.flags(), line.firstKey(), line.lastKey(), line.step());
+            all.put(line.name(), new CommandInfo(line.name(), line.flags(), keys));
+        }
+        for (String name : List.copyOf(all.keySet())) {
+            int bar = name.indexOf('|');
+            if (bar > 0) {
+                // Without a declaration of the command itself, the keys of its other subcommands are unknown.
+                CommandInfo unknown = new CommandInfo(name.substring(0, bar), List.of(), List.of(KeySpec.UNKNOWN));
+                CommandInfo parent = all.getOrDefault(unknown.name(), unknown);
+                all.put(parent.name(), parent.hasSubcommands() ? parent : parent.withSubcommands());
+            }
+        }
         return new CommandTable(all.values());
     }
 

@@ -1,5 +1,6 @@
 package io.clusterwire.resp.command;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -59,6 +60,14 @@ record KeySpec(@Nullable String word, int begin, boolean counted, int last, int 
                 : new KeySpec(word, begin, counted, last, step, limit, notKey);
     }
 
+    /** The keys of a command that is described by its flags, its first and last key, and their distance. */
+    static List<KeySpec> ofRange(List<String> flags, int first, int last, int step) {
+        if (flags.contains("movablekeys")) {
+            return List.of(UNKNOWN);
+        }
+        return first == 0 ? List.of() : List.of(of(null, first, false, last < 0 ? last : last - first, step, 0, false));
+    }
+
     private static int number(@Nullable String digits, int otherwise) {
         return digits == null ? otherwise : Integer.parseInt(digits);
     }
@@ -88,8 +97,8 @@ record KeySpec(@Nullable String word, int begin, boolean counted, int last, int 
             // SUNSUBSCRIBE without a channel means all channels.
             return notKey && first == count;
         }
-        for (int i = (int) first; i < end; i += step) {
-            command.addKey(i);
+        for (long i = first; i < end; i += step) {
+            command.addKey((int) i);
         }
         return true;
     }

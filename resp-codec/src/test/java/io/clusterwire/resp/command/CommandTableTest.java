@@ -187,4 +187,66 @@ class CommandTableTest {
                 .withMessageStartingWith("reply to COMMAND")
                 .withMessageContaining("expected: ");
     }
+
+    @Test
+    void codeDeclaresCommands() {
+        CommandTable table = CommandTable.builtIn().declaring("""
+                \uFEFF# name arity flags first last step\r
+                Cache.MSet\t-3  WRITE,denyoom 1 -1 2\r
+
+                  queue|take 4 write,blocking 2 2 1
+                cache.stats 1
+                cache.find -2 readonly,movablekeys 1 1 1
+                cache.far -3 readonly 1 -1 2147483647
+                get 3 readonly 2 2 1
+                """);
+        assertThat(keys(table, "CACHE.MSET a 1 b 2")).isEqualTo("a b");
+        assertThat(keys(table, "QUEUE TAKE q 0")).isEqualTo("q");
+        assertThat(keys(table, "QUEUE OTHER q")).isEqualTo("-2");
+        assertThat(keys(table, "CACHE.STATS")).isEmpty();
+        assertThat(keys(table, "CACHE.FIND a")).isEqualTo("-2");
+        assertThat(keys(table, "CACHE.FAR a b")).isEqualTo("a");
+        assertThat(keys(table, "GET tenant k")).isEqualTo("k");
+        assertThat(keys(CommandTable.builtIn(), "CACHE.MSET a 1")).isEqualTo("-2");
+        assertThat(info(table, "cache.mset").facts()).isEqualTo("write; 1..-1/2; -");
+        assertThat(info(table, "queue take").facts()).isEqualTo("write blocking; 2; -");
+        assertThat(keys(table.extendedBy(reply("valkey-9.1.0")), "GET tenant k"))
+                .isEqualTo("k");
+    }
+
+    @Test
+    void aCommandAndItsSubcommandsAreDeclaredInAnyOrder() {
+        CommandTable none = CommandTable.builtIn();
+        for (CommandTable table : List.of(
+                none.declaring("q -2").declaring("q|take 3 write 2 2 1"),
+                none.declaring("q|take 3 write 2 2 1").declaring("q -2"))) {
+            assertThat(keys(table, "q take k")).isEqualTo("k");
+            assertThat(keys(table, "q help")).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "mine",
+                "mine x",
+                "mine 0",
+                "mine 2 1 1 1",
+                "mine 2 write 2 1 1",
+                "mine 2 write 1 1 0",
+                "mine| 2",
+                "|mine 2",
+                "mine|a|b 3",
+                "mineé 2"
+            })
+    void invalidDeclarationsAreNamed(String line) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> CommandTable.builtIn().declaring("fine 1\n" + line))
+                .withMessageContaining("mine")
+                .withMessageContaining("expected: ");
+    }
+
+    private static CommandInfo info(CommandTable table, String line) {
+        return new CommandCursor(table).read(CommandCursorTest.words(line)).info();
+    }
 }

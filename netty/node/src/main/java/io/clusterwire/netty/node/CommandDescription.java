@@ -1,5 +1,6 @@
 package io.clusterwire.netty.node;
 
+import io.clusterwire.resp.command.internal.Declaration;
 import java.util.List;
 import java.util.Locale;
 
@@ -29,44 +30,21 @@ public record CommandDescription(String name, int arity, List<String> flags, int
     public CommandDescription {
         name = name.toLowerCase(Locale.ROOT);
         flags = List.copyOf(flags);
-        boolean isRange = firstKey > 0 && step > 0 && (lastKey < 0 || lastKey >= firstKey);
-        if (name.isEmpty() || arity == 0 || (firstKey != 0 && !isRange)) {
-            throw new IllegalArgumentException("command: '" + name
-                    + "' (expected: a name, an arity other than 0, and no keys or a range of them)");
-        }
+        Declaration.check(name, arity, firstKey, lastKey, step);
     }
 
     /**
-     * Reads commands, one per line: {@code name arity [flag,… [first-key last-key step]]}, such as {@code get 2 readonly,fast 1 1 1}.
+     * Reads commands in the notation of {@link io.clusterwire.resp.command.CommandTable#declaring}, one per line:
+     * {@code name arity [flag,… [first-key last-key step]]}, such as {@code get 2 readonly,fast 1 1 1}.
      *
-     * @param table the lines; blank ones are ignored
+     * @param table the lines; blank ones and comments are ignored
      * @return the commands, unmodifiable
      * @throws IllegalArgumentException if a line has another form; the message contains it
      */
     public static List<CommandDescription> parse(String table) {
-        return table.lines()
-                .filter(line -> !line.isBlank())
-                .map(CommandDescription::parseLine)
+        return Declaration.parse(table).stream()
+                .map(line -> new CommandDescription(
+                        line.name(), line.arity(), line.flags(), line.firstKey(), line.lastKey(), line.step()))
                 .toList();
-    }
-
-    private static CommandDescription parseLine(String line) {
-        String[] words = line.strip().split("\\s+", -1);
-        String invalid = "command: " + line + " (expected: name arity [flags [first-key last-key step]])";
-        boolean hasKeys = words.length == 6;
-        if (!hasKeys && words.length != 2 && words.length != 3) {
-            throw new IllegalArgumentException(invalid);
-        }
-        try {
-            return new CommandDescription(
-                    words[0],
-                    Integer.parseInt(words[1]),
-                    words.length > 2 ? List.of(words[2].split(",", -1)) : List.of(),
-                    hasKeys ? Integer.parseInt(words[3]) : 0,
-                    hasKeys ? Integer.parseInt(words[4]) : 0,
-                    hasKeys ? Integer.parseInt(words[5]) : 0);
-        } catch (NumberFormatException e) {
-            throw new IllegalArgumentException(invalid, e);
-        }
     }
 }

@@ -119,7 +119,10 @@ public final class CommandCatalog {
             CommandInfo known = cursor.info();
             // Without its arguments, a command of servers that has keys is invalid.
             boolean lacksKeys = command.flags().contains("movablekeys") && cursor.keyCount() == 0;
-            if (known == null || !known.name().equals(command.name()) || (lacksKeys && !known.isScript())) {
+            if (known == null
+                    || known.isProvisional()
+                    || !known.name().equals(command.name())
+                    || (lacksKeys && !known.isScript())) {
                 throw new IllegalArgumentException(
                         "command " + command.name()
                                 + " cannot be routed (expected: a command of servers, or one without subcommands and with keys at fixed positions)");
