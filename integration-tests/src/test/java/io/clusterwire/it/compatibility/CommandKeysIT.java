@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Asks a server for the keys of generated commands, and compares. */
+/** Asks a server for the keys of generated commands, and compares. {@link ExecutedKeysIT} covers what servers report wrongly. */
 @Live
 class CommandKeysIT {
 
@@ -173,9 +173,15 @@ class CommandKeysIT {
                 words[i] = "word" + i;
             }
         }
-        for (int i = 1; name.equals("xreadgroup") && i < Math.min(4, count); i++) {
-            // Here this word is no option either, but servers whose specification finds no keys take it for one.
-            if (words[i].equals("STREAMS")) {
+        for (int i = 1; name.equals("xreadgroup") && i < count; i++) {
+            // Servers take the name of a group or consumer for this option, and differ if it comes before GROUP.
+            if (words[i].equals("STREAMS") && (i < 4 || isValueOf(words, i, 2, "GROUP"))) {
+                words[i] = "word" + i;
+            }
+        }
+        for (int i = 1; name.equals("sort") && i < count; i++) {
+            // Servers take a destination for an option.
+            if (words[i].matches("(?i)store|limit|get|by") && isValueOf(words, i, 1, "STORE")) {
                 words[i] = "word" + i;
             }
         }
@@ -189,6 +195,10 @@ class CommandKeysIT {
             }
         }
         return words;
+    }
+
+    private static boolean isValueOf(String[] words, int index, int values, String option) {
+        return Arrays.stream(words, Math.max(0, index - values), index).anyMatch(option::equalsIgnoreCase);
     }
 
     /** Names and arities from a COMMAND reply, subcommands as {@code container|subcommand}. */

@@ -64,13 +64,22 @@ final class LoneServer implements AutoCloseable {
     private final Map<String, String> settings = new HashMap<>();
     private Process process;
 
+    /** Starts a server that is not in cluster mode. */
+    static LoneServer standalone(Path folder) throws Exception {
+        return new LoneServer(folder, Ports.PLAIN, null, "no");
+    }
+
     LoneServer(Path folder, Ports ports, Certificates certificates) throws Exception {
+        this(folder, ports, certificates, "yes");
+    }
+
+    private LoneServer(Path folder, Ports ports, Certificates certificates, String clusterMode) throws Exception {
         if (ports != Ports.PLAIN) {
             settings.putAll(certificates.serverSettings());
             settings.put("tls-auth-clients", "no");
             settings.put("tls-cluster", ports.isTlsCluster() ? "yes" : "no");
         }
-        settings.putAll(Map.of("cluster-enabled", "yes", "cluster-node-timeout", "3600000", "save", ""));
+        settings.putAll(Map.of("cluster-enabled", clusterMode, "cluster-node-timeout", "3600000", "save", ""));
         try {
             // Another process can take a free port before the server does.
             for (int attempt = 1; !start(folder, ports); attempt++) {
@@ -159,6 +168,10 @@ final class LoneServer implements AutoCloseable {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, trust.getTrustManagers(), null);
         return context.getSocketFactory();
+    }
+
+    int port() {
+        return Integer.parseInt(settings.get("port"));
     }
 
     List<Client> clients() {

@@ -9,8 +9,12 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command with its arguments, read in place: what kind of command it is, and which arguments are keys. Finds the same
- * keys as a server does for {@code COMMAND GETKEYS}.
+ * A command with its arguments, read in place: what kind of command it is, and which arguments are keys.
+ *
+ * <p>The keys are the arguments that a server uses as keys when it executes the command. That differs from {@code
+ * COMMAND GETKEYS} for some repeated or reordered options: of {@code GEORADIUS … STORE a STORE b}, the server writes
+ * {@code b}. Keys that are not arguments cannot be reported, such as those that match the patterns of SORT, or that a
+ * script uses without declaring them.
  *
  * <p>What it returns is valid until the next call of {@code read} or {@code wrap}, the next request of the reader, or a change of the
  * buffer. Nothing is retained. Reading a request allocates nothing, unless it has more keys than any before. Not
@@ -166,16 +170,14 @@ public final class CommandCursor {
     }
 
     private int findKeys(CommandInfo command) {
+        int byOptions = command.hasFixedKeys() ? OptionKeys.OTHER_COMMAND : OptionKeys.find(command.name(), this);
+        if (byOptions != OptionKeys.OTHER_COMMAND) {
+            return byOptions;
+        }
         KeySpec[] specs = command.keys();
         for (KeySpec spec : specs) {
             if (spec.isUnknown()) {
-                keyCount = 0;
-                return switch (command.name()) {
-                    case "sort" -> sort();
-                    case "sort_ro" -> argumentCount() > 1 ? addKey(1) : BAD_ARGUMENTS;
-                    case "migrate" -> argumentCount() > 5 ? migrate() : BAD_ARGUMENTS;
-                    default -> UNKNOWN_KEYS;
-                };
+                return UNKNOWN_KEYS;
             }
             if (!spec.find(this)) {
                 if (keyCount == 1 && command.name().equals("pfmerge")) {
@@ -185,46 +187,6 @@ public final class CommandCursor {
             }
         }
         return keyCount == 0 && specs.length > 0 && !specs[0].notKey() ? BAD_ARGUMENTS : keyCount;
-    }
-
-    /**
-     * {@code SORT key [BY pattern] [LIMIT offset count] [GET pattern]… [ASC|DESC] [ALPHA] [STORE key]}; the last STORE
-     * counts.
-     */
-    private int sort() {
-        int count = argumentCount();
-        if (count < 2) {
-            return BAD_ARGUMENTS;
-        }
-        int store = 0;
-        for (int i = 2; i < count; i++) {
-            if (isWord(i, "limit")) {
-                i += 2;
-            } else if (isWord(i, "get") || isWord(i, "by")) {
-                i++;
-            } else if (isWord(i, "store") && i + 1 < count) {
-                store = i + 1;
-            }
-        }
-        addKey(1);
-        return store == 0 ? keyCount : addKey(store);
-    }
-
-    /**
-     * {@code MIGRATE host port key|"" db timeout [COPY] [REPLACE] [AUTH password | AUTH2 user password] [KEYS key…]}.
-     */
-    private int migrate() {
-        int count = argumentCount();
-        for (int i = 6; i < count; i++) {
-            if (i + 1 < count && isWord(i, "keys")) {
-                for (int key = i + 1; key < count && length(3) == 0; key++) {
-                    addKey(key);
-                }
-                return keyCount == 0 ? BAD_ARGUMENTS : keyCount;
-            }
-            i += isWord(i, "auth") ? 1 : isWord(i, "auth2") ? 2 : 0;
-        }
-        return addKey(3);
     }
 
     /** Adds an argument to the keys, and returns their number. */
@@ -268,7 +230,7 @@ public final class CommandCursor {
     /** {@return which argument is the number of keys, as in MSETEX; -1 if there is none} */
     public int countArgument() {
         CommandInfo command = info;
-        return command != null && keyCount > 0 && command.keys()[0].counted() ? keys[0] - 1 : -1;
+        return command != null && keyCount > 0 && command.hasCountedKeys() ? keys[0] - 1 : -1;
     }
 
     /** {@return the number of arguments, the name of the command included} */

@@ -22,6 +22,7 @@ public final class CommandInfo {
     private final boolean blocking;
     private final boolean script;
     private final KeySpec[] keys;
+    private final boolean fixedKeys;
     private final String requestPolicy;
     private final String responsePolicy;
     private final boolean provisional;
@@ -42,6 +43,7 @@ public final class CommandInfo {
         blocking = flags.contains("blocking");
         script = flags.contains("no_mandatory_keys");
         this.keys = keys.toArray(KeySpec[]::new);
+        fixedKeys = !keys.isEmpty() && keys.stream().allMatch(spec -> !spec.isUnknown() && spec.word() == null);
         this.requestPolicy = requestPolicy;
         this.responsePolicy = responsePolicy;
         this.provisional = provisional;
@@ -111,6 +113,16 @@ public final class CommandInfo {
 
     boolean hasSubcommands() {
         return hasSubcommands;
+    }
+
+    /** Whether the command has keys, and no option decides where they are. */
+    boolean hasFixedKeys() {
+        return fixedKeys;
+    }
+
+    /** Whether the number of keys is the argument before the first key. */
+    boolean hasCountedKeys() {
+        return keys.length > 0 && keys[0].counted();
     }
 
     KeySpec[] keys() {

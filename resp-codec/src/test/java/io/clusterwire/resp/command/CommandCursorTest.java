@@ -57,6 +57,8 @@ class CommandCursorTest {
         if (line.equals("SINTERCARD 02 a b") || reply.equals("-ERR Invalid arguments specified for command")) {
             // The server refuses the command itself in both cases.
             assertThat(keys).isEqualTo("-1");
+        } else if (line.equals("GEORADIUS k 1 2 3 km store d storedist e")) {
+            assertThat(keys).as("the server reports d too, but writes only e").isEqualTo("k e");
         } else if (reply.equals("-ERR The command has no key arguments")) {
             assertThat(keys).matches(line.matches("S(UN)?SUBSCRIBE .*|SPUBLISH .*") ? "c( d)?" : "");
         } else if (reply.startsWith("-ERR Invalid command")) {
@@ -131,6 +133,19 @@ class CommandCursorTest {
         "HIMPORT SET k fields v, k",
         "HIMPORT PREPARE fields f, ''",
         "BACKUP START, ''",
+        "GEORADIUS k 0 0 1 km STORE a STORE b, k b",
+        "GEORADIUS k 0 0 1 km STOREDIST a COUNT 1 STORE b, k b",
+        "GEORADIUS k 0 0 1 km STORE storedist ASC, k storedist",
+        "GEORADIUSBYMEMBER k store 1 km STOREDIST a STOREDIST b, k b",
+        "SORT k STORE get STORE b, k b",
+        "SORT k STORE store ALPHA, k store",
+        "XREADGROUP COUNT 1 GROUP g streams STREAMS a >, a",
+        "XREADGROUP GROUP g c GROUP streams streams STREAMS group streams > >, group streams",
+        "XREADGROUP GROUP g streams a >, -1",
+        "EXEC, ''",
+        "EXEC IFEQ a nx NX b IFNE c 1 XX ifeq, a b c ifeq",
+        "EXEC IFEQ a, ''",
+        "EXEC NX a OTHER b, a",
     })
     void findsTheKeysOfOtherCommands(String line, String expected) {
         assertThat(keys(command.read(words(line)))).isEqualTo(expected);
@@ -158,6 +173,7 @@ class CommandCursorTest {
         "EVAL s 1 a, 2",
         "EVAL s 0, -1",
         "GET a, -1",
+        "EXEC NX a, -1",
         "NONE a, -1"
     })
     void theNumberOfKeysIsAnArgumentOfSomeCommands(String line, int argument) {
