@@ -52,7 +52,9 @@ class CommandRoutingTest {
         "CONFIG SET a b, ALL_NODES",
         "SCAN 0, NAMED_NODE",
         "HOTKEYS GET, NAMED_NODE",
-        "FT.SEARCH i q, UNKNOWN",
+        "MOD.SEARCH i q, UNKNOWN",
+        "FT.SEARCH i q, ANY_NODE",
+        "FT.CURSOR READ i 1, NAMED_NODE",
     })
     void aCommandIsForTheNodesOfItsKeysOrItsPolicy(String line, Target expected) {
         assertThat(commands.route(line)).isEqualTo(expected);

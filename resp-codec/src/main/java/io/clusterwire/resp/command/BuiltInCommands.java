@@ -3,10 +3,12 @@ package io.clusterwire.resp.command;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The commands of Redis up to 8.10 and Valkey up to 9.1, as those servers describe them in their replies to COMMAND. */
+/** The commands of Redis and Valkey, and of the modules that their official distributions ship. */
 final class BuiltInCommands {
     /**
-     * Columns: flags, keys (see {@link KeySpec}), request and response policy, names; a hyphen for none. A bar at the
+     * The commands of Redis up to 8.10 and Valkey up to 9.1, as those servers describe them in their replies to COMMAND.
+     *
+     * <p>Columns: flags, keys (see {@link KeySpec}), request and response policy, names; a hyphen for none. A bar at the
      * end of a name marks a command with subcommands. Subcommands that are not listed are like their command.
      */
     static final String TABLE = """
@@ -86,11 +88,65 @@ final class BuiltInCommands {
         write; 3 ?; -; migrate
         """;
 
+    /** What Redis 8.12 and Valkey 9.2 add, from {@code src/commands} of their sources. */
+    private static final String NEWEST = """
+        -; -; -; bless|
+        -; -; all_nodes all_succeeded; acl|delrole acl|setrole
+        -; -; special special; bless|scan
+        -; 2; -; bless|get
+        readonly; 1; -; bitrangeintarray phcard phexists phget phgetall phlongest phmget phprefixes phscan sexpiretime
+          spexpiretime spttl sttl
+        write blocking; 1 2; -; bzmove
+        write; 1 2; -; zmove zmovemember
+        write; 1; -; bitconvert phdel phdelprefix phmset phset saddex sexpire sexpireat spersist spexpire spexpireat
+        write; 2 3..-1; -; bitroarop
+        write; 2; -; bless|clear bless|set
+        """;
+
+    /**
+     * From the sources of RedisJSON, RedisBloom, RedisTimeSeries, RediSearch, valkey-json and valkey-search, and the
+     * reference of valkey-bloom. Where a module reports less than it does, this table has what it does: JSON.MGET and
+     * CMS.MERGE read more keys than the first, CF.COMPACT writes, and TS.READ can block. An index is not a key.
+     */
+    private static final String MODULES = """
+        -; -; -; ft.config ft.cursor| json.debug|
+        readonly blocking; 1; -; ts.read
+        readonly; -; -; ft._list ft.aggregate ft.aliaslist ft.dictdump ft.explain ft.explaincli ft.hybrid ft.info
+          ft.profile ft.search ft.spellcheck ft.syndump ft.tagvals ts.mget ts.mrange ts.mrevrange ts.queryindex
+          ts.querylabels
+        readonly; -; special; ft.cursor|del ft.cursor|read
+        readonly; 1#; -; ts.nrange ts.nrevrange
+        readonly; 1..-2; -; json.mget
+        readonly; 1; -; bf.card bf.debug bf.exists bf.info bf.mexists bf.scandump cf.count cf.debug cf.exists cf.info
+          cf.mexists cf.scandump cms.info cms.query ft.sugget ft.suglen json.arrindex json.arrlen json.get
+          json.objkeys json.objlen json.resp json.strlen json.type tdigest.byrank tdigest.byrevrank tdigest.cdf
+          tdigest.info tdigest.max tdigest.min tdigest.quantile tdigest.rank tdigest.revrank tdigest.trimmed_mean
+          topk.count topk.info topk.list topk.query ts.get ts.info ts.range ts.revrange
+        readonly; 2; -; ft.get json.debug|depth json.debug|fields json.debug|memory
+        write; -; -; ft.aliasadd ft.aliasdel ft.aliasupdate ft.alter ft.create ft.dictadd ft.dictdel ft.drop
+          ft.dropindex ft.synupdate
+        write; 1 2#; -; cms.merge tdigest.merge
+        write; 1 2; -; ts.createrule ts.deleterule
+        write; 1..-1/3; -; json.mset ts.madd
+        write; 1; -; bf.add bf.insert bf.load bf.loadchunk bf.madd bf.reserve cf.add cf.addnx cf.compact cf.del
+          cf.insert cf.insertnx cf.loadchunk cf.reserve cms.incrby cms.initbydim cms.initbyprob ft.sugadd ft.sugdel
+          json.arrappend json.arrinsert json.arrpop json.arrtrim json.clear json.del json.forget json.merge
+          json.numincrby json.nummultby json.numpowby json.set json.strappend json.toggle tdigest.add tdigest.create
+          tdigest.reset topk.add topk.incrby topk.reserve ts.add ts.alter ts.create ts.decrby ts.del ts.incrby
+        write; 2; -; ft.add ft.del
+        """;
+
     private BuiltInCommands() {}
 
     static List<CommandInfo> list() {
+        List<CommandInfo> commands = parse(TABLE, false);
+        commands.addAll(parse(NEWEST + MODULES, true));
+        return commands;
+    }
+
+    private static List<CommandInfo> parse(String table, boolean provisional) {
         List<CommandInfo> commands = new ArrayList<>();
-        for (String line : TABLE.replace("\n  ", " ").strip().split("\n", -1)) {
+        for (String line : table.replace("\n  ", " ").strip().split("\n", -1)) {
             String[] columns = line.split("; ", -1);
             List<String> policies = words(columns[2]);
             List<KeySpec> keys = words(columns[1]).stream().map(KeySpec::parse).toList();
@@ -103,7 +159,7 @@ final class BuiltInCommands {
                         keys,
                         policies.isEmpty() ? "" : policies.get(0),
                         policies.size() < 2 ? "" : policies.get(1),
-                        false));
+                        provisional));
             }
         }
         return commands;

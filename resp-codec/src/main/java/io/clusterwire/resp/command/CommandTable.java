@@ -12,8 +12,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of commands that can be looked up by name. {@link #builtIn()} has the commands of Redis up to 8.10 and Valkey up
- * to 9.1. A server's reply to COMMAND adds those of its modules, and of newer releases.
+ * A set of commands that can be looked up by name. {@link #builtIn()} has the commands of Redis up to 8.12 and Valkey up
+ * to 9.2, and those of their modules for JSON, probabilistic types, time series and search. Other commands come from a
+ * server's reply to COMMAND, or from {@linkplain #declaring your declarations}.
  *
  * <pre>{@code
  * CommandTable table = CommandTable.builtIn().extendedBy(replyToCommand);
@@ -50,14 +51,15 @@ public final class CommandTable {
         shortNames = new ShortNames(byName.values());
     }
 
-    /** {@return the commands of Redis and Valkey without modules} */
+    /** {@return the commands of Redis and Valkey, and of the modules in their official distributions} */
     public static CommandTable builtIn() {
         return BUILT_IN;
     }
 
     /**
-     * Returns a table with the commands of a server added that are missing here. Known commands stay as they are: their
-     * descriptions here come from newer releases, while Redis 7.0, for example, reports that MSETNX can be split.
+     * Returns a table with the commands of a server added. They replace {@linkplain CommandInfo#isProvisional
+     * provisional} descriptions. Other known commands stay as they are: their descriptions here come from newer
+     * releases, while Redis 7.0, for example, reports that MSETNX can be split.
      *
      * @param commandReply the server's reply to COMMAND or COMMAND INFO, in RESP2 or RESP3
      * @return a new table
@@ -65,7 +67,9 @@ public final class CommandTable {
      */
     public CommandTable extendedBy(RespValue commandReply) {
         Map<String, CommandInfo> all = new LinkedHashMap<>(byName);
+        all.values().removeIf(CommandInfo::isProvisional);
         new CommandReply(all).add(commandReply);
+        byName.forEach(all::putIfAbsent);
         return new CommandTable(all.values());
     }
 

@@ -110,6 +110,26 @@ class CommandTableTest {
                 .isEqualTo("agg_sum");
     }
 
+    @Test
+    void aServerReplacesProvisionalDescriptions() {
+        RespValue reply = RespValue.parse("*[*[$\"FT.SEARCH\", :-1, *[+\"readonly\"], :1, :1, :1], "
+                + "*[$\"json.debug\", :-1, *[], :3, :3, :1], $nil]");
+        CommandTable table = CommandTable.builtIn().extendedBy(reply);
+        assertThat(keys(table, "FT.SEARCH i q")).isEqualTo("i");
+        assertThat(keys(table, "JSON.DEBUG MEMORY a b")).isEqualTo("b");
+        assertThat(keys(table, "JSON.GET k")).isEqualTo("k");
+        assertThat(info(table, "ft.search").isProvisional()).isFalse();
+        assertThat(info(table, "json.get").isProvisional()).isTrue();
+        assertThat(info(table, "get").isProvisional()).isFalse();
+        assertThat(keys(table.declaring("ft.search -3 readonly 2 2 1").extendedBy(reply), "FT.SEARCH i q"))
+                .isEqualTo("q");
+    }
+
+    @Test
+    void noCommandIsDescribedTwice() {
+        assertThat(BuiltInCommands.list()).extracting(CommandInfo::name).doesNotHaveDuplicates();
+    }
+
     /** Where the search begins, the last key, the step and the limit as a server reports them, and the keys of a command. */
     @ParameterizedTest
     @CsvSource({
@@ -150,7 +170,7 @@ class CommandTableTest {
     void olderServersAddNothing(String server) {
         CommandTable table = CommandTable.builtIn().extendedBy(reply(server));
         assertThat(table.commands())
-                .containsExactlyElementsOf(CommandTable.builtIn().commands());
+                .containsExactlyInAnyOrderElementsOf(CommandTable.builtIn().commands());
     }
 
     @Test

@@ -23,22 +23,29 @@ import java.util.function.Supplier;
 
 /** Reads commands as the host submits them. It describes the last one, so each user has a parser of its own. */
 public final class CommandParser {
+    /**
+     * What is known about commands.
+     *
+     * @param serversDescribe false if servers refuse COMMAND INFO, so that provisional descriptions have to do
+     */
+    public record Known(CommandTable table, boolean serversDescribe) {}
+
     private static final int LONGEST_NAME = 64;
 
     private final RespRequestReader reader = new RespRequestReader();
-    private final Supplier<CommandTable> known;
+    private final Supplier<Known> known;
     private CommandTable table;
     private CommandRouting routing;
 
     /** Creates a parser of the built-in commands. */
     public CommandParser() {
-        this(CommandTable::builtIn);
+        this(() -> new Known(CommandTable.builtIn(), false));
     }
 
     /** @param known returns the commands that are known at present */
-    public CommandParser(Supplier<CommandTable> known) {
+    public CommandParser(Supplier<Known> known) {
         this.known = known;
-        table = known.get();
+        table = known.get().table();
         routing = new CommandRouting(table);
     }
 
@@ -59,13 +66,24 @@ public final class CommandParser {
             throw new IllegalArgumentException("command: incomplete after " + in.readableBytes()
                     + " bytes (expected: one whole command, or all commands from MULTI to EXEC)");
         }
-        Target target = routing.route(reader, in);
-        if (target == Target.UNKNOWN && table != known.get()) {
-            table = known.get();
+        Target target = route(in);
+        if (target == Target.UNKNOWN && table != known.get().table()) {
+            table = known.get().table();
             routing = new CommandRouting(table);
-            return routing.route(reader, in);
+            return route(in);
         }
         return target;
+    }
+
+    private Target route(ByteBuf in) {
+        Target target = routing.route(reader, in);
+        return needsDescription() ? Target.UNKNOWN : target;
+    }
+
+    /** {@return whether a server has to describe the last command before it is routed} */
+    public boolean needsDescription() {
+        CommandInfo info = command().info();
+        return info == null || (info.isProvisional() && known.get().serversDescribe());
     }
 
     public CommandRouting routing() {

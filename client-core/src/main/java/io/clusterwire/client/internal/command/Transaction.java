@@ -29,8 +29,10 @@ public final class Transaction {
 
         for (Target target = parser.next(in); !parser.command().isWord(0, "exec"); target = parser.next(in)) {
             CommandRouting routing = parser.routing();
-            if (routing.command().info() == null) {
+            if (parser.needsDescription()) {
                 unknown.add(CommandParser.text(routing.command(), 0));
+            } else {
+                Refusals.addSlots(routing.command(), slots);
             }
             needsAllNodes |= Scope.ofKeyless(routing.command()).isAllData();
             commands++;
@@ -39,7 +41,6 @@ public final class Transaction {
             if (target == Target.SLOT && slot == CommandRouting.NO_SLOT) {
                 slot = routing.slot();
             }
-            Refusals.addSlots(routing.command(), slots);
         }
     }
 

@@ -2,31 +2,37 @@ package io.clusterwire.client.internal.request;
 
 import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.internal.command.CommandParser;
+import io.clusterwire.client.internal.command.CommandParser.Known;
 import io.clusterwire.client.internal.state.Trouble;
+import io.clusterwire.resp.ErrorReply;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.command.CommandTable;
 import org.jspecify.annotations.Nullable;
 
 /** The commands of the options, and those that servers have described since. */
 public final class KnownCommands {
-    private CommandTable table;
+    private Known known;
 
     public KnownCommands(CommandTable table) {
-        this.table = table;
+        known = new Known(table, true);
     }
 
     public CommandParser newParser() {
-        return new CommandParser(() -> table);
+        return new CommandParser(() -> known);
     }
 
     /** Adds the commands of a reply to COMMAND INFO. Returns why that is not possible, or null. */
     @Nullable
     Trouble learn(RespValue reply) {
-        if (reply.isError()) {
+        ErrorReply error = ErrorReply.of(reply);
+        if (error != null) {
+            if (error.is(ErrorReply.NOPERM) || error.message().startsWith("unknown ")) {
+                known = new Known(known.table(), false);
+            }
             return new Trouble(Reason.UNSUPPORTED, "COMMAND INFO: " + reply.text());
         }
         try {
-            table = table.extendedBy(reply);
+            known = new Known(known.table().extendedBy(reply), true);
             return null;
         } catch (IllegalArgumentException e) {
             return new Trouble(Reason.UNSUPPORTED, "COMMAND INFO").because(e);

@@ -197,7 +197,7 @@ public final class Requests {
         CommandCursor command = parser.command();
         return transaction != null
                 ? transaction.unknown()
-                : command.info() == null ? Set.of(CommandParser.text(command, 0)) : Set.of();
+                : parser.needsDescription() ? Set.of(CommandParser.text(command, 0)) : Set.of();
     }
 
     /** Two commands name a slot by its number. Other nodes than its owner reply that it is empty. */

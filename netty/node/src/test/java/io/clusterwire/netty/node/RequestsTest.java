@@ -95,6 +95,12 @@ class RequestsTest extends NodeFixture {
                 .hasMessageContaining("mine");
     }
 
+    @Test
+    void shouldRefuseMovableKeysOfAModuleCommand() {
+        assertThatThrownBy(builder(declaring("cms.merge -4 write,movablekeys 1 1 1"))::start)
+                .hasMessageContaining("cms.merge cannot be routed");
+    }
+
     private static Store declaring(String table) {
         return new TestStore() {
             @Override
