@@ -1,5 +1,6 @@
 package io.clusterwire.client;
 
+import io.clusterwire.client.internal.command.BlockingTime;
 import io.clusterwire.client.internal.command.ResendSafety;
 import io.clusterwire.resp.RespRequestReader;
 import io.clusterwire.resp.command.CommandCursor;
@@ -206,19 +207,11 @@ public final class CommandRouting {
         };
     }
 
-    /** XREAD and XREADGROUP block only with the option BLOCK, which comes before the keys. */
     private boolean canBlock(CommandInfo info) {
-        boolean group = info.name().equals("xreadgroup");
-        if (!group && !info.name().equals("xread")) {
-            return true;
-        }
-        int end = command.keyCount() > 0 ? command.keyArgument(0) : 0;
-        for (int i = group ? 4 : 1; i < end; i++) {
-            if (command.isWord(i, "block")) {
-                return true;
-            }
-        }
-        return false;
+        return switch (info.name()) {
+            case "xread", "xreadgroup", "ts.read" -> BlockingTime.option(command) >= 0;
+            default -> true;
+        };
     }
 
     private boolean isSessionOption() {

@@ -40,6 +40,7 @@ public final class BlockingTime {
         return command.isWord(0, "blmpop")
                 || command.isWord(0, "bzmpop")
                 || command.isWord(0, "blmovem")
+                || command.isWord(0, "bzmove")
                 || isLast(command);
     }
 
@@ -60,14 +61,24 @@ public final class BlockingTime {
         if (command.isWord(0, "blmovem")) {
             return command.argumentCount() > 5 ? 5 : -1; // Options can follow the time.
         }
-        if (isInSeconds(command)) {
-            return 1;
+        if (command.isWord(0, "bzmove")) {
+            boolean hasEnd = command.argumentCount() > 4 && (command.isWord(3, "min") || command.isWord(3, "max"));
+            return hasEnd ? 4 : -1;
         }
-        for (int i = command.isWord(0, "xreadgroup") ? 4 : 1; i < command.argumentCount() - 1; i++) {
-            if (command.isWord(i, "block")) {
-                return i + 1;
+        return isInSeconds(command) ? 1 : option(command);
+    }
+
+    /** {@return which argument is the value of the last option BLOCK; -1 if there is none} Options have any order. */
+    public static int option(CommandCursor command) {
+        int time = -1;
+        int first = command.isWord(0, "ts.read") ? 3 : 1;
+        for (int i = first; i < command.argumentCount() - 1 && !command.isWord(i, "streams"); i++) {
+            if (command.isWord(i, "group")) {
+                i += 2;
+            } else if (command.isWord(i, "block")) {
+                time = ++i;
             }
         }
-        return -1;
+        return time;
     }
 }
