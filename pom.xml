@@ -88,6 +88,7 @@
     <!-- Libraries that do I/O set this to true: see the enforcer rule "library-dependencies". -->
     <library.dependencies.skip>${library.rules.skip}</library.dependencies.skip>
     <osgi.optional>org.jspecify.*</osgi.optional>
+    <osgi.netty>mandatory</osgi.netty>
     <!-- The least percentage of killed mutants: see the profile mutation. -->
     <mutation.threshold>90</mutation.threshold>
     <mutation.classes>io.clusterwire.*</mutation.classes>
@@ -527,7 +528,7 @@
             <configuration>
               <bnd><![CDATA[
 -exportcontents: *.slot.internal;*.resp.command.internal;*.node.internal.rdb;x-internal:=true,!*.internal.*,!*.internal,io.clusterwire.*
-Import-Package: ${osgi.optional};resolution:=optional, io.netty.*;resolution:=optional;version="[4.1,5)", *
+Import-Package: ${osgi.optional};resolution:=optional, io.netty.*;resolution:=${osgi.netty};version="[4.1,5)", *
 -fixupmessages: "Unused Export-Package instructions"
 -noextraheaders: true
 -noimportjava: true

@@ -14,6 +14,7 @@
 
   <properties>
     <library.rules.skip>false</library.rules.skip>
+    <osgi.netty>optional</osgi.netty>
   </properties>
 
   <dependencies>
