@@ -2,8 +2,10 @@ package io.clusterwire.examples.guide;
 
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.Endpoint;
 import io.clusterwire.nodes.Reading;
 import io.clusterwire.nodes.ServerVersion;
+import io.clusterwire.nodes.SlotEntry;
 import io.clusterwire.nodes.check.CheckReport;
 import io.clusterwire.nodes.check.ClusterCheck;
 import io.clusterwire.nodes.dump.DumpReader;
@@ -16,12 +18,13 @@ import io.clusterwire.nodes.text.NodesTextReader;
 import io.clusterwire.nodes.text.NodesTextWriter;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespWriter;
-import io.clusterwire.slot.SlotHash;
+import io.clusterwire.slot.SlotRange;
 import io.clusterwire.slot.SlotSet;
 import io.clusterwire.slot.SlotTable;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -77,16 +80,22 @@ final class TopologyGuide {
         return report.state();
     }
 
-    static String route(ClusterView view) {
-        SlotTable<String> table = new SlotTable<>();
-        SlotTable.Draft<String> draft = table.draft();
-        view.nodes().forEach(node -> draft.assign(node.slots(), node.host() + ":" + node.port()));
+    static SlotTable<InetSocketAddress> route(RespValue reply, String queriedHost, boolean tls) {
+        SlotTable<InetSocketAddress> table = new SlotTable<>();
+        SlotTable.Draft<InetSocketAddress> draft = table.draft();
+        for (SlotEntry entry : ReplyReader.SLOTS.read(reply)) {
+            SlotRange slots = entry.slots();
+            Endpoint primary = entry.nodes().get(0).endpoint();
+            primary.resolve(queriedHost, tls).ifPresent(address -> draft.assign(slots.first(), slots.last(), address));
+        }
         draft.publish(); // other threads see all of it or nothing
+        return table;
+    }
 
-        String node = table.get(SlotHash.slot("user:{42}:name"));
-
-        Redirect.parse("MOVED 8000 10.0.0.8:6379")
-                .ifPresent(moved -> table.reassign(moved.slot(), moved.target() + ""));
-        return node + ", " + table.get(8000);
+    static void follow(SlotTable<InetSocketAddress> table, RespValue error, String queriedHost, boolean tls) {
+        Redirect.of(error)
+                .filter(redirect -> redirect.kind() == Redirect.Kind.MOVED)
+                .ifPresent(moved -> table.reassign(
+                        moved.slot(), moved.target().resolve(queriedHost, tls).orElse(null)));
     }
 }

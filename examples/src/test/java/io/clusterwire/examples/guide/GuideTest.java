@@ -6,15 +6,20 @@ import io.clusterwire.examples.Address;
 import io.clusterwire.examples.Reshard;
 import io.clusterwire.examples.node.LocalCluster;
 import io.clusterwire.examples.node.NodeHost;
-import io.clusterwire.nodes.text.NodesTextReader;
 import io.clusterwire.resp.RespText;
+import io.clusterwire.resp.RespValue;
 import io.clusterwire.slot.SlotSet;
+import io.clusterwire.slot.SlotTable;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The guides say what their code returns. */
 class GuideTest {
@@ -52,7 +57,30 @@ class GuideTest {
     void shouldFindOwners() {
         assertThat(TopologyGuide.owner(NODES)).isEqualTo("10.0.0.7:6379");
         assertThat(TopologyGuide.problems(NODES)).isEqualTo(1);
-        assertThat(TopologyGuide.route(NodesTextReader.NODES.parse(NODES))).isEqualTo("10.0.0.7:6379, 10.0.0.8:6379");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "$\"10.0.0.7\" | 7000 |                            | 10.0.0.7",
+                "$\"::1\"      | 7000 |                            | ::1",
+                "$\"name\"     | 7000 | $\"ip\", $\"10.0.0.7\" | name",
+                "$nil          | 7000 |                            | queried",
+                "$\"\"         | 7000 |                            | queried",
+                "$\"?\"        | 7000 | $\"ip\", $\"10.0.0.7\" | 10.0.0.7",
+                "$\"?\"        | 7000 |                            |",
+                "$\"10.0.0.7\" | 0    |                            |"
+            })
+    void shouldRouteToAnAddressThatCanBeUsed(String host, int port, String metadata, String expected) {
+        String node = host + ", :" + port + ", $\"id\", *[" + Objects.toString(metadata, "") + "]";
+        RespValue reply = RespValue.parse("*[*[:0, :8191, *[" + node.replace("id", "a".repeat(40)) + "]]]");
+        SlotTable<InetSocketAddress> table = TopologyGuide.route(reply, "queried", false);
+        assertThat(table.get(8000) == null ? null : table.get(8000).getHostString())
+                .isEqualTo(expected);
+        TopologyGuide.follow(table, RespValue.parse("-\"MOVED 8000 :7001\""), "queried", false);
+        TopologyGuide.follow(table, RespValue.parse("-\"ASK 8000 :7002\""), "queried", false);
+        assertThat(table.get(8000)).isEqualTo(InetSocketAddress.createUnresolved("queried", 7001));
     }
 
     @Test
