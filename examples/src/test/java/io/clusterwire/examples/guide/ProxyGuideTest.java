@@ -1,5 +1,6 @@
 package io.clusterwire.examples.guide;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.client.CommandRouting;
@@ -23,6 +24,20 @@ import org.junit.jupiter.api.Test;
 /** The decisions that docs/proxies.md shows. */
 class ProxyGuideTest {
     private final CommandRouting routing = new CommandRouting(CommandTable.builtIn());
+
+    @Test
+    void shouldRouteDeclaredCommands() {
+        CommandTable commands = CommandTable.builtIn().declaring("""
+                # name      arity  flags           first last step
+                cache.mget  -2     readonly        1     -1   1
+                queue|take  4      write,blocking  2     2    1
+                """);
+        CommandRouting declared = new CommandRouting(commands);
+        assertThat(declared.route("QUEUE".getBytes(UTF_8), "TAKE".getBytes(UTF_8), new byte[] {'b'}, new byte[] {'0'}))
+                .isEqualTo(CommandRouting.Target.SLOT);
+        assertThat(declared.slot()).isEqualTo(3300);
+        assertThat(declared.use()).isEqualTo(CommandRouting.Use.BLOCKING);
+    }
 
     @Test
     void shouldMergeRepliesInTheOrderOfTheKeys() {

@@ -29,7 +29,7 @@ import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** One server in cluster mode, with a connection of each kind that it accepts. The test kit cannot start one with a given nodes.conf or mix of ports. */
+/** One server, with a connection of each kind that it accepts. The test kit cannot start one with a given nodes.conf or mix of ports. */
 final class LoneServer implements AutoCloseable {
     /** The client ports of the server, and the kind of its bus. */
     enum Ports {
@@ -66,20 +66,26 @@ final class LoneServer implements AutoCloseable {
 
     /** Starts a server that is not in cluster mode. */
     static LoneServer standalone(Path folder) throws Exception {
-        return new LoneServer(folder, Ports.PLAIN, null, "no");
+        return new LoneServer(folder, Ports.PLAIN, null, Map.of("cluster-enabled", "no"));
+    }
+
+    /** The same with one more setting. */
+    static LoneServer standalone(Path folder, String name, String value) throws Exception {
+        return new LoneServer(folder, Ports.PLAIN, null, Map.of("cluster-enabled", "no", name, value));
     }
 
     LoneServer(Path folder, Ports ports, Certificates certificates) throws Exception {
-        this(folder, ports, certificates, "yes");
+        this(folder, ports, certificates, Map.of("cluster-enabled", "yes"));
     }
 
-    private LoneServer(Path folder, Ports ports, Certificates certificates, String clusterMode) throws Exception {
+    private LoneServer(Path folder, Ports ports, Certificates certificates, Map<String, String> more) throws Exception {
+        settings.putAll(more);
         if (ports != Ports.PLAIN) {
             settings.putAll(certificates.serverSettings());
             settings.put("tls-auth-clients", "no");
             settings.put("tls-cluster", ports.isTlsCluster() ? "yes" : "no");
         }
-        settings.putAll(Map.of("cluster-enabled", clusterMode, "cluster-node-timeout", "3600000", "save", ""));
+        settings.putAll(Map.of("cluster-node-timeout", "3600000", "save", ""));
         try {
             // Another process can take a free port before the server does.
             for (int attempt = 1; !start(folder, ports); attempt++) {
