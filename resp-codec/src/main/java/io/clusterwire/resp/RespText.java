@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A string, an error or a big number: a value that consists of bytes. Immutable; it owns its bytes, which need not be valid UTF-8.
  */
-public final class RespText implements RespValue {
+public final class RespText implements RespValue, Comparable<RespText> {
     private final RespType type;
     private final byte[] bytes;
 
@@ -222,6 +222,16 @@ public final class RespText implements RespValue {
     @Override
     public int hashCode() {
         return 31 * Arrays.hashCode(bytes) + type.wireByte();
+    }
+
+    /**
+     * Orders texts by their unsigned bytes, and then by type. Texts that differ only in their format or chunks compare as equal. The order keeps a hash table
+     * fast when its texts have one hash code.
+     */
+    @Override
+    public int compareTo(RespText other) {
+        int order = Arrays.compareUnsigned(bytes, other.bytes);
+        return order != 0 ? order : type.compareTo(other.type);
     }
 
     @Override

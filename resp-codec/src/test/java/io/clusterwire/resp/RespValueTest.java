@@ -17,6 +17,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RespValueTest {
+    /** Without an order, a hash table of texts with one hash code takes quadratic time. */
+    @Test
+    void shouldOrderTextsByUnsignedBytesAndType() {
+        List<RespText> ordered = List.of(
+                RespText.bulk(""), RespText.bulk("Aa"), RespText.bulk("BB"), RespText.bulk("BBB"), RespText.bulk("é"));
+
+        assertThat(ordered).isSorted();
+        assertThat(RespText.bulk("a").compareTo(RespText.bulk("a"))).isZero();
+        assertThat(RespText.bulk("a").compareTo(RespText.simple("a"))).isNotZero();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"+\"a\"", "-\"a\"", "$\"a\"", "!\"a\"", "=\"txt\"\"a\"", "$?[\"a\"]", "|{:1 => :2} $\"a\""})
     void shouldReturnTextOfEveryString(String notation) {
