@@ -2,12 +2,12 @@ package io.clusterwire.testkit.internal.data;
 
 import io.clusterwire.slot.SlotHash;
 import java.lang.ref.WeakReference;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +29,27 @@ public final class Keyspace {
         void changed(int slot, boolean hasKeys);
     }
 
+    /** A key in {@link #absences}. */
+    private static final class Name {
+        private final byte[] key;
+
+        Name(byte[] key) {
+            this.key = key;
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Name that && Arrays.equals(key, that.key);
+        }
+
+        @Override
+        public int hashCode() {
+            return hash(key);
+        }
+    }
+
     private static final Entry[] NO_BUCKETS = {};
+    private static final long SEED = ThreadLocalRandom.current().nextLong();
 
     private final SlotListener listener;
 
@@ -38,7 +58,7 @@ public final class Keyspace {
 
     private final int[] counts = new int[SlotHash.SLOT_COUNT];
     /** The results of {@link #absence} that somebody still holds; each refers to its key in this map. */
-    private final Map<ByteBuffer, WeakReference<Object>> absences = new WeakHashMap<>();
+    private final Map<Name, WeakReference<Object>> absences = new WeakHashMap<>();
 
     private int size;
     private int expiring;
@@ -112,11 +132,11 @@ public final class Keyspace {
 
     /** {@return an object that stays the same until a key is written, for WATCH of a missing key} */
     public Object absence(byte[] key) {
-        ByteBuffer name = ByteBuffer.wrap(key);
+        Name name = new Name(key);
         WeakReference<Object> known = absences.get(name);
         Object mark = known == null ? null : known.get();
         if (mark == null) {
-            mark = new ByteBuffer[] {name};
+            mark = new Name[] {name};
             absences.remove(name);
             absences.put(name, new WeakReference<>(mark));
         }
@@ -130,7 +150,7 @@ public final class Keyspace {
      */
     public void put(Entry entry) {
         if (!absences.isEmpty()) {
-            absences.remove(ByteBuffer.wrap(entry.key()));
+            absences.remove(new Name(entry.key()));
         }
         int slot = SlotHash.slot(entry.key());
         Entry old = unlink(slots[slot], entry.key());
@@ -290,7 +310,16 @@ public final class Keyspace {
     }
 
     private static int bucket(byte[] key, int buckets) {
-        int hash = Arrays.hashCode(key) * 0x9e3779b1;
-        return (hash ^ hash >>> 16) & buckets - 1;
+        return hash(key) & buckets - 1;
+    }
+
+    /** Depends on a random seed, so that clients cannot choose keys that all fall into one bucket. */
+    private static int hash(byte[] key) {
+        long hash = SEED;
+        for (byte next : key) {
+            hash = (hash ^ (next & 0xff)) * 0x9e3779b97f4a7c15L;
+            hash ^= hash >>> 32;
+        }
+        return (int) hash;
     }
 }

@@ -27,6 +27,20 @@ class KeyspaceTest {
         return new String(key, US_ASCII);
     }
 
+    /** A call of scan ends only at the end of a bucket. */
+    @Test
+    void keysWithOneJavaHashCodeSpreadOverTheBuckets() {
+        for (int bits = 0; bits < 1024; bits++) {
+            String digits = Integer.toBinaryString(1024 + bits);
+            put("{tag}" + digits.replace("0", "Aa").replace("1", "BB"), Entry.NO_EXPIRY);
+        }
+        List<Entry> bucket = new ArrayList<>();
+
+        keyspace.scan(0, 1, bucket::add);
+
+        assertThat(bucket).hasSizeBetween(1, 20);
+    }
+
     /** With a hash tag, all keys share one table, which grows; without, there are thousands of small ones. */
     @ParameterizedTest
     @ValueSource(strings = {"", "{tag}"})
