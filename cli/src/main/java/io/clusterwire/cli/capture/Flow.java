@@ -4,7 +4,13 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 
 /** One direction of a TCP connection. */
-public record Flow(Address from, Address to) {
+public record Flow(Address from, Address to) implements Comparable<Flow> {
+    /** Keeps hash tables fast if a capture has many flows with one hash code. */
+    @Override
+    public int compareTo(Flow other) {
+        return from.equals(other.from) ? to.compareTo(other.to) : from.compareTo(other.from);
+    }
+
     /** Returns the other direction. */
     public Flow reversed() {
         return new Flow(to, from);

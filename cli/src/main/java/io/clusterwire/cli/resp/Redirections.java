@@ -22,7 +22,18 @@ final class Redirections {
     /** More than a slot, a host name and a port take. */
     private static final int MAX_LENGTH = 320;
 
-    private record Key(Redirect.Kind kind, int slot, Address node, String target) {}
+    /** Comparable, so that the table stays fast if many targets have one hash code. */
+    private record Key(Redirect.Kind kind, int slot, Address node, String target) implements Comparable<Key> {
+        private static final Comparator<Key> ORDER = Comparator.comparing(Key::target)
+                .thenComparing(Key::node)
+                .thenComparingInt(Key::slot)
+                .thenComparing(Key::kind);
+
+        @Override
+        public int compareTo(Key other) {
+            return ORDER.compare(this, other);
+        }
+    }
 
     private record Count(long number, Stamp last) {}
 
