@@ -6,6 +6,7 @@ import io.clusterwire.node.ClusterArguments.Refused;
 import io.clusterwire.node.internal.state.KnownNode;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.nodes.reply.ReplyWriter;
 import io.clusterwire.nodes.text.NodesTextWriter;
 import io.clusterwire.resp.RespWriter;
@@ -69,6 +70,10 @@ public final class ClusterHandler {
                     Integer.parseInt(words[0]),
                     line.substring(words[0].length() + 1));
         }
+
+        boolean allows(int arguments) {
+            return arity < 0 ? arguments >= -arity : arguments == arity;
+        }
     }
 
     private final NodeCore core;
@@ -103,11 +108,33 @@ public final class ClusterHandler {
             if (usage == null) {
                 throw new Refused("unknown subcommand '" + arguments.text(1) + "'. Try CLUSTER HELP.");
             }
-            arguments.requireArity(usage.arity < 0 ? request.length >= -usage.arity : request.length == usage.arity);
+            arguments.requireArity(usage.allows(request.length));
             run(arguments, client, now, reply);
         } catch (Refused e) {
             reply.error(("ERR " + e.getMessage()).replace('\r', ' ').replace('\n', ' '));
         }
+    }
+
+    /**
+     * {@return whether the release that the node follows replies {@code LOADING} to a request while it loads its data} That is so for every subcommand that
+     * changes the node or looks at keys. It is not so for an unknown subcommand or a wrong number of arguments, which {@link #execute} refuses.
+     *
+     * @param request {@code CLUSTER} and its arguments; not changed, not kept
+     */
+    public boolean isRefusedWhileLoading(byte[][] request) {
+        Usage usage = SUBCOMMANDS.get(new ClusterArguments(request).word(1));
+        if (usage == null || !usage.allows(request.length)) {
+            return false;
+        }
+        ServerVersion version = core.options().version();
+        return switch (usage.name) {
+            case "help" -> false;
+            case "replicate" -> request.length == 3 || version.isValkey(9, 0); // Others have no REPLICATE NO ONE.
+            case "slots", "shards" -> !version.isAtLeast(7, 2, 0);
+            case "nodes", "info", "myid", "myshardid" -> !version.isValkey(8, 0) && !version.isRedis(8, 8);
+            case "links", "keyslot", "count-failure-reports", "replicas", "slaves" -> !version.isRedis(8, 8);
+            default -> true;
+        };
     }
 
     /**

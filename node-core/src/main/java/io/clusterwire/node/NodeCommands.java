@@ -137,6 +137,9 @@ public final class NodeCommands {
         if (table.self().isPrimary() && (!table.self().slots().isEmpty() || owners.hasKeys())) {
             return "To set a master the node must be empty and without assigned slots.";
         }
+        if (!member.canCopy(settings)) {
+            return "The store of this node does not replicate with that node";
+        }
         if (member != table.self().primary()) {
             role.replicate(member);
         }

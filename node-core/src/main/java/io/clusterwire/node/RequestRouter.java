@@ -5,9 +5,10 @@ import io.clusterwire.resp.command.CommandInfo;
 import io.clusterwire.slot.ByteBufSlotHash;
 import io.clusterwire.slot.SlotHash;
 import io.netty.buffer.ByteBufUtil;
-import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -156,12 +157,10 @@ public final class RequestRouter {
         if (needed.isEmpty()) {
             return client.redirection(slot, asking, reading, 1, 0);
         }
-        List<ByteBuffer> distinct =
-                needed.stream().map(ByteBuffer::wrap).distinct().toList();
-        long missing = distinct.stream()
-                .map(ByteBuffer::array)
-                .filter(key -> !stored.exists(key))
-                .count();
+        // Not a hash table: clients can choose keys that all have one hash code.
+        Set<byte[]> distinct = new TreeSet<>(Arrays::compare);
+        distinct.addAll(needed);
+        long missing = distinct.stream().filter(key -> !stored.exists(key)).count();
         return client.redirection(slot, asking, reading, distinct.size(), (int) missing);
     }
 

@@ -87,8 +87,7 @@ public final class Assembly {
         Gossip gossip = new Gossip(settings, clock, random, schedule, table, forgotten, failures, handshakes);
         heartbeat = new Heartbeat(settings, clock, random, schedule, table, links, outbox, failures, removals);
         PeerRoles peerRoles = new PeerRoles(table, epochs, openSlots, owners);
-        SlotClaims claims =
-                new SlotClaims(settings, events, table, epochs, openSlots, owners, tentative, serving, outbox);
+        SlotClaims claims = new SlotClaims(settings, table, epochs, openSlots, owners, tentative, serving, outbox);
 
         Voter voter = new Voter(settings, clock, events, table, epochs, serving, outbox, claims);
         Election election = new Election(settings, clock, random, events, table, epochs, progress, serving, outbox);

@@ -94,11 +94,11 @@ public final class ManualFailover {
     public void requested(Link link, KnownNode requester) {
         if (table.self().isPrimary() && requester.primary() == table.self()) {
             // An empty replica has the offset 0 too, so it would count as complete.
-            if (!settings.replicates || (progress.offset() == 0 && owners.hasKeys())) {
+            if (!requester.canCopy(settings) || (progress.offset() == 0 && owners.hasKeys())) {
                 events.notice("manual failover to " + requester.id() + " refused: this node "
-                        + (settings.replicates
+                        + (requester.canCopy(settings)
                                 ? "has keys, but reports the replication offset 0"
-                                : "does not replicate its data"));
+                                : "does not replicate its data to that node"));
                 return;
             }
             start(State.PAUSED);

@@ -115,9 +115,10 @@ public final class OwnRole {
     /** Makes this core a replica, unless it cannot hold a copy or would lose keys that it keeps. It owns no slot any more. */
     public void replicate(KnownNode primary) {
         KnownNode self = table.self();
-        if (self.isPrimary() && (!settings.replicates || (!owners.kept().isEmpty() && !self.isInShardOf(primary)))) {
+        if (self.isPrimary()
+                && (!primary.canCopy(settings) || (!owners.kept().isEmpty() && !self.isInShardOf(primary)))) {
             events.notice("stays a primary without slots: "
-                    + (settings.replicates ? "it keeps keys" : "it does not replicate"));
+                    + (primary.canCopy(settings) ? "it keeps keys" : "it does not replicate " + primary.id()));
             if (self.isInShardOf(primary)) {
                 self.shard(settings.rules.newShard(random));
                 table.announce();

@@ -130,9 +130,8 @@ public final class Voter {
                     requester.isReplica() ? RefusalReason.NO_PRIMARY : RefusalReason.REQ_IS_PRIMARY,
                     "it is not a replica of a known primary");
         }
-        if (primary == table.self() && !settings.replicates) {
-            return new Refusal(
-                    RefusalReason.PRIMARY_UP, "it has no copy of the data, because this node does not replicate");
+        if (primary == table.self() && !requester.canCopy(settings)) {
+            return new Refusal(RefusalReason.PRIMARY_UP, "it cannot copy the data of this node");
         }
         if (!primary.hasFailed() && (frame.messageFlags & MessageFlags.FORCEACK) == 0) {
             return new Refusal(RefusalReason.PRIMARY_UP, "its primary has not failed");

@@ -1,6 +1,5 @@
 package io.clusterwire.node.internal.membership;
 
-import io.clusterwire.node.internal.host.HostEvents;
 import io.clusterwire.node.internal.state.Epochs;
 import io.clusterwire.node.internal.state.KnownNode;
 import io.clusterwire.node.internal.state.NodeTable;
@@ -13,12 +12,12 @@ import io.clusterwire.node.internal.wire.Frame;
 import io.clusterwire.node.internal.wire.Outbox;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Applies what primaries claim to own: a slot goes to the claim with the greater config epoch. */
 public final class SlotClaims {
     private final Settings settings;
-    private final HostEvents events;
     private final NodeTable table;
     private final Epochs epochs;
     private final OpenSlots openSlots;
@@ -29,7 +28,6 @@ public final class SlotClaims {
 
     public SlotClaims(
             Settings settings,
-            HostEvents events,
             NodeTable table,
             Epochs epochs,
             OpenSlots openSlots,
@@ -38,7 +36,6 @@ public final class SlotClaims {
             ServingState serving,
             Outbox outbox) {
         this.settings = settings;
-        this.events = events;
         this.table = table;
         this.epochs = epochs;
         this.openSlots = openSlots;
@@ -104,7 +101,7 @@ public final class SlotClaims {
         boolean hasIds = claimant.shard() != null && self.shard() != null;
         boolean succeeds = sameShard || (!hasIds && claimed.equals(primary.slots()));
         boolean lost = won.intersects(primary.slots());
-        openSlots.ownerChanged(won, claimant, sameShard && settings.replicates);
+        openSlots.ownerChanged(won, claimant, sameShard && claimant.canCopy(settings));
         owners.assign(won, claimant);
         owners.confirm(claimant, claimed);
         release(claimant, claimed);
@@ -116,7 +113,7 @@ public final class SlotClaims {
         if (!orphaned.isEmpty() && hasOnlyCopy(claimant, sameShard)) {
             owners.keep(orphaned);
         } else if (!orphaned.isEmpty() && !follows) {
-            events.drop(orphaned);
+            owners.drop(orphaned);
         }
         return follows;
     }
@@ -127,12 +124,15 @@ public final class SlotClaims {
      */
     private boolean hasOnlyCopy(KnownNode claimant, boolean sameShard) {
         KnownNode self = table.self();
+        if (settings.replicates && sameShard) {
+            return !claimant.canCopy(settings);
+        }
         if (settings.replicates) {
             // A stranger owned the slots before the two nodes met. A node that keeps keys does not follow the taker of
             // its last slot.
-            return !sameShard
-                    && (claimant.isStranger()
-                            || (self.slots().isEmpty() && !owners.kept().isEmpty()));
+            return claimant.isStranger()
+                    || (self.slots().isEmpty() && !owners.kept().isEmpty())
+                    || mayComeFromEmptyReplica();
         }
         // An empty replica has been elected. It may have passed some slots on before this core hears of it.
         return claimant.isStranger()
@@ -140,6 +140,15 @@ public final class SlotClaims {
                 || self.slots().isEmpty()
                 || self.replicas().length > 0
                 || !owners.kept().isEmpty();
+    }
+
+    /** Whether a replica without a copy may have been elected, and may have passed slots on before this core has heard of it. */
+    private boolean mayComeFromEmptyReplica() {
+        return IntStream.range(0, table.end())
+                .mapToObj(table::at)
+                .anyMatch(node -> node != null
+                        && !node.canCopy(settings)
+                        && (node.primary() == table.self() || !owners.kept().isEmpty()));
     }
 
     /** Resolves equal config epochs, unless a new epoch would take slots from a cluster that this core is joining. */

@@ -62,6 +62,9 @@ public final class KnownNode {
     /** True until its role and slots are known from the saved state or from a frame of its own. */
     private boolean isStranger = true;
 
+    /** Whether the host has reported that the node cannot copy its data. */
+    private boolean isUnableToCopy;
+
     private NodeId id;
     /** Null before Redis 7.2. */
     private @Nullable NodeId shard;
@@ -96,6 +99,15 @@ public final class KnownNode {
 
     public void introduced() {
         isStranger = false;
+    }
+
+    /** Whether the node gets the data of this core when it is its replica. */
+    public boolean canCopy(Settings settings) {
+        return settings.replicates && !isUnableToCopy;
+    }
+
+    public void unableToCopy(boolean isUnable) {
+        isUnableToCopy = isUnable;
     }
 
     public NodeId id() {

@@ -26,6 +26,7 @@ public final class ReplicationProgress {
     private @Nullable String defect;
 
     private long defectTime;
+    private boolean isLoading;
 
     public ReplicationProgress(Settings settings, Clock clock, HostEvents events) {
         this.settings = settings;
@@ -93,8 +94,15 @@ public final class ReplicationProgress {
         defect = null;
     }
 
+    public void loading(boolean value) {
+        isLoading = value;
+    }
+
     /** Returns why the data does not allow an automatic failover, null if it does. */
     public @Nullable String obstacle() {
+        if (isLoading) {
+            return "this replica is loading its data";
+        }
         int factor = settings.validityFactor;
         if (defect != null || factor == 0) {
             return defect;

@@ -5,6 +5,7 @@ import io.clusterwire.node.internal.host.HostEvents;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
 import java.util.BitSet;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** The owners of the slots, and the slots in which the host has keys. */
@@ -22,6 +23,11 @@ public final class SlotOwners {
     private final BitSet filled = new BitSet();
     /** Slots that have keys here although this core does not own them, and whose keys must not be deleted. */
     private SlotSet kept = SlotSet.EMPTY;
+
+    /** While the host loads its data, any slot may have keys. */
+    private boolean isLoading;
+    /** The slots whose keys are deleted after the load, if other nodes own them then. */
+    private SlotSet unsettled = SlotSet.EMPTY;
 
     public SlotOwners(HostEvents events, NodeTable table, OpenSlots openSlots) {
         this.events = events;
@@ -67,17 +73,20 @@ public final class SlotOwners {
 
     public void setFilled(int slot, boolean value) {
         filled.set(slot, value);
-        if (!value && kept.contains(slot)) {
+        if (!value && !isLoading && kept.contains(slot)) {
             kept = kept.minus(SlotSet.of(slot));
         }
     }
 
     public boolean isFilled(int slot) {
-        return filled.get(slot);
+        return isLoading || filled.get(slot);
     }
 
     /** Returns those of some slots that have keys. */
     public SlotSet filled(SlotSet slots) {
+        if (isLoading) {
+            return slots;
+        }
         SlotSet.Builder found = SlotSet.builder();
         filled.stream().filter(slots::contains).forEach(found::add);
         return found.build();
@@ -92,7 +101,16 @@ public final class SlotOwners {
     }
 
     public boolean hasKeys() {
-        return !filled.isEmpty();
+        return isLoading || !filled.isEmpty();
+    }
+
+    /** Has the keys of slots deleted. During a load that would miss the keys which arrive later. */
+    public void drop(SlotSet slots) {
+        if (isLoading) {
+            unsettled = unsettled.union(slots);
+        } else {
+            events.drop(slots);
+        }
     }
 
     /** Called after a start: takes the slots with keys that have no owner, and has the keys of other owners' slots deleted, except for those to keep. */
@@ -100,19 +118,56 @@ public final class SlotOwners {
         if (!table.self().isPrimary()) {
             return;
         }
+        if (isLoading) {
+            keep(unowned(SlotSet.ALL)); // The node may join a cluster that owns them before their keys are known.
+        } else {
+            assign(unowned(filled(SlotSet.ALL)), table.self());
+        }
+        keep(filled(toKeep.minus(table.self().slots())));
+        drop(foreign(filled(SlotSet.ALL)));
+    }
+
+    public boolean isLoading() {
+        return isLoading;
+    }
+
+    public void beginLoad() {
+        isLoading = true;
+    }
+
+    /** Does what had to wait for the keys. Returns the slots that this core has taken. */
+    public SlotSet endLoad() {
+        isLoading = false;
+        kept = filled(kept);
+        if (table.self().isPrimary()) {
+            drop(foreign(filled(unsettled)));
+        }
+        unsettled = SlotSet.EMPTY;
+        // A node that is joining a cluster may not have heard of the owners yet.
+        SlotSet taken = table.size() == 1 ? unowned(kept) : SlotSet.EMPTY;
+        assign(taken, table.self());
+        return taken;
+    }
+
+    private SlotSet unowned(SlotSet slots) {
+        return select(slots, slot -> owner(slot) == null);
+    }
+
+    /** Returns those of some slots whose keys do not belong here. */
+    private SlotSet foreign(SlotSet slots) {
+        return select(
+                slots.minus(kept).minus(table.self().slots()),
+                slot -> owner(slot) != null && openSlots.source(slot) == null);
+    }
+
+    private static SlotSet select(SlotSet slots, IntPredicate condition) {
         SlotSet.Builder found = SlotSet.builder();
-        SlotSet.Builder foreign = SlotSet.builder();
-        for (int slot = filled.nextSetBit(0); slot >= 0; slot = filled.nextSetBit(slot + 1)) {
-            KnownNode owner = owner(slot);
-            if (owner == null) {
+        for (int slot = slots.nextSet(0); slot < SlotHash.SLOT_COUNT; slot = slots.nextSet(slot + 1)) {
+            if (condition.test(slot)) {
                 found.add(slot);
-            } else if (owner != table.self() && openSlots.source(slot) == null) {
-                foreign.add(slot);
             }
         }
-        assign(found.build(), table.self());
-        keep(filled(toKeep.minus(table.self().slots())));
-        events.drop(foreign.build().minus(kept));
+        return found.build();
     }
 
     /** Changes the owner of slots; null for none. */
