@@ -6,14 +6,15 @@ import io.clusterwire.netty.node.Request;
 import io.clusterwire.netty.node.StoredValue;
 import io.clusterwire.slot.SlotHash;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** GET, SET and DEL on one map for each hash slot. It holds values of the other types too, and gives them back. */
 public final class MapStore implements MigratingStore {
-    private final List<HashMap<ByteBuffer, StoredValue>> slots = Stream.generate(HashMap<ByteBuffer, StoredValue>::new)
+    // Not a HashMap: it takes quadratic time for ByteBuffers with equal hash codes, and clients choose the keys.
+    private final List<TreeMap<ByteBuffer, StoredValue>> slots = Stream.generate(TreeMap<ByteBuffer, StoredValue>::new)
             .limit(SlotHash.SLOT_COUNT)
             .toList();
 

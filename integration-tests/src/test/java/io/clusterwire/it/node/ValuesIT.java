@@ -231,6 +231,33 @@ class ValuesIT {
         assertThat(encodings.contains(20)).isEqualTo(cluster.node(0).version().isAtLeast(7, 2, 0));
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {Long.MAX_VALUE, Long.MAX_VALUE - 1})
+    void shouldReturnAKeyWithTheLatestExpiry(long expiry) throws IOException {
+        server.text("SET", "k", "value", "PXAT", "" + expiry);
+        assertThat(toNode()).isEqualTo("OK");
+        // The server adds the time to live to its clock only after the pause.
+        server.text("CLIENT", "PAUSE", "50", "WRITE");
+
+        assertThat(toServer()).isEqualTo("OK");
+
+        assertThat(((RespScalar) server.call("PEXPIRETIME", "k")).longValue()).isGreaterThanOrEqualTo(expiry);
+    }
+
+    @Test
+    void shouldLeaveAKeyOfAnotherDatabaseAtTheServer() throws IOException {
+        server.call("SET", "k", "value");
+        client.call("SET", "k", "of database 0");
+
+        RespValue reply =
+                server.call("MIGRATE", "127.0.0.1", "" + node.address().getPort(), "k", "1", "60000", "REPLACE");
+
+        assertThat(reply.isError()).isTrue();
+        assertThat(client.text("GET", "k")).isEqualTo("of database 0");
+        client.call("DEL", "k");
+        assertThat(toNode()).isEqualTo("OK");
+    }
+
     @Test
     void shouldLeaveAStreamAtTheServer() throws IOException {
         server.call("XADD", "k", "*", "field", "value");

@@ -5,6 +5,7 @@ import io.clusterwire.netty.node.internal.command.Backend;
 import io.clusterwire.nodes.ClusterNode;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,11 @@ final class StoreAdapter implements Backend {
     @Override
     public boolean isLoading() {
         return store.isLoading();
+    }
+
+    @Override
+    public CompletableFuture<?> whenDurable() {
+        return CompletableFuture.completedFuture(store).thenCompose(Store::whenDurable);
     }
 
     @Override

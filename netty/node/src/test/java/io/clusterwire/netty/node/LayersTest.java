@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 class LayersTest {
     private static final Path SOURCES = Path.of("src/main/java/io/clusterwire/netty/node");
     private static final List<String> BOTTOM_UP = List.of(
+            "internal/collection",
             "internal/rdb",
             "internal/io",
             "internal/member",

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The connection of a client. Executes its requests in order. The replies to all requests of one read are sent with one write. */
@@ -56,6 +57,8 @@ public final class ClientConnection extends BoundedConnection implements Pauses.
     private int replyStart;
 
     private @Nullable Call spare;
+    /** Whether the store is making the writes durable whose replies are withheld. */
+    private boolean isCommitting;
 
     ClientConnection(Channel channel, long id, ClientView view, ClientContext context, RequestHandler handler) {
         super(channel, context.budget, context.log);
@@ -123,6 +126,7 @@ public final class ClientConnection extends BoundedConnection implements Pauses.
             while (!needsMore
                     && state == State.READY
                     && unsent() < MAX_UNSENT
+                    && !(replies.isWithheld() && (isCommitting || replies.size() > READ_SIZE))
                     && channel().isOpen()) {
                 int start = input.readerIndex();
                 int arguments = reader.authenticated(!needsPassword()).next(input);
@@ -150,7 +154,7 @@ public final class ClientConnection extends BoundedConnection implements Pauses.
             }
             flush();
         }
-        if (state == State.CLOSING && unsent() == 0) {
+        if (state == State.CLOSING && unsent() == 0 && !replies.isWithheld()) {
             channel().close();
         }
         return needsMore;
@@ -229,17 +233,65 @@ public final class ClientConnection extends BoundedConnection implements Pauses.
             return;
         }
         replies.truncate(start);
+        String error = explain(request.name(), failure);
+        if (state != State.AWAITING_REPLY) {
+            error(error);
+        }
+    }
+
+    /** Returns the error for the client, and logs a failure that is not meant for it. */
+    private String explain(String command, Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        if (!(cause instanceof CommandException)) {
-            log.error("command " + NodeLog.oneLine(request.name()) + " failed", cause);
+        if (cause instanceof CommandException) {
+            return String.valueOf(cause.getMessage());
         }
-        if (state != State.AWAITING_REPLY) {
-            error(
-                    cause instanceof CommandException
-                            ? String.valueOf(cause.getMessage())
-                            : "ERR '" + request.name() + "' failed: see the log of the node");
+        log.error("command " + NodeLog.oneLine(command) + " failed", cause);
+        return "ERR '" + command + "' failed: see the log of the node";
+    }
+
+    /** Whether the reply to the running request is an error. */
+    public boolean hasRepliedError() {
+        return replies.isError(replyStart);
+    }
+
+    /** Removes what has been written for the running request. */
+    public void retractReply() {
+        replies.truncate(replyStart);
+    }
+
+    /**
+     * Withholds the reply to the running request, and all later ones, until a commit has ended. The requests that have arrived are executed first, so that
+     * one commit covers them all. If it fails, the client gets one error in place of these replies, and the connection is closed.
+     */
+    public void replyAfter(Call request, Supplier<CompletionStage<?>> commit) {
+        if (replies.isWithheld()) {
+            return;
         }
+        String command = request.name();
+        replies.withhold();
+        context.loop.execute(() -> {
+            isCommitting = true;
+            int size = replies.size();
+            charge(size);
+            commit.get()
+                    .whenComplete((result, failure) -> context.loop.execute(() -> {
+                        charge(-size);
+                        committed(command, failure);
+                    }));
+        });
+    }
+
+    private void committed(String command, @Nullable Throwable failure) {
+        isCommitting = false;
+        if (failure != null) {
+            replies.discardWithheld();
+            error(explain(command, failure));
+            quit();
+        }
+        replies.release();
+        flush();
+        proceed();
     }
 
     /** Executes no further request until a stage has completed and its result is handled, which also happens if the client has left. */

@@ -27,6 +27,10 @@ final class Replies {
     private @Nullable ReplyBuffer buffer;
     /** The replies that are being written: 2 for a command inside EXEC. */
     private int depth;
+    /** Where the outermost reply starts that is being written, or the first that is withheld. */
+    private int start;
+
+    private boolean isWithheld;
 
     Replies(BoundedConnection connection, ReplyBuffer.Pool pool) {
         this.connection = connection;
@@ -60,8 +64,32 @@ final class Replies {
     /** Starts a reply, and returns its position. Nothing is sent until {@link #end}. */
     int begin() {
         writer.wrap(Unpooled.EMPTY_BUFFER);
-        depth++;
+        start = depth++ == 0 ? size() : start;
         return size();
+    }
+
+    /** Sends nothing until {@link #release}. Called while a reply is being written. */
+    void withhold() {
+        isWithheld = true;
+        depth++;
+    }
+
+    boolean isWithheld() {
+        return isWithheld;
+    }
+
+    /** Removes the reply that was withheld first, and all after it. */
+    void discardWithheld() {
+        truncate(start);
+    }
+
+    void release() {
+        isWithheld = false;
+        end();
+    }
+
+    boolean isError(int position) {
+        return size() > position && buffer().getByte(position) == '-';
     }
 
     /** Removes what has been written since a position. */

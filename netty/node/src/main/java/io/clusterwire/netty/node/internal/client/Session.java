@@ -13,6 +13,9 @@ public final class Session {
     /** Whether the last command was ASKING, or the one before MULTI. */
     public boolean isAsking;
 
+    /** Whether the last SELECT was refused. */
+    public boolean wantsOtherDatabase;
+
     /** Whether the store has marked the client as a replica of this node. */
     boolean isReplica;
 }

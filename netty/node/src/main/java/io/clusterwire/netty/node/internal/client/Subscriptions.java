@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.netty.node.Glob;
+import io.clusterwire.netty.node.internal.collection.BufferMap;
 import io.clusterwire.netty.node.internal.member.Subscribers;
 import io.clusterwire.resp.RespWriter;
 import io.clusterwire.slot.SlotHash;
@@ -36,7 +37,7 @@ public final class Subscriptions implements Subscribers {
     private static final int OVERHEAD = 320;
 
     private static final class Index {
-        final Map<ByteBuffer, Set<ClientConnection>> clients = new HashMap<>();
+        final Map<ByteBuffer, Set<ClientConnection>> clients = new BufferMap<>();
         final Map<ClientConnection, Set<ByteBuffer>> names = new HashMap<>();
     }
 
@@ -76,7 +77,7 @@ public final class Subscriptions implements Subscribers {
             ByteBuffer key = ByteBuffer.wrap(name);
             if (client.channel().isOpen()
                     && index.names
-                            .computeIfAbsent(client, absent -> new LinkedHashSet<>())
+                            .computeIfAbsent(client, absent -> BufferMap.newSet())
                             .add(key)) {
                 index.clients
                         .computeIfAbsent(key, absent -> new LinkedHashSet<>(2))

@@ -4,11 +4,11 @@ import static io.clusterwire.netty.node.internal.client.Checks.require;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -33,7 +33,7 @@ public final class Transaction {
     private static final int ENTRY_OVERHEAD = 128;
 
     private final LongConsumer budget;
-    private Map<ByteBuffer, BooleanSupplier> watched = new HashMap<>();
+    private Map<ByteBuffer, BooleanSupplier> watched = new TreeMap<>();
     private List<Runnable> queue = new ArrayList<>();
     private List<byte[]> keys = new ArrayList<>();
     private List<byte[]> channels = new ArrayList<>();
@@ -44,6 +44,7 @@ public final class Transaction {
     private boolean isOpen;
     private boolean isRunning;
     private boolean isWrite;
+    private boolean needsData;
     private boolean isFailed;
     private boolean isChanged;
     private boolean isCrossSlot;
@@ -64,6 +65,15 @@ public final class Transaction {
     /** Whether a queued command writes. */
     public boolean isWrite() {
         return isWrite;
+    }
+
+    /** Whether a queued command is refused while the store is loading. */
+    public boolean needsData() {
+        return needsData;
+    }
+
+    public void markNeedsData() {
+        needsData = true;
     }
 
     /** The keys of all queued commands. */
@@ -185,11 +195,12 @@ public final class Transaction {
         keys = new ArrayList<>();
         channels = new ArrayList<>();
         slot = Call.NO_SLOT;
-        watched = new HashMap<>();
+        watched = new TreeMap<>();
         budget.accept(-memory);
         memory = 0;
         isOpen = false;
         isWrite = false;
+        needsData = false;
         isFailed = false;
         isChanged = false;
         isCrossSlot = false;

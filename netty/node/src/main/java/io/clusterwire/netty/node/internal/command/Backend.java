@@ -27,8 +27,6 @@ public interface Backend extends Data, Transaction.Hooks, Values {
 
     String explainUnknown(String command);
 
-    boolean isLoading();
-
     /** What a store can ask for while it executes a request. */
     interface Services {
         void replyLater(Call request, CompletionStage<? extends RespValue> reply);

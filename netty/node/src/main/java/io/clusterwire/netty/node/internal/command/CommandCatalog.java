@@ -34,6 +34,7 @@ public final class CommandCatalog {
         CHANNELS(ChannelCommands.COMMANDS),
         TRANSACTION(Transaction.COMMANDS),
         CLUSTER("cluster -2 loading"),
+        ROLE("role 1 noscript,loading,stale,fast"),
         VALUES(ValueCommands.COMMANDS),
         STORE("");
 

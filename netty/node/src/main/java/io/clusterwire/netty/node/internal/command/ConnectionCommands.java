@@ -59,14 +59,17 @@ final class ConnectionCommands {
             case "auth" -> authenticate(request);
             case "quit" -> request.client().quit();
             case "asking" -> request.client().session().isAsking = true;
-            case "select" ->
-                require(
-                        request.integer(1) == 0,
-                        version.isValkey(9, 0)
-                                ? "ERR DB index is out of range"
-                                : "ERR SELECT is not allowed in cluster mode");
+            case "select" -> select(request);
             default -> request.client().session().isReadOnly = request.name().equals("readonly");
         }
+    }
+
+    private void select(Call request) {
+        request.client().session().wantsOtherDatabase = true;
+        require(
+                request.integer(1) == 0,
+                version.isValkey(9, 0) ? "ERR DB index is out of range" : "ERR SELECT is not allowed in cluster mode");
+        request.client().session().wantsOtherDatabase = false;
     }
 
     private void ping(Call request) {
@@ -141,6 +144,7 @@ final class ConnectionCommands {
         client.protocol(2);
         client.session().name = "";
         client.session().isReadOnly = false;
+        client.session().wantsOtherDatabase = false;
         client.session().isAuthenticated = !passwords.isRequired();
         client.reply().simpleString("RESET");
     }

@@ -41,6 +41,7 @@ public final class Dispatcher implements RequestHandler {
             "quit",
             "reset");
     private static final String NO_AUTH = "NOAUTH Authentication required.";
+    private static final String EXEC_ABORTED = "EXECABORT Transaction discarded because of: ";
 
     /** Servers replicate these, so CLIENT PAUSE WRITE stops them. */
     private static final Set<String> PUBLISHING = Set.of("publish", "spublish");
@@ -55,6 +56,8 @@ public final class Dispatcher implements RequestHandler {
     private final RequestKeys keys;
     private final RequestRouter router;
     private final StoreCommands storeCommands;
+    private final ClusterRequests cluster;
+    private final ReplicaHandshakes handshakes;
     private final Map<Group, Consumer<Call>> handlers = new EnumMap<>(Group.class);
 
     public Dispatcher(
@@ -75,7 +78,9 @@ public final class Dispatcher implements RequestHandler {
         cursor = new CommandCursor(catalog.table());
         keys = new RequestKeys(cursor);
         router = member.newRouter();
-        storeCommands = new StoreCommands(store, member, keys, clients, version);
+        handshakes = new ReplicaHandshakes(member, catalog);
+        storeCommands = new StoreCommands(store, member, keys, handshakes, clients, version);
+        cluster = new ClusterRequests(member, store);
         ServerInfo info = new ServerInfo(member, store, settings, clients.connections());
         handlers.put(Group.STORE, storeCommands::execute);
         handlers.put(
@@ -87,7 +92,12 @@ public final class Dispatcher implements RequestHandler {
         handlers.put(Group.SERVER, new ServerCommands(info, settings, catalog, store)::execute);
         handlers.put(Group.VALUES, values::execute);
         handlers.put(Group.CHANNELS, new ChannelCommands(member, subscriptions)::execute);
-        handlers.put(Group.CLUSTER, new ClusterRequests(member, store)::execute);
+        handlers.put(Group.CLUSTER, cluster::execute);
+        handlers.put(
+                Group.ROLE,
+                catalog.isComplete()
+                        ? request -> RoleReply.write(member, store, request.reply())
+                        : storeCommands::executeRole);
         handlers.put(
                 Group.TRANSACTION, request -> request.client().transaction().execute(request, store));
     }
@@ -103,6 +113,7 @@ public final class Dispatcher implements RequestHandler {
     public void closed(ClientConnection client) {
         subscriptions.remove(client);
         member.pauses().remove(client);
+        storeCommands.closed(client);
     }
 
     @Override
@@ -118,26 +129,35 @@ public final class Dispatcher implements RequestHandler {
         keys.read(entry);
         Call request = client.read(name, reader, in);
         request.routed(keys.slot(), keys.mayChange());
+        if (store.replicates()) {
+            handshakes.observe(request);
+        }
+        boolean isLoading = member.isLoading() && (isExec ? transaction.needsData() : needsData(request, entry));
         String refusal = refusal(request, entry);
         if (refusal == null) {
             refusal = redirection(request, isExec);
+            // A key that is not loaded yet has not moved.
+            refusal = isLoading && refusal != null && refusal.startsWith("ASK ") ? null : refusal;
         } else if (entry != null && name.equals("exec")) {
-            refusal = "EXECABORT Transaction discarded because of: " + refusal.replaceFirst("^ERR ", "");
+            refusal = EXEC_ABORTED + refusal.replaceFirst("^ERR ", "");
         }
         if (refusal == null) {
-            refusal = unavailability(name, entry);
+            refusal = isLoading ? loading(isExec) : lackOfMemory(name, entry);
         }
-        if (refusal != null) {
+        if (refusal != null && !isEarlyRedirection(refusal, isExec ? transaction.slot() : request.slot())) {
             refuse(request, refusal);
             return true;
         }
-        if (isPaused(request, isExec)) {
+        if (refusal != null || isPaused(request, isExec)) {
             member.pauses().await(client);
             return false;
         }
         client.session().lastCommand = entry == null && cursor.info() == null ? "NULL" : name;
         Consumer<Call> handler = Objects.requireNonNull(handlers.get(entry == null ? Group.STORE : entry.group()));
         if (transaction.queues(name)) {
+            if (needsData(request, entry)) {
+                transaction.markNeedsData();
+            }
             transaction.queue(
                     request, handler, keys.list(request), RequestRouter.isShardChannel(cursor), keys.isWrite());
             client.reply().simpleString("QUEUED");
@@ -147,6 +167,11 @@ public final class Dispatcher implements RequestHandler {
             client.session().isAsking &= transaction.isOpen() || name.equals("asking");
         }
         return true;
+    }
+
+    /** While MIGRATE runs, the deletion of a missing key may not be durable yet. */
+    private boolean isEarlyRedirection(String refusal, int slot) {
+        return refusal.startsWith("ASK ") && member.pauses().holdOf(slot) != null;
     }
 
     private boolean isPaused(Call request, boolean isExec) {
@@ -164,16 +189,24 @@ public final class Dispatcher implements RequestHandler {
                 && pauses.stopsWrite(request.slot());
     }
 
-    /** Returns the error if the store cannot execute the command now, otherwise null. */
-    private @Nullable String unavailability(String name, CommandCatalog.@Nullable Entry entry) {
+    private @Nullable String lackOfMemory(String name, CommandCatalog.@Nullable Entry entry) {
         if (keys.isWrite() && HeapReserve.isLow() && catalog.needsMemory(name, entry)) {
             log.rarely("refuses writes, because the Java heap is full: delete keys, move slots away, or raise -Xmx");
             return "OOM command not allowed when the Java heap is full.";
         }
-        if (store.isLoading() && (entry == null || !entry.description().flags().contains("loading"))) {
-            return "LOADING " + (version.isValkey(8, 0) ? "Valkey" : "Redis") + " is loading the dataset in memory";
-        }
         return null;
+    }
+
+    private String loading(boolean isExec) {
+        return (isExec ? EXEC_ABORTED : "") + "LOADING " + (version.isValkey(8, 0) ? "Valkey" : "Redis")
+                + " is loading the dataset in memory";
+    }
+
+    /** Whether a command is refused while the store is loading. */
+    private boolean needsData(Call request, CommandCatalog.@Nullable Entry entry) {
+        return entry == null
+                || !entry.description().flags().contains("loading")
+                || (entry.group() == Group.CLUSTER && cluster.isRefusedWhileLoading(request));
     }
 
     private void refuse(Call request, String refusal) {

@@ -5,13 +5,11 @@ import io.clusterwire.netty.node.internal.client.Call;
 import io.clusterwire.netty.node.internal.client.ClientConnection;
 import io.clusterwire.netty.node.internal.client.ClientPort;
 import io.clusterwire.netty.node.internal.io.NodeLog;
-import io.clusterwire.netty.node.internal.member.LateWrites;
 import io.clusterwire.netty.node.internal.member.Member;
 import io.clusterwire.netty.node.internal.migration.ValueCommands;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.resp.RespValue;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 
 /** Passes requests to the store. */
@@ -20,39 +18,55 @@ final class StoreCommands implements Backend.Services {
 
     private final Backend store;
     private final Member member;
-    private final RequestKeys keys;
+    private final LateReplies late;
+    private final ReplicaHandshakes handshakes;
     private final ClientPort clients;
     private final ServerVersion version;
 
-    StoreCommands(Backend store, Member member, RequestKeys keys, ClientPort clients, ServerVersion version) {
+    StoreCommands(
+            Backend store,
+            Member member,
+            RequestKeys keys,
+            ReplicaHandshakes handshakes,
+            ClientPort clients,
+            ServerVersion version) {
         this.store = store;
         this.member = member;
-        this.keys = keys;
+        this.handshakes = handshakes;
         this.clients = clients;
         this.version = version;
+        late = new LateReplies(member, keys);
     }
 
     void execute(Call request) {
+        ValueCommands.requireDatabase(request);
         store.execute(request, this);
         request.client().requireOneReply(request);
     }
 
+    /** For a store without declarations, which may execute ROLE itself. */
+    void executeRole(Call request) {
+        boolean isUnknown;
+        try {
+            execute(request);
+            isUnknown = request.client().hasRepliedError();
+        } catch (CommandException e) {
+            isUnknown = true;
+        }
+        if (isUnknown) {
+            request.client().retractReply();
+            RoleReply.write(member, store, request.reply());
+        }
+    }
+
+    void closed(ClientConnection client) {
+        late.closed(client);
+        handshakes.closed(client);
+    }
+
     @Override
     public void replyLater(Call request, CompletionStage<? extends RespValue> reply) {
-        ClientConnection client = request.client();
-        client.requireRunning(request);
-        // A blocking command waits for a write of another client. If it counted as a key, its slot could never move.
-        boolean isWrite = request.mayChangeKeys() && !client.transaction().isRunning() && !keys.isBlocking();
-        LateWrites.Write write = isWrite ? member.lateWrite(request.slot(), keys.list(request), reply) : null;
-        client.await(request, reply, value -> {
-            if (write != null && write.isLost()) {
-                throw new CommandException(Objects.requireNonNullElse(
-                        client.view().redirection(write.slot(), false, false, 1, 0),
-                        "TRYAGAIN The slot has moved during the write"));
-            }
-            request.reply().reply(value);
-            client.requireOneReply(request);
-        });
+        late.await(request, reply);
     }
 
     @Override
@@ -64,6 +78,7 @@ final class StoreCommands implements Backend.Services {
     public void markReplica(Call request) {
         request.client().requireRunning(request);
         clients.markReplica(request.client());
+        handshakes.accepted(request);
     }
 
     /** Returns the error for an unknown command. */

@@ -6,6 +6,7 @@ import io.clusterwire.node.NodeCore;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.TopologyException;
 import io.clusterwire.nodes.text.NodesTextReader;
+import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -16,9 +17,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The locked folder of a node, with its nodes.conf. */
@@ -28,6 +31,7 @@ public final class NodeFolder {
 
     private static final String NAME = "nodes.conf";
     private static final String KEPT = "kept-slots";
+    private static final String EMPTY_REPLICAS = "empty-replicas";
 
     private final @Nullable Path folder;
     private @Nullable FileChannel lock;
@@ -133,6 +137,31 @@ public final class NodeFolder {
             Files.deleteIfExists(folder.resolve(KEPT));
         } else if (folder != null) {
             replace(folder, KEPT, (slots + "\n").getBytes(ISO_8859_1), true);
+        }
+    }
+
+    /** Returns what {@link #saveEmptyReplicas} has written last. */
+    public List<NodeId> emptyReplicas() throws IOException {
+        if (folder == null || Files.notExists(folder.resolve(EMPTY_REPLICAS))) {
+            return List.of();
+        }
+        Path file = folder.resolve(EMPTY_REPLICAS);
+        List<String> lines = read(file)
+                .lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty())
+                .toList();
+        if (!lines.stream().allMatch(line -> line.matches("[!-~]{40}"))) {
+            throw new IOException(file + " is malformed (expected: one node id in each line). Correct or delete it");
+        }
+        return lines.stream().map(NodeId::parse).toList();
+    }
+
+    /** Records the nodes that cannot copy the store. */
+    public void saveEmptyReplicas(Set<NodeId> nodes) throws IOException {
+        if (folder != null) {
+            String text = nodes.stream().map(id -> id + "\n").collect(Collectors.joining());
+            replace(folder, EMPTY_REPLICAS, text.getBytes(ISO_8859_1), true);
         }
     }
 

@@ -3,6 +3,7 @@ package io.clusterwire.netty.node.internal.member;
 import io.clusterwire.node.SlotKeys;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.slot.NodeId;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,11 @@ public interface Data extends SlotKeys {
     record Progress(@Nullable NodeId source, long offset, long dataTime) {}
 
     void drop(int slot);
+
+    boolean isLoading();
+
+    /** Does not throw: the result fails instead. */
+    CompletableFuture<?> whenDurable();
 
     /** Whether the methods below may be called. */
     boolean replicates();

@@ -12,8 +12,6 @@ import io.clusterwire.node.NodeState;
 import io.clusterwire.node.RequestRouter;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.NodeId;
-import io.clusterwire.slot.SlotHash;
-import io.clusterwire.slot.SlotSet;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
@@ -21,9 +19,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.security.SecureRandom;
-import java.util.BitSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -40,7 +36,8 @@ public final class Member {
     private final BusPort bus;
     private final Pauses pauses;
     private final Role role;
-    private final LateWrites keys;
+    private final SlotData data;
+    private final EmptyReplicas emptyReplicas;
     private final DataWarnings warnings;
     private final NodeFolder folder;
     private final EventLoop loop;
@@ -48,15 +45,16 @@ public final class Member {
     private final Subscribers subscriptions;
     private final NodeLog log;
     private final boolean isNewCluster;
-    /** The slots whose number of keys may have changed since the core was told. */
-    private final BitSet written = new BitSet();
 
+    private Runnable routesChanged = () -> {};
     private @Nullable Future<?> timer;
     private long timerDeadline;
     /** True while events are executed, and before the start. Inputs are then taken, and their events follow. */
     private boolean isBusy = true;
 
     private boolean wasServing;
+    /** Whether this replica was the primary until a manual failover, so that its successor has all its writes. */
+    private boolean hasHandedOver;
 
     public Member(
             NodeOptions options,
@@ -86,7 +84,8 @@ public final class Member {
             core = NodeCore.create(options, seed, now());
         }
         role = new Role(core, store, log);
-        keys = new LateWrites(store);
+        data = new SlotData(core, store, log);
+        emptyReplicas = new EmptyReplicas(core, store.replicates(), folder, log);
         warnings = new DataWarnings(core.state(), folder, log);
         pauses = new Pauses(loop, lifetime::later);
         bus = new BusPort(core, this::input, network, log);
@@ -102,8 +101,8 @@ public final class Member {
             cancelTimer();
             pauses.cancelTimer();
         });
-        written.set(0, SlotHash.SLOT_COUNT);
-        reportKeys();
+        data.allWritten();
+        data.report();
         core.loaded(warnings.savedKeptSlots(), now() - (isNewCluster ? START_DELAY : 0));
         core.commands().saveConfig(now()); // A folder that cannot be written fails the start.
         follow();
@@ -126,12 +125,12 @@ public final class Member {
     }
 
     public RequestRouter newRouter() {
-        return new RequestRouter(core, keys);
+        return new RequestRouter(core, keys());
     }
 
     /** The handler changes the core, so it is to be used inside {@link #call}. */
     public ClusterHandler newClusterHandler() {
-        return new ClusterHandler(core, keys);
+        return new ClusterHandler(core, keys());
     }
 
     public void publish(int type, byte[] channel, byte[] content) {
@@ -147,28 +146,52 @@ public final class Member {
         return role.hasCopy();
     }
 
+    /** Whether another node gets the keys of this one when it is its replica. */
+    public boolean isCopiedBy(NodeId node) {
+        return emptyReplicas.canCopy(node);
+    }
+
+    public void copiedBy(NodeId node, boolean canCopy) {
+        input(() -> {
+            try {
+                emptyReplicas.report(node, canCopy);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+
+    /** Asks the store, and tells the core of a change. */
+    public boolean isLoading() {
+        boolean isLoading = store.isLoading();
+        if (isLoading != data.isLoading()) {
+            input(() -> {});
+        }
+        return isLoading;
+    }
+
     /** A command may have added the first key of a slot, or removed the last one. */
     public void written(int slot) {
-        written.set(slot);
+        data.written(slot);
     }
 
     /** The keys of the store and of outstanding writes. */
-    public LateWrites keys() {
-        return keys;
+    public LateRequests keys() {
+        return data.keys();
     }
 
-    /** Counts the keys of a write as keys of their slot until a stage completes. */
+    /** Counts a request as one of its slot until a stage completes. */
     @SuppressWarnings("FutureReturnValueIgnored") // The outcome is for the client.
-    public LateWrites.Write lateWrite(int slot, List<byte[]> names, CompletionStage<?> stage) {
-        LateWrites.Write write = keys.begin(slot, names);
-        stage.whenComplete((result, failure) -> lifetime.later(() -> {
-            if (write.wasDropped() && hasLeft(slot) && !core.state().keptSlots().contains(slot)) {
-                store.drop(slot);
-            }
-            written.set(slot);
-            keys.end(write);
-        }));
-        return write;
+    public LateRequests.Entry outstanding(
+            LateRequests.Kind kind, int slot, List<byte[]> names, CompletionStage<?> stage) {
+        LateRequests.Entry request = keys().begin(kind, slot, names);
+        stage.whenComplete((result, failure) -> lifetime.later(() -> data.ended(request, slot)));
+        return request;
+    }
+
+    /** Sets the task for changes of owners, of the role and of the cluster state. It runs before the store hears of the change. */
+    public void onRoutesChanged(Runnable task) {
+        routesChanged = task;
     }
 
     /** Runs a task after the present one, unless the node has ended by then. */
@@ -190,20 +213,13 @@ public final class Member {
         }
         isBusy = true;
         try {
-            reportKeys();
+            data.report();
             role.reportProgress();
             return use.apply(core);
         } finally {
             isBusy = false;
             lifetime.guarded(this::executeEvents);
         }
-    }
-
-    private void reportKeys() {
-        for (int slot = written.nextSetBit(0); slot >= 0; slot = written.nextSetBit(slot + 1)) {
-            core.filled(slot, keys.isFilled(slot));
-        }
-        written.clear();
     }
 
     private void executeEvents() {
@@ -216,13 +232,14 @@ public final class Member {
                 case CLOSE -> bus.close();
                 case REPLICATE -> follow();
                 case CHANGED -> changed();
-                case DROP -> drop(core.slots());
+                case DROP -> data.drop(core.slots());
                 case MESSAGE ->
                     subscriptions.deliver(
                             core.message().type(),
                             core.message().channel(),
                             core.message().content());
                 case PAUSE -> {
+                    hasHandedOver |= pauses.isFailingOver() && !isPrimary();
                     pauses.failOver(core.pausedUntil());
                     role.reportProgress();
                 }
@@ -234,7 +251,7 @@ public final class Member {
         }
         try {
             if (lifetime.isRunning()) {
-                warnings.settle();
+                warnings.settle(data.isLoading());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -272,15 +289,17 @@ public final class Member {
             throw new UncheckedIOException(e);
         }
         core.saved(now());
-        if (!store.replicates()) {
-            warnings.checkReplicas();
-        }
+        emptyReplicas.check();
         slotsChanged();
     }
 
     private void follow() {
+        hasHandedOver &= !isPrimary();
+        if (!isPrimary() && !hasHandedOver) {
+            keys().markReplaced();
+        }
         if (role.follow()) {
-            written.set(0, SlotHash.SLOT_COUNT); // Replication adds keys without requests.
+            data.allWritten(); // Replication adds keys without requests.
         }
     }
 
@@ -295,23 +314,8 @@ public final class Member {
 
     /** Each change of a slot's owner is saved; only those of the node's own slots are reported as a change. */
     private void slotsChanged() {
-        subscriptions.dropShardChannels(this::hasLeft);
-        // Tools delete a slot for a moment before they add it again.
-        keys.markLost(slot -> hasLeft(slot) && core.state().owner(slot) != null);
-    }
-
-    private boolean hasLeft(int slot) {
-        NodeState state = core.state();
-        NodeId shard = Objects.requireNonNullElse(state.primary(), state.id());
-        return !Objects.equals(shard, state.owner(slot)) && state.importingFrom(slot) == null;
-    }
-
-    private void drop(SlotSet slots) {
-        log.line(Level.INFO, "deletes the keys of slots that it does not own: " + slots);
-        for (int slot = slots.nextSet(0); slot < SlotHash.SLOT_COUNT; slot = slots.nextSet(slot + 1)) {
-            keys.markDropped(slot);
-            store.drop(slot);
-            written.set(slot);
-        }
+        subscriptions.dropShardChannels(data::hasLeft);
+        data.ownersChanged();
+        routesChanged.run();
     }
 }

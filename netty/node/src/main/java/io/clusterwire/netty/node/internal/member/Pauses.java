@@ -26,6 +26,8 @@ public final class Pauses {
         ALL
     }
 
+    private record Hold(int slot, CompletionStage<?> until) {}
+
     /** In place of a slot. */
     public static final int ALL_SLOTS = -1;
 
@@ -33,7 +35,7 @@ public final class Pauses {
     private final Executor later;
     private final Set<Waiter> waiting = new LinkedHashSet<>();
     /** The slots whose writes wait, once for each reason. */
-    private final List<Integer> held = new ArrayList<>();
+    private final List<Hold> held = new ArrayList<>();
 
     private boolean isFailingOver;
     private Mode mode = Mode.NONE;
@@ -52,11 +54,22 @@ public final class Pauses {
 
     /** Makes the writes to a slot wait, and those without keys. */
     public void hold(int slot, CompletionStage<?> until) {
-        held.add(slot);
+        Hold hold = new Hold(slot, until);
+        held.add(hold);
         until.whenComplete((result, failure) -> later.execute(() -> {
-            held.remove(Integer.valueOf(slot));
+            held.remove(hold);
             resume();
         }));
+    }
+
+    /** Returns the end of a {@link #hold} of exactly this slot, null if there is none. */
+    public @Nullable CompletionStage<?> holdOf(int slot) {
+        for (int i = 0; i < held.size(); i++) {
+            if (held.get(i).slot == slot) {
+                return held.get(i).until;
+            }
+        }
+        return null;
     }
 
     /** CLIENT PAUSE. As at servers, a second pause neither shortens nor weakens the first. */
@@ -93,7 +106,7 @@ public final class Pauses {
     public boolean stopsWrite(int slot) {
         return isFailingOver
                 || mode != Mode.NONE
-                || (!held.isEmpty() && (slot == ALL_SLOTS || held.contains(slot) || held.contains(ALL_SLOTS)));
+                || (!held.isEmpty() && (slot == ALL_SLOTS || holdOf(slot) != null || holdOf(ALL_SLOTS) != null));
     }
 
     public void await(Waiter client) {

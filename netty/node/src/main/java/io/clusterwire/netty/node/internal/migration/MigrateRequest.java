@@ -6,9 +6,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.netty.node.internal.client.Call;
 import java.nio.ByteBuffer;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
@@ -55,7 +55,7 @@ record MigrateRequest(Target target, List<byte[]> keys, long timeout, boolean is
                     require(
                             request.bytes(3).length == 0,
                             "ERR When using MIGRATE KEYS option, the key argument must be set to the empty string");
-                    Set<ByteBuffer> seen = new HashSet<>();
+                    Set<ByteBuffer> seen = new TreeSet<>();
                     keys = request.from(i + 1).stream()
                             .filter(key -> seen.add(ByteBuffer.wrap(key)))
                             .toList();

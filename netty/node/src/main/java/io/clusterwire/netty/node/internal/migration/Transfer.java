@@ -29,22 +29,29 @@ import org.jspecify.annotations.Nullable;
 /**
  * One MIGRATE. Servers execute no other command during this time. This node only delays the writes to the slot, so that each copy is current when its key
  * is deleted. A key is deleted only after the target has confirmed it. Values are read one at a time, as fast as the target takes them.
+ *
+ * <p>Until the deletions are durable, no client is redirected to the target. A crash would otherwise bring back keys that clients have changed there.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Each failure completes the result.
 final class Transfer implements TargetLink.User {
     private static final int PART = 64 * 1024;
+    /** A server adds a time to live to its clock. If the sum overflows, the key counts as expired. */
+    private static final long MAX_TIME_TO_LIVE = Long.MAX_VALUE / 2;
+
     private static final RespValue OK = RespText.simple("OK");
     private static final String UNREACHABLE = "IOERR error or timeout connecting to the client";
     private static final String UNREADABLE = "IOERR error or timeout reading from target instance";
 
     /** In this order, until the result is complete. */
     private enum State {
-        /** The store has not finished earlier writes to the keys. */
+        /** The store has not finished earlier requests for the keys. */
         SETTLING,
         CONNECTING,
         /** Replies to AUTH and SELECT are due. No key is sent before them, so that none reaches the wrong database. */
         GREETING,
-        COPYING
+        COPYING,
+        /** The deletions are being made durable, or the result is complete. */
+        ENDING
     }
 
     private final MigrateRequest request;
@@ -63,6 +70,7 @@ final class Transfer implements TargetLink.User {
     private @Nullable Channel channel;
     private @Nullable Future<?> timer;
     private int greetings;
+    private boolean hasDeleted;
     /** The first reason for which a key has stayed. The other keys still move. */
     private @Nullable RuntimeException failure;
 
@@ -80,20 +88,45 @@ final class Transfer implements TargetLink.User {
     CompletionStage<RespValue> start(int slot) {
         member.pauses().hold(slot, result);
         progressed();
-        member.keys().settled(slot, request.keys()).thenRun(() -> step(this::connect));
+        member.keys().whenSettled(slot, request.keys(), this::hasElements, () -> step(this::connect));
         return result;
+    }
+
+    private boolean hasElements(byte[] key) {
+        try {
+            StoredValue value = store.read(key);
+            return value != null
+                    && (value.type() == StoredValue.Type.LIST || value.type() == StoredValue.Type.SORTED_SET);
+        } catch (RuntimeException e) {
+            return false; // The key is read again for its copy, and the client gets the error then.
+        }
     }
 
     /** Runs a step unless the transfer or the node has ended. */
     private void step(Runnable step) {
         try {
-            if (!result.isDone() && lifetime.isRunning()) {
+            if (state != State.ENDING && lifetime.isRunning()) {
                 step.run();
             }
         } catch (Throwable e) {
             release(false);
-            result.completeExceptionally(e);
+            end(() -> result.completeExceptionally(e));
         }
+    }
+
+    private void end(Runnable complete) {
+        state = State.ENDING;
+        if (!hasDeleted) {
+            complete.run();
+            return;
+        }
+        store.whenDurable().whenComplete((done, notDurable) -> {
+            if (notDurable == null) {
+                complete.run();
+            } else {
+                result.completeExceptionally(notDurable);
+            }
+        });
     }
 
     private void connect() {
@@ -184,13 +217,17 @@ final class Transfer implements TargetLink.User {
             return;
         }
         long left = value.expiresAt() == StoredValue.NO_EXPIRY ? 0 : Math.max(1, value.expiresAt() - Member.now());
-        writer.command(request.isReplace() ? 5 : 4)
+        boolean isAbsolute = left > MAX_TIME_TO_LIVE;
+        writer.command(4 + (request.isReplace() ? 1 : 0) + (isAbsolute ? 1 : 0))
                 .argument("RESTORE-ASKING")
                 .argument(key)
-                .argument(left)
+                .argument(isAbsolute ? value.expiresAt() : left)
                 .argument(Payload.write(value));
         if (request.isReplace()) {
             writer.argument("REPLACE");
+        }
+        if (isAbsolute) {
+            writer.argument("ABSTTL");
         }
         unconfirmed.add(key);
     }
@@ -203,7 +240,9 @@ final class Transfer implements TargetLink.User {
     }
 
     private void delete(byte[] key) {
+        require(!member.isLoading(), "IOERR keys were not deleted: the store has begun to load its data");
         if (member.isPrimary() && !member.pauses().isFailingOver()) {
+            hasDeleted = true;
             store.delete(key);
         } else {
             stays(new CommandException("IOERR keys were copied but not deleted: a replica takes over from this node"));
@@ -252,7 +291,7 @@ final class Transfer implements TargetLink.User {
     }
 
     private void timedOut() {
-        require(state != State.SETTLING, "IOERR timeout waiting for the store to finish a write to these keys");
+        require(state != State.SETTLING, "IOERR timeout waiting for the store to finish a write or read of these keys");
         require(state != State.CONNECTING, UNREACHABLE);
         broken("");
     }
@@ -264,7 +303,7 @@ final class Transfer implements TargetLink.User {
     }
 
     private void finishIfComplete() {
-        if (state == State.COPYING && unsentKeys.isEmpty() && unconfirmed.isEmpty() && !result.isDone()) {
+        if (state == State.COPYING && unsentKeys.isEmpty() && unconfirmed.isEmpty()) {
             finish(OK);
         }
     }
@@ -274,7 +313,7 @@ final class Transfer implements TargetLink.User {
             throw failure;
         }
         release(!unsent.isReadable());
-        result.complete(reply);
+        end(() -> result.complete(reply));
     }
 
     private void release(boolean isReusable) {

@@ -47,6 +47,7 @@ public final class ValueCommands {
     }
 
     public void execute(Call request) {
+        requireDatabase(request);
         switch (request.name()) {
             case "dump" -> dump(request);
             case "migrate" -> migrate(request);
@@ -102,6 +103,15 @@ public final class ValueCommands {
             store.write(key, time == 0 ? value : value.withExpiry(expiresAt));
         }
         request.replyOk();
+        request.client().replyAfter(request, store::whenDurable);
+    }
+
+    /** The source of MIGRATE sends SELECT and its keys together, so the keys arrive even if SELECT is refused. */
+    public static void requireDatabase(Call request) {
+        require(
+                !(request.client().session().wantsOtherDatabase
+                        && request.name().startsWith("restore")),
+                "ERR the key is not restored, because the last SELECT was refused: this node has only database 0");
     }
 
     private static void checkUsage(String option, long value) {

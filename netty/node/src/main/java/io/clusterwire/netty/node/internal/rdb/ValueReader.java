@@ -3,13 +3,12 @@ package io.clusterwire.netty.node.internal.rdb;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.clusterwire.netty.node.StoredValue;
+import io.clusterwire.netty.node.internal.collection.BufferMap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,9 +31,9 @@ final class ValueReader {
     private long used;
 
     private final List<byte[]> list = new ArrayList<>();
-    private final Set<ByteBuffer> set = new LinkedHashSet<>();
-    private final Map<ByteBuffer, byte[]> hash = new LinkedHashMap<>();
-    private final Map<ByteBuffer, Double> scores = new LinkedHashMap<>();
+    private final Set<ByteBuffer> set = BufferMap.newSet();
+    private final Map<ByteBuffer, byte[]> hash = new BufferMap<>();
+    private final Map<ByteBuffer, Double> scores = new BufferMap<>();
 
     ValueReader(ByteBuf in, int limit) {
         this.in = in;

@@ -1,0 +1,86 @@
+package io.clusterwire.netty.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.testing.PlainClient;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** During a manual failover the data of the primary does not change: its successor waits for exactly one offset. */
+class FailoverPauseTest extends ShardFixture {
+    @Test
+    void migrateDeletesNoKeysDuringAFailover() throws Exception {
+        from.put("b", "1");
+        openSlot();
+        to.delaysCommits = true;
+        PlainClient mover = send(source, migrate("b"));
+        CompletableFuture<Boolean> copied = to.nextCommit();
+        beginFailover();
+
+        copied.complete(true);
+
+        assertThat(mover.read()).startsWith("-IOERR keys were copied but not deleted");
+        assertThat(from.values).containsKey("b");
+    }
+
+    @Test
+    void migrateDeletesNoKeysAtAReplica() throws Exception {
+        from.put("b", "1");
+        openSlot();
+        to.delaysCommits = true;
+        PlainClient mover = send(source, migrate("b"));
+        CompletableFuture<Boolean> copied = to.nextCommit();
+        ask(replica, "CLUSTER FAILOVER TAKEOVER");
+        awaitDemotion();
+
+        copied.complete(true);
+
+        assertThat(mover.read()).startsWith("-IOERR keys were copied but not deleted");
+        assertThat(from.values).containsKey("b");
+    }
+
+    @Test
+    void execWaitsForThePauseOfWrites() throws Exception {
+        PlainClient writer = connect(source);
+        assertThat(writer.call("MULTI") + writer.call("SET b 1")).isEqualTo("+OK+QUEUED");
+        beginFailover();
+
+        writer.write("EXEC\r\n");
+        assertThat(operator.call("MULTI") + operator.call("GET b") + operator.call("EXEC"))
+                .isEqualTo("+OK+QUEUED[nil]");
+        finishFailover();
+
+        assertThat(writer.read()).isEqualTo("-MOVED 3300 " + address(replica));
+        assertThat(from.values).isEmpty();
+    }
+
+    @Test
+    void execWaitsWhileMigrateCopiesItsSlot() throws Exception {
+        from.put("b", "1");
+        openSlot();
+        PlainClient writer = connect(source);
+        assertThat(writer.call("MULTI") + writer.call("SET b 2")).isEqualTo("+OK+QUEUED");
+        to.delaysCommits = true;
+        send(source, migrate("b"));
+        CompletableFuture<Boolean> copied = to.nextCommit();
+
+        writer.write("EXEC\r\n");
+        settle(source);
+        copied.complete(true);
+
+        assertThat(writer.read()).isEqualTo("-ASK 3300 " + address(target));
+    }
+
+    @Test
+    void writesAndSetSlotWaitForTheFailover() throws Exception {
+        beginFailover();
+        PlainClient writer = send(source, "SET b 1");
+        PlainClient mover = send(source, "CLUSTER SETSLOT 3300 NODE " + TARGET);
+
+        finishFailover();
+
+        assertThat(writer.read()).isEqualTo("-MOVED 3300 " + address(replica));
+        assertThat(mover.read()).contains("only with masters");
+        assertThat(from.values).isEmpty();
+    }
+}

@@ -1,0 +1,139 @@
+package io.clusterwire.netty.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.testing.PlainClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Only a node that can copy the store counts as its replica. The test sends the handshake of a server in the name of the replica. */
+class ForeignReplicaTest extends ShardFixture {
+    @TempDir
+    Path folder;
+
+    @Override
+    Path folder() {
+        return folder;
+    }
+
+    private void failToSynchronize(int port) throws Exception {
+        try (PlainClient server = connect(source)) {
+            assertThat(server.call("REPLCONF listening-port " + port)).startsWith("-");
+            assertThat(server.call("PSYNC ? -1")).startsWith("-");
+        }
+        PlainClient.await(() -> operator.call("INFO clients").contains("connected_clients:1"));
+    }
+
+    @Test
+    void aServerThatCannotCopyIsReportedAndGetsNoManualFailover() throws Exception {
+        failToSynchronize(replica.address().getPort());
+
+        awaitLog("node " + REPLICA + " at " + address(replica) + " is now a replica of this node");
+        assertThat(operator.call("ROLE")).isEqualTo("[master, :1, []]");
+        ask(replica, "CLUSTER FAILOVER");
+        awaitLog("manual failover to " + REPLICA + " refused");
+    }
+
+    @Test
+    void aServerThatCannotCopyGetsNoVote() throws Exception {
+        failToSynchronize(replica.address().getPort());
+
+        ask(replica, "CLUSTER FAILOVER FORCE");
+
+        awaitLog("refused: it cannot copy the data of this node");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theKeysAreKeptIfSuchAServerIsElected(boolean isDown) throws Exception {
+        operator.call("SET b 1");
+        failToSynchronize(replica.address().getPort());
+        if (isDown) {
+            source.kill();
+        }
+        ask(replica, "CLUSTER FAILOVER TAKEOVER");
+        NettyNode node = isDown ? closing(builder(from).folder(folder).start()) : source;
+
+        PlainClient.await(() -> node.call(core -> core.state().keptSlots().contains(3300)));
+
+        assertThat(node.view().myself().orElseThrow().primaryId()).isNull();
+        assertThat(from.values).containsKey("b");
+    }
+
+    @Test
+    void theHandshakeOfAnotherNodeDoesNotCountAgainstTheReplica() throws Exception {
+        failToSynchronize(target.address().getPort());
+        failToSynchronize(1);
+
+        beginFailover();
+        finishFailover();
+
+        assertThat(log).noneMatch(line -> line.contains("gets no keys"));
+    }
+
+    @Test
+    void aMalformedListOfEmptyReplicasFailsTheStart() throws Exception {
+        source.kill();
+        Files.writeString(folder.resolve("empty-replicas"), "nonsense\n");
+
+        Assertions.assertThatIOException()
+                .isThrownBy(() -> builder(from).folder(folder).start())
+                .withMessageContaining("empty-replicas is malformed");
+    }
+
+    @Test
+    void aStoreWithoutDeclarationsCanAcceptAServerThatItHasRefusedBefore() throws Exception {
+        source.kill();
+        AtomicBoolean accepts = new AtomicBoolean();
+        source = closing(builder(new ScriptedStore() {
+                    @Override
+                    public List<CommandDescription> commands() {
+                        return List.of();
+                    }
+
+                    @Override
+                    public void execute(Request request) {
+                        if (!accepts.get() || request.name().equals("role")) {
+                            throw new CommandException("ERR not now");
+                        } else if (request.name().equals("psync")) {
+                            request.markReplica();
+                        }
+                        request.reply().simpleString("OK");
+                    }
+                })
+                .folder(folder)
+                .start());
+        operator = connect(source);
+        failToSynchronize(replica.address().getPort());
+        awaitLog("gets no keys");
+
+        accepts.set(true);
+        send(source, "REPLCONF listening-port " + replica.address().getPort(), "PSYNC ? -1");
+
+        PlainClient.await(
+                () -> operator.call("ROLE").contains("" + replica.address().getPort()));
+    }
+
+    @Test
+    void roleReportsWhatTheNodeKnows() throws Exception {
+        assertThat(operator.call("ROLE"))
+                .isEqualTo("[master, :1, [[127.0.0.1, " + replica.address().getPort() + ", 1]]]");
+        assertThat(ask(replica, "ROLE"))
+                .isEqualTo("[slave, 127.0.0.1, :" + source.address().getPort() + ", connected, :1]");
+        assertThat(ask(serving(builder()), "ROLE")).isEqualTo("[master, :0, []]");
+        NettyNode own = serving(builder(new TestStore() {
+            @Override
+            public void execute(Request request) {
+                request.reply().simpleString("own");
+            }
+        }));
+        assertThat(ask(own, "ROLE")).isEqualTo("+own");
+    }
+}

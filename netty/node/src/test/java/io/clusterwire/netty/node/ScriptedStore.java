@@ -1,0 +1,154 @@
+package io.clusterwire.netty.node;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.resp.RespValue;
+import io.clusterwire.slot.SlotHash;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/** A store whose late replies, commits, load and replication offset are in the hands of the test. */
+class ScriptedStore implements MigratingStore, ReplicatingStore, TransactionalStore {
+    final Map<String, StoredValue> values = new ConcurrentHashMap<>();
+    final BlockingQueue<CompletableFuture<Boolean>> commits = new LinkedBlockingQueue<>();
+    private final BlockingQueue<CompletableFuture<RespValue>> replies = new LinkedBlockingQueue<>();
+
+    volatile boolean delaysCommits;
+    volatile boolean isLoading;
+    volatile long offset = 1;
+    /** If set, all late requests wait for this. */
+    volatile CompletableFuture<RespValue> sharedReply;
+
+    private volatile ClusterNode primary;
+
+    void put(String key, String value) {
+        values.put(key, StoredValue.ofString(value.getBytes(ISO_8859_1)));
+    }
+
+    /** Waits until the node asks for a commit. */
+    CompletableFuture<Boolean> nextCommit() throws InterruptedException {
+        return next(commits);
+    }
+
+    /** Waits for the next SLOWGET, SLOWSET, BLPOP, BLMOVE or SLOWWAIT. */
+    CompletableFuture<RespValue> nextReply() throws InterruptedException {
+        return next(replies);
+    }
+
+    private static <T> T next(BlockingQueue<T> queue) throws InterruptedException {
+        T next = queue.poll(20, TimeUnit.SECONDS);
+        if (next == null) {
+            throw new AssertionError("the store was not called");
+        }
+        return next;
+    }
+
+    @Override
+    public List<CommandDescription> commands() {
+        return CommandDescription.parse("""
+            get 2 readonly 1 1 1
+            set 3 write 1 1 1
+            slowget 2 readonly 1 1 1
+            slowset 3 write 1 1 1
+            slowwait 2 readonly,blocking 1 1 1
+            blpop -3 write,blocking 1 -2 1
+            blmove 6 write,blocking 1 2 1
+            """);
+    }
+
+    @Override
+    public void execute(Request request) {
+        switch (request.name()) {
+            case "get" -> {
+                StoredValue value = read(request.bytes(1));
+                if (value == null) {
+                    request.reply().nullValue();
+                } else {
+                    request.reply().bulkString(value.asString());
+                }
+            }
+            case "set" -> {
+                write(request.bytes(1), StoredValue.ofString(request.bytes(2)));
+                request.reply().simpleString("OK");
+            }
+            default -> {
+                CompletableFuture<RespValue> reply = sharedReply == null ? new CompletableFuture<>() : sharedReply;
+                request.replyLater(reply);
+                replies.add(reply);
+            }
+        }
+    }
+
+    @Override
+    public CompletionStage<?> whenDurable() {
+        if (!delaysCommits) {
+            return MigratingStore.super.whenDurable();
+        }
+        CompletableFuture<Boolean> commit = new CompletableFuture<>();
+        commits.add(commit);
+        return commit;
+    }
+
+    @Override
+    public boolean isLoading() {
+        return isLoading;
+    }
+
+    @Override
+    public void follow(ClusterNode next) {
+        primary = next;
+    }
+
+    @Override
+    public Progress progress() {
+        return primary == null
+                ? new Progress(null, offset, 0)
+                : new Progress(primary.id(), offset, System.currentTimeMillis());
+    }
+
+    @Override
+    public StoredValue read(byte[] key) {
+        return values.get(new String(key, ISO_8859_1));
+    }
+
+    @Override
+    public void write(byte[] key, StoredValue value) {
+        values.put(new String(key, ISO_8859_1), value);
+    }
+
+    @Override
+    public void delete(byte[] key) {
+        values.remove(new String(key, ISO_8859_1));
+    }
+
+    @Override
+    public Object version(byte[] key) {
+        return 0;
+    }
+
+    @Override
+    public long count(int slot) {
+        return values.isEmpty() ? 0 : keys(slot, Integer.MAX_VALUE).size();
+    }
+
+    @Override
+    public List<byte[]> keys(int slot, int limit) {
+        return values.keySet().stream()
+                .map(key -> key.getBytes(ISO_8859_1))
+                .filter(key -> SlotHash.slot(key) == slot)
+                .limit(limit)
+                .toList();
+    }
+
+    @Override
+    public void drop(int slot) {
+        keys(slot, Integer.MAX_VALUE).forEach(this::delete);
+    }
+}
