@@ -7,17 +7,27 @@ import io.clusterwire.examples.Await;
 import io.clusterwire.examples.Connection;
 import io.clusterwire.examples.EmbeddedCluster;
 import io.clusterwire.examples.node.NodeHost;
+import io.clusterwire.examples.store.MapStore;
+import io.clusterwire.netty.node.NettyNode;
+import io.clusterwire.netty.node.StoredValue;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.resp.RespText;
+import io.clusterwire.slot.HashTag;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Opens a folder in format 1, which the Java node of commit 4a4c497 wrote. Never write those files again. */
+/**
+ * Opens a folder in format 1, which the Java node of commit 4a4c497 wrote, and the folder {@code kept} of a {@link MapStore} of commit 6f4746a. Never write
+ * those files again.
+ */
 class StoredFormatTest {
     private static final String SELF = "be8ed95c0d15d9f21d020809962faa61562a2929";
     private static final String OTHER = "aa8a64267a5a9ecdec7c5671ee0980247b47310b";
@@ -45,6 +55,30 @@ class StoredFormatTest {
                 assertThat(client.text("CLUSTER", "INFO")).contains("cluster_current_epoch:7\r\n");
                 assertKeys(client);
             }
+        }
+    }
+
+    @Test
+    void keepsTheKeysOfTheKeptSlotsAndDropsTheOthers(@TempDir Path folder) throws IOException {
+        Path released = Path.of("src/test/resources/released/kept");
+        Files.copy(released.resolve("kept-slots"), folder.resolve("kept-slots"));
+        int port = NodeHost.freeAddress().getPort();
+        String ports = ":" + port + "@" + (port + EmbeddedCluster.BUS_PORT_OFFSET);
+        Files.writeString(
+                folder.resolve("nodes.conf"),
+                Files.readString(released.resolve("nodes.conf")).replaceAll(":[0-9]+@[0-9]+", ports));
+        MapStore store = new MapStore();
+        List<Integer> kept = List.of(0, 5, 6, 7, 3300, 16_383);
+        for (int slot : List.of(0, 4, 5, 6, 7, 8, 3300, 16_383)) {
+            store.write(HashTag.forSlot(slot).getBytes(StandardCharsets.UTF_8), StoredValue.ofString(new byte[1]));
+        }
+        for (int start = 0; start < 2; start++) {
+            try (NettyNode node = NettyNode.builder(store).folder(folder).start()) {
+                assertThat(node.<String>call(core -> core.state().keptSlots().toString()))
+                        .isEqualTo("0 5-7 3300 16383");
+            }
+            assertThat(IntStream.range(0, 16_384).filter(slot -> store.count(slot) > 0))
+                    .isEqualTo(kept);
         }
     }
 
