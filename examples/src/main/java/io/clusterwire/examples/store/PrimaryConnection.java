@@ -1,0 +1,134 @@
+package io.clusterwire.examples.store;
+
+import io.clusterwire.netty.node.MigratingStore;
+import io.clusterwire.netty.node.NettyNode;
+import io.clusterwire.netty.node.ReplicatingStore.Progress;
+import io.clusterwire.netty.node.StoredValue;
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.resp.RespAggregate;
+import io.clusterwire.resp.RespLimits;
+import io.clusterwire.resp.RespText;
+import io.clusterwire.resp.RespValue;
+import io.clusterwire.resp.RespValueReader;
+import io.clusterwire.resp.RespWriter;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The replica's side of a {@link ReplicatedStore}: connects to one primary, again and again if necessary, and applies its messages. */
+@SuppressWarnings("FutureReturnValueIgnored") // A connection that fails is closed, and the next tick opens another.
+final class PrimaryConnection {
+    private static final long MAX_SILENCE_MILLIS = 60_000;
+
+    private final NettyNode node;
+    private final ClusterNode primary;
+    private final ReplicatedStore store;
+    private @Nullable Channel channel;
+    private long heardAt;
+    /** Until when the copy is known to be current; 0 before the first copy from this primary. */
+    private long dataTime;
+
+    PrimaryConnection(NettyNode node, ClusterNode primary, ReplicatedStore store) {
+        this.node = node;
+        this.primary = primary;
+        this.store = store;
+    }
+
+    /** Without a complete copy, the replica must neither serve reads nor be elected. */
+    @Nullable
+    Progress progress(long offset) {
+        return dataTime == 0 ? null : new Progress(primary.id(), offset, dataTime);
+    }
+
+    void tick() {
+        boolean isAlive =
+                channel != null && channel.isOpen() && System.currentTimeMillis() - heardAt < MAX_SILENCE_MILLIS;
+        if (!isAlive && primary.host() != null && primary.port() != 0) {
+            close();
+            heardAt = System.currentTimeMillis();
+            channel = node.connect(new InetSocketAddress(primary.host(), primary.port()), new Receiver())
+                    .channel();
+        }
+    }
+
+    void close() {
+        if (channel != null) {
+            channel.close();
+            channel = null;
+        }
+    }
+
+    private final class Receiver extends ByteToMessageDecoder {
+        private final RespValueReader reader = new RespValueReader(RespLimits.DEFAULT, push -> {});
+        /** The full copy while it arrives, and then null. */
+        private @Nullable MapStore copy = new MapStore();
+
+        @Override
+        public void channelActive(ChannelHandlerContext context) {
+            ByteBuf bytes = context.alloc().buffer();
+            RespWriter out = new RespWriter().wrap(bytes);
+            if (!node.primaryPassword().isEmpty()) {
+                out.command(2).argument("AUTH").argument(node.primaryPassword());
+            }
+            out.command(1).argument("COPYMAP");
+            context.writeAndFlush(bytes);
+        }
+
+        @Override
+        protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+            RespValue message = reader.next(in);
+            if (message == null || !context.channel().equals(channel)) {
+                return; // A connection that was given up must not change the data any more.
+            }
+            heardAt = System.currentTimeMillis();
+            if (message instanceof RespAggregate words) {
+                apply(words.children());
+                dataTime = copy == null ? heardAt : dataTime;
+            } else if (message.isError()) {
+                throw new IllegalStateException(message.text());
+            }
+        }
+
+        private void apply(List<RespValue> words) {
+            MigratingStore target = copy == null ? store : copy;
+            switch (words.get(0).text()) {
+                case "SET" ->
+                    target.write(
+                            bytes(words.get(1)),
+                            StoredValue.ofString(bytes(words.get(2))).withExpiry(number(words.get(3))));
+                case "DEL" -> target.delete(bytes(words.get(1)));
+                case "DROP" -> target.drop((int) number(words.get(1)));
+                case "SYNCED" -> {
+                    store.replace((MapStore) target, number(words.get(1)));
+                    copy = null;
+                }
+                case "PING" -> {}
+                default ->
+                    throw new IllegalStateException(
+                            "unknown message " + words.get(0).text());
+            }
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            System.getLogger(ReplicatedStore.class.getName())
+                    .log(Level.WARNING, "cannot copy the primary " + primary.id() + ": " + cause);
+            if (context.channel().equals(channel)) {
+                close();
+            }
+        }
+    }
+
+    private static byte[] bytes(RespValue word) {
+        return ((RespText) word).toByteArray();
+    }
+
+    private static long number(RespValue word) {
+        return Long.parseLong(word.text());
+    }
+}

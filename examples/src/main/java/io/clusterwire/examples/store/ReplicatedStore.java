@@ -1,0 +1,205 @@
+package io.clusterwire.examples.store;
+
+import io.clusterwire.netty.node.CommandDescription;
+import io.clusterwire.netty.node.CommandException;
+import io.clusterwire.netty.node.MigratingStore;
+import io.clusterwire.netty.node.NettyNode;
+import io.clusterwire.netty.node.ReplicatingStore;
+import io.clusterwire.netty.node.Request;
+import io.clusterwire.netty.node.StoredValue;
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.resp.RespWriter;
+import io.clusterwire.slot.SlotHash;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.util.concurrent.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Strings in a {@link MapStore}, with replicas and failover. A replica sends {@code COPYMAP} to its primary, and gets these messages as RESP arrays:
+ *
+ * <ul>
+ *   <li>the full copy: {@code SET key value expiry} for each key, and then {@code SYNCED offset};
+ *   <li>the stream of writes: {@code SET}, {@code DEL key} and {@code DROP slot}. Each adds 1 to the offset;
+ *   <li>{@code PING} twice a second, so that the replica knows that its copy is current.
+ * </ul>
+ *
+ * <p>The example leaves out:
+ *
+ * <ul>
+ *   <li>Persistence. A primary that restarts before a replica has replaced it is empty, and its replicas copy that.
+ *   <li>Acknowledgements. A crash loses the writes and the moved keys that have not reached the replica.
+ *   <li>Partial resynchronisation. Each connection starts with a full copy, which is built in memory while the event loop waits.
+ *   <li>{@link #sendToReplicas}. After a failover during resharding, the successor does not know which slot was moving.
+ * </ul>
+ */
+@SuppressWarnings({"NullAway.Init", "FutureReturnValueIgnored"
+}) // start() comes first. A failed write closes its channel.
+public final class ReplicatedStore implements MigratingStore, ReplicatingStore {
+    private static final long TICK_MILLIS = 500;
+    /** A replica that leaves more bytes of the stream unread is disconnected, and starts again. */
+    private static final long MAX_UNSENT = 64 << 20;
+
+    private record Replica(Channel channel, long maxUnsent) {}
+
+    private final List<Replica> replicas = new ArrayList<>();
+    private MapStore data = new MapStore();
+    /** Not 0, which stands for a node without data. */
+    private long offset = 1;
+    /** Null at a primary. */
+    private @Nullable PrimaryConnection primary;
+
+    private NettyNode node;
+    private Future<?> ticks;
+
+    /** Creates an empty store. */
+    public ReplicatedStore() {}
+
+    @Override
+    public void start(NettyNode started) {
+        node = started;
+        ticks = node.eventLoop().scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public void stop(boolean save) {
+        ticks.cancel(false);
+    }
+
+    private void tick() {
+        if (primary != null) {
+            primary.tick();
+        }
+        send(out -> out.command(1).argument("PING"));
+    }
+
+    @Override
+    public List<CommandDescription> commands() {
+        return CommandDescription.parse(
+                "get 2 readonly 1 1 1 \n set 3 write 1 1 1 \n del 2 write 1 1 1 \n copymap 1 admin");
+    }
+
+    @Override
+    public void execute(Request request) {
+        switch (request.name()) {
+            case "set" -> {
+                write(request.bytes(1), StoredValue.ofString(request.bytes(2)));
+                request.reply().simpleString("OK");
+            }
+            case "del" -> {
+                request.reply().integer(exists(request.bytes(1)) ? 1 : 0);
+                delete(request.bytes(1));
+            }
+            case "copymap" -> {
+                if (primary != null) {
+                    throw new CommandException("ERR this node is a replica");
+                }
+                request.markReplica();
+                Channel channel = request.channel();
+                node.eventLoop().execute(() -> sendCopy(channel));
+            }
+            default -> data.execute(request);
+        }
+    }
+
+    /** The copy and the start of the stream are one task of the event loop, so no write falls between them. */
+    private void sendCopy(Channel channel) {
+        if (primary != null) {
+            channel.close();
+            return;
+        }
+        ByteBuf copy = Unpooled.buffer();
+        RespWriter out = new RespWriter().wrap(copy);
+        for (int slot = 0; slot < SlotHash.SLOT_COUNT; slot++) {
+            for (byte[] key : data.keys(slot, Integer.MAX_VALUE)) {
+                StoredValue value = data.read(key);
+                if (value != null) {
+                    writeSet(out, key, value);
+                }
+            }
+        }
+        out.command(2).argument("SYNCED").argument(offset);
+        replicas.add(new Replica(channel, copy.readableBytes() + MAX_UNSENT));
+        channel.writeAndFlush(copy);
+    }
+
+    private static void writeSet(RespWriter out, byte[] key, StoredValue value) {
+        out.command(4).argument("SET").argument(key).argument(value.asString()).argument(value.expiresAt());
+    }
+
+    /** Every change goes through here, also those of resharding. */
+    private void changed(Consumer<RespWriter> message) {
+        offset++;
+        send(message);
+    }
+
+    private void send(Consumer<RespWriter> message) {
+        replicas.removeIf(replica -> !replica.channel.isActive());
+        for (Replica replica : replicas) {
+            ByteBuf bytes = replica.channel.alloc().buffer();
+            message.accept(new RespWriter().wrap(bytes));
+            replica.channel.writeAndFlush(bytes);
+            if (replica.channel.bytesBeforeWritable() > replica.maxUnsent) {
+                replica.channel.close();
+            }
+        }
+    }
+
+    @Override
+    public void follow(@Nullable ClusterNode next) {
+        if (primary != null) {
+            primary.close();
+        }
+        replicas.forEach(replica -> replica.channel.close());
+        primary = next == null ? null : new PrimaryConnection(node, next, this);
+    }
+
+    /** Called at a replica when a full copy is complete. Until then, the former data stays. */
+    void replace(MapStore copy, long offsetOfCopy) {
+        data = copy;
+        offset = offsetOfCopy;
+    }
+
+    @Override
+    public @Nullable Progress progress() {
+        return primary == null ? new Progress(null, offset, 0) : primary.progress(offset);
+    }
+
+    @Override
+    public void write(byte[] key, StoredValue value) {
+        data.write(key, StoredValue.ofString(value.asString()).withExpiry(value.expiresAt())); // Refuses other types.
+        changed(out -> writeSet(out, key, value));
+    }
+
+    @Override
+    public void delete(byte[] key) {
+        data.delete(key);
+        changed(out -> out.command(2).argument("DEL").argument(key));
+    }
+
+    @Override
+    public void drop(int slot) {
+        data.drop(slot);
+        changed(out -> out.command(2).argument("DROP").argument(slot));
+    }
+
+    @Override
+    public @Nullable StoredValue read(byte[] key) {
+        return data.read(key);
+    }
+
+    @Override
+    public long count(int slot) {
+        return data.count(slot);
+    }
+
+    @Override
+    public List<byte[]> keys(int slot, int limit) {
+        return data.keys(slot, limit);
+    }
+}
