@@ -184,7 +184,8 @@ class ReplicatedStoreIT {
         TestNode server = cluster.replicas().get(0);
 
         server.text("CLUSTER", "REPLICATE", first.id().toString());
-        cluster.await("a warning", () -> log.stream().anyMatch(line -> line.matches("WARNING .*node " + server.id() + " .*")));
+        String warning = "WARNING .*node " + server.id() + " .*";
+        cluster.await("a warning", () -> log.stream().anyMatch(line -> line.matches(warning)));
         server.text("CLUSTER", "FAILOVER");
         cluster.await("the refusal", () -> log.stream().anyMatch(line -> line.contains("manual failover to")));
         server.text("CLUSTER", "FAILOVER", "TAKEOVER");

@@ -22,7 +22,7 @@ final class BlockedClients {
     private final Member member;
     private final Map<ClientConnection, Wait> waits = new LinkedHashMap<>();
     /** How many clients wait for each stage of the store. */
-    private final Map<CompletionStage<?>, Integer> users = new IdentityHashMap<>();
+    private final IdentityHashMap<CompletionStage<?>, Integer> users = new IdentityHashMap<>();
 
     BlockedClients(Member member) {
         this.member = member;

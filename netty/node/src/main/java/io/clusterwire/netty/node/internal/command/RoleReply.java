@@ -37,7 +37,9 @@ final class RoleReply {
         }
         ClusterNode primary = view.node(id).orElseThrow();
         reply.array(5).bulkString("slave").bulkString(host(primary)).integer(primary.portOrTlsPort());
-        if (progress != null && id.equals(progress.source()) && Member.now() - progress.dataTime() <= MAX_AGE) {
+        if (progress != null
+                && Objects.equals(id, progress.source())
+                && Member.now() - progress.dataTime() <= MAX_AGE) {
             reply.bulkString("connected").integer(progress.offset());
         } else {
             reply.bulkString("connect").integer(-1);
