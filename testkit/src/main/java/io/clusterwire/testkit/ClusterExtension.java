@@ -2,6 +2,7 @@ package io.clusterwire.testkit;
 
 import io.clusterwire.testkit.internal.control.Formation;
 import io.clusterwire.testkit.internal.control.Report;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.HashSet;
 import java.util.Objects;
@@ -16,8 +17,10 @@ import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.opentest4j.TestAbortedException;
 
 /**
@@ -27,12 +30,13 @@ import org.opentest4j.TestAbortedException;
  * {@linkplain TestCluster#reset reset} before each, and parallel tests take turns. On a method or an instance field, each test has a cluster of its own,
  * unless tests share their instance.
  *
- * <p>The cluster of a static field that test classes inherit lives until the test run ends, as does that of {@link #forTestRun}. So a Spring context that is
- * cached across classes keeps valid addresses. Any other cluster is closed after its class; if another class then uses the same extension, the cluster
- * returns at the same ports, if they are free, and stays.
+ * <p>The cluster of a static field that test classes inherit lives until the JVM ends, as does that of {@link #forTestRun}. So a Spring context that is cached
+ * across classes keeps valid addresses, also if the build executes the classes one by one. Any other cluster is closed after its class. If the extension is
+ * used again, the cluster returns empty at the same ports, if they are free: for a rerun until the end of the class, and for another class for good.
  *
- * <p>Settings and ACL users that are changed before the first test of a class, for example by an application that starts, are
- * {@linkplain TestCluster#keepSettings kept} by all later resets. Data is not: use {@link ClusterBuilder#seed}.
+ * <p>{@code @BeforeAll} and {@code @AfterAll} methods take turns with the tests of parallel classes, and find no fault of a test. Settings and ACL users that
+ * these methods change, or an application that starts before the first test of a class, are {@linkplain TestCluster#keepSettings kept} by all later resets.
+ * Data is not: use {@link ClusterBuilder#seed} or {@link ClusterBuilder#keepData}.
  *
  * <p>The failure of a test gets {@link TestCluster#describe} as a suppressed exception. Thread-safe.
  */
@@ -43,6 +47,7 @@ public final class ClusterExtension
                 AfterTestExecutionCallback,
                 AfterEachCallback,
                 AfterAllCallback,
+                InvocationInterceptor,
                 ParameterResolver {
     private final ClusterBuilder builder;
     private final ReentrantLock turn = new ReentrantLock(true);
@@ -53,10 +58,12 @@ public final class ClusterExtension
     private Formation.Origin origin = Formation.Origin.NONE;
     /** Whether several classes use this extension. */
     private boolean isShared;
-    /** Whether the end of the test run will close the cluster. */
-    private boolean awaitsEndOfRun;
-    /** Whether a test has run since the last reset. If not, all changes are start-up state. */
+    /** The class or test that last entered while there was no user. */
+    private @Nullable String firstUser;
+    /** Whether a test or an {@code @AfterAll} method has run since the last reset. If not, all changes are start-up state. */
     private volatile boolean isUsed;
+    /** The class whose {@code @BeforeAll} method has run since the last reset. */
+    private volatile @Nullable String preparedBy;
 
     /** Creates an extension with the defaults of {@link TestCluster#builder}. */
     public ClusterExtension() {
@@ -73,7 +80,7 @@ public final class ClusterExtension
     }
 
     /**
-     * Creates an extension whose cluster lives until the test run ends. Keep it in a constant, and register that in each class that needs the cluster.
+     * Creates an extension whose cluster lives until the JVM ends. Keep it in a constant, and register that in each class that needs the cluster.
      *
      * @param builder used when the cluster starts
      * @return the extension
@@ -94,8 +101,8 @@ public final class ClusterExtension
         TestCluster current = start();
         if (!turn.isHeldByCurrentThread() && turn.tryLock()) {
             try {
-                if (isBetweenClasses() || current.baseline.isDisturbed()) {
-                    resetIfUsed(current);
+                if (isUsed && (isBetweenClasses() || current.baseline.isDisturbed())) {
+                    reset(current);
                 }
             } finally {
                 turn.unlock();
@@ -109,9 +116,48 @@ public final class ClusterExtension
         enter(context, inheritsExtension(context.getRequiredTestClass()));
         turn.lock();
         try {
-            started().ifPresent(this::resetIfUsed);
+            resetFor(context);
         } finally {
             turn.unlock();
+        }
+    }
+
+    @Override
+    public void interceptBeforeAllMethod(
+            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        turn.lockInterruptibly();
+        try {
+            resetFor(context);
+            preparedBy = context.getUniqueId();
+            proceedAndKeepSettings(invocation);
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    @Override
+    public void interceptAfterAllMethod(
+            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        turn.lockInterruptibly();
+        try {
+            try {
+                // What a test has changed must not be kept together with the changes of this method.
+                started().filter(current -> !current.baseline.isIntact()).ifPresent(this::reset);
+            } finally {
+                proceedAndKeepSettings(invocation); // It may undo the setting that makes resets fail.
+            }
+        } finally {
+            isUsed = started().isPresent();
+            turn.unlock();
+        }
+    }
+
+    private void proceedAndKeepSettings(Invocation<@Nullable Void> invocation) throws Throwable {
+        AutoCloseable keeper = () -> started().ifPresent(this::keepSettings);
+        try (keeper) {
+            invocation.proceed();
         }
     }
 
@@ -119,12 +165,7 @@ public final class ClusterExtension
     public void beforeEach(ExtensionContext context) throws InterruptedException {
         enter(context, false);
         turn.lockInterruptibly();
-        started().ifPresent(current -> {
-            if (!isUsed) {
-                current.keepSettings();
-            }
-            current.reset();
-        });
+        started().ifPresent(this::reset);
     }
 
     @Override
@@ -179,10 +220,30 @@ public final class ClusterExtension
         return current;
     }
 
-    private void resetIfUsed(TestCluster current) {
-        if (isUsed) {
-            current.reset();
-            isUsed = false;
+    /** Resets the cluster unless only this class, or one that encloses it, has used it since the last reset. */
+    private void resetFor(ExtensionContext context) {
+        String other = preparedBy;
+        if (isUsed || (other != null && !context.getUniqueId().startsWith(other))) {
+            started().ifPresent(this::reset);
+        }
+    }
+
+    private void reset(TestCluster current) {
+        if (!isUsed) {
+            keepSettings(current);
+        }
+        isUsed = true; // If the reset fails, it leaves nothing that is worth keeping.
+        current.reset();
+        isUsed = false;
+        preparedBy = null;
+    }
+
+    private void keepSettings(TestCluster current) {
+        try {
+            current.keepSettings();
+        } catch (RuntimeException e) {
+            isUsed = true; // The next reset drops the change that has locked the kit out.
+            throw e;
         }
     }
 
@@ -198,45 +259,28 @@ public final class ClusterExtension
                                         && Modifier.isStatic(field.getModifiers())));
     }
 
+    /** A shared cluster is left to the end of the JVM: Surefire ends JUnit's execution after each class of a fork, and its session before a rerun. */
     private synchronized void enter(ExtensionContext context, boolean isInherited) {
+        if (users.isEmpty()) {
+            isShared |= firstUser != null && !firstUser.equals(context.getUniqueId());
+            firstUser = context.getUniqueId();
+        }
         users.add(context.getUniqueId());
         isShared |= isInherited;
-        if (isShared && !awaitsEndOfRun) {
-            awaitsEndOfRun = true;
-            context.getRoot()
-                    .getStore(ExtensionContext.Namespace.create(ClusterExtension.class))
-                    .put(this, new EndOfRun());
-        }
-        if (builder.hasFixedPorts()) {
+        if (builder.hasFixedPorts() || !origin.ports().isEmpty()) {
             start(); // Clients know the addresses without asking.
         }
     }
 
     private synchronized void leave(ExtensionContext context) {
         users.remove(context.getUniqueId());
-        if (users.isEmpty() && !awaitsEndOfRun) {
-            end();
-        }
-    }
-
-    private synchronized void end() {
         TestCluster used = cluster;
-        cluster = null;
-        isUsed = false;
-        awaitsEndOfRun = false;
-        if (used != null) {
+        if (users.isEmpty() && !isShared && used != null) {
+            cluster = null;
+            isUsed = false;
+            preparedBy = null;
             origin = used.formation.asOrigin();
-            isShared = true; // Any further use is that of another class.
             used.close();
-        }
-    }
-
-    /** JUnit closes an {@link AutoCloseable} from 5.13 on, and only its own type before that. */
-    @SuppressWarnings("deprecation")
-    private final class EndOfRun implements AutoCloseable, ExtensionContext.Store.CloseableResource {
-        @Override
-        public void close() {
-            end();
         }
     }
 

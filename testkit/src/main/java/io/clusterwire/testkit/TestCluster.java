@@ -279,7 +279,7 @@ public final class TestCluster implements AutoCloseable {
 
     /**
      * Makes the current settings and ACL users of the reachable first nodes part of the state that {@link #reset} restores. They also survive restarts, and
-     * added nodes get those of node 0. {@link ClusterExtension} calls this before the first test of a class.
+     * added nodes get those of node 0. {@link ClusterExtension} calls this before the first test of a class, and after {@code @BeforeAll} and {@code @AfterAll} methods.
      */
     public void keepSettings() {
         baseline.keepSettings();

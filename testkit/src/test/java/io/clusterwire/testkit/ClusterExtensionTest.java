@@ -2,11 +2,18 @@ package io.clusterwire.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.testing.PlainClient;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
@@ -26,9 +33,22 @@ class ClusterExtensionTest {
     private static final Set<TestCluster> USED = ConcurrentHashMap.newKeySet();
     private static final Set<List<String>> ADDRESSES = ConcurrentHashMap.newKeySet();
 
-    private static TestExecutionSummary run(Class<?>... tests) {
+    private static final List<String> EVENTS = new CopyOnWriteArrayList<>();
+
+    @BeforeEach
+    void forget() {
         USED.clear();
         ADDRESSES.clear();
+        EVENTS.clear();
+    }
+
+    /** Shared clusters would live as long as the JVM. */
+    @AfterEach
+    void close() {
+        USED.forEach(TestCluster::close);
+    }
+
+    private static TestExecutionSummary run(Class<?>... tests) {
         SummaryGeneratingListener listener = new SummaryGeneratingListener();
         LauncherFactory.create()
                 .execute(
@@ -37,18 +57,31 @@ class ClusterExtensionTest {
                                         .map(DiscoverySelectors::selectClass)
                                         .toList())
                                 .configurationParameter("junit.jupiter.conditions.deactivate", "*DisabledCondition")
+                                .configurationParameter("junit.jupiter.execution.parallel.enabled", "true")
                                 // JUnit's default. The pool of the enclosing run cannot be nested.
                                 .configurationParameter(
                                         "junit.jupiter.execution.parallel.config.executor-service", "FORK_JOIN_POOL")
                                 .build(),
                         listener);
-        assertThat(USED).flatMap(TestCluster::nodes).isNotEmpty().noneMatch(TestNode::isRunning);
         return listener.getSummary();
+    }
+
+    private static void pass(int count, Class<?>... tests) {
+        TestExecutionSummary summary = run(tests);
+        assertThat(summary.getFailures())
+                .map(TestExecutionSummary.Failure::getException)
+                .isEmpty();
+        assertThat(summary.getTestsSucceededCount()).isEqualTo(count);
+    }
+
+    private static void assertClosed() {
+        assertThat(USED).flatMap(TestCluster::nodes).isNotEmpty().noneMatch(TestNode::isRunning);
     }
 
     @Test
     void parallelAndNestedTestsTakeTurnsWithOneCluster() {
-        assertThat(run(Shared.class).getTestsSucceededCount()).isEqualTo(6);
+        pass(6, Shared.class);
+        assertClosed();
         assertThat(USED).hasSize(1);
     }
 
@@ -59,26 +92,55 @@ class ClusterExtensionTest {
             assertThat(failure.getException().getSuppressed()[0]).hasMessageContaining("primary of 0-16383");
         });
         assertThat(USED).hasSize(2);
+        assertClosed();
     }
 
     @Test
     void subclassesShareOneClusterWithTheSettingsOfItsStartUp() {
-        assertThat(run(First.class, Second.class).getTestsSucceededCount()).isEqualTo(4);
+        // As Surefire with several forks, and then its rerun.
+        pass(2, First.class);
+        pass(2, Second.class);
+        pass(4, First.class, Second.class);
         assertThat(USED).hasSize(1);
     }
 
     @Test
     void unrelatedClassesShareTheClusterOfTheTestRun() {
-        assertThat(run(OneOfTheRun.class, OtherOfTheRun.class).getTestsSucceededCount())
-                .isEqualTo(2);
+        pass(1, OneOfTheRun.class);
+        pass(1, OtherOfTheRun.class);
         assertThat(USED).hasSize(1);
     }
 
     @Test
     void aClusterThatWasClosedTooEarlyReturnsAtItsAddresses() {
-        assertThat(run(Parent.class, Child.class).getTestsSucceededCount()).isEqualTo(2);
+        pass(2, Parent.class, Child.class);
         assertThat(USED).hasSize(2);
         assertThat(ADDRESSES).hasSize(1);
+    }
+
+    @Test
+    void aRerunFindsTheClusterOfItsClassWithoutAskingAndClosesIt() {
+        pass(1, Rerun.class);
+        pass(1, Rerun.class);
+        assertThat(USED).hasSize(2);
+        assertClosed();
+    }
+
+    @Test
+    void aSettingThatAClassHasUndoneStaysUndone() {
+        pass(1, Undoing.class);
+        pass(2, AfterUndoing.class);
+    }
+
+    @Test
+    void theMethodsOfAClassTakeTurnsWithTheTestsOfOthers() {
+        pass(6, OneInParallel.class, OtherInParallel.class, ThirdInParallel.class);
+        assertThat(String.join("", EVENTS)).isEqualTo("<>".repeat(12));
+    }
+
+    private static String password(TestCluster cluster) {
+        USED.add(cluster);
+        return cluster.node(0).call("CONFIG", "GET", "masterauth").toString();
     }
 
     private static void findsStartUpSettingsAndNoData(TestCluster cluster) {
@@ -165,6 +227,90 @@ class ClusterExtensionTest {
 
     @Disabled("run by the enclosing class")
     static class Child extends Parent {}
+
+    @Disabled("run by the enclosing class")
+    static class Rerun {
+        @RegisterExtension
+        static final ClusterExtension REDIS = new ClusterExtension(oneNode());
+
+        static InetSocketAddress cached;
+
+        @Test
+        void test() throws IOException {
+            if (cached == null) {
+                cached = REDIS.cluster().node(0).address();
+            }
+            new PlainClient(cached).close();
+            USED.add(REDIS.cluster());
+        }
+    }
+
+    @Disabled("run by the enclosing class")
+    static class Undoing {
+        @RegisterExtension
+        static final ClusterExtension REDIS = ClusterExtension.forTestRun(oneNode());
+
+        @BeforeAll
+        static void change(TestCluster cluster) {
+            cluster.node(0).text("CONFIG", "SET", "masterauth", "of the class");
+        }
+
+        @Test
+        void test(TestCluster cluster) {
+            assertThat(password(cluster)).contains("of the class");
+            cluster.node(0).text("CONFIG", "SET", "cluster-node-timeout", "4321");
+        }
+
+        @AfterAll
+        static void undo(TestCluster cluster) {
+            cluster.node(0).text("CONFIG", "SET", "masterauth", "");
+        }
+    }
+
+    @Disabled("run by the enclosing class")
+    static class AfterUndoing {
+        @RegisterExtension
+        static final ClusterExtension REDIS = Undoing.REDIS;
+
+        @RepeatedTest(2)
+        void test(TestCluster cluster) {
+            assertThat(password(cluster)).doesNotContain("of the class");
+            assertThat(cluster.node(0).node.baseline()).containsExactly(List.of("CONFIG", "SET", "masterauth", ""));
+            cluster.node(0).kill();
+        }
+    }
+
+    /** Each method leaves data and a fault. */
+    @Execution(ExecutionMode.CONCURRENT)
+    abstract static class InParallel {
+        @RegisterExtension
+        static final ClusterExtension REDIS = new ClusterExtension(oneNode());
+
+        @BeforeAll
+        @AfterAll
+        static void use(TestCluster cluster) throws InterruptedException {
+            USED.add(cluster);
+            EVENTS.add("<");
+            assertThat(cluster.node(0).text("INCR", "a")).isEqualTo("1");
+            cluster.node(0).kill();
+            Thread.sleep(20); // Time for a method that does not wait for its turn.
+            EVENTS.add(">");
+        }
+
+        @RepeatedTest(2)
+        void test(TestCluster cluster) throws InterruptedException {
+            use(cluster);
+        }
+    }
+
+    @Disabled("run by the enclosing class")
+    static class OneInParallel extends InParallel {}
+
+    @Disabled("run by the enclosing class")
+    static class OtherInParallel extends InParallel {}
+
+    @Disabled("run by the enclosing class")
+    static class ThirdInParallel extends InParallel {}
 
     @Disabled("run by the enclosing class")
     @Execution(ExecutionMode.CONCURRENT)

@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The state in which each test finds a cluster, and the way back to it. Thread-safe. */
@@ -72,8 +71,7 @@ public final class Baseline {
                 control.ask(node, "INFO", "server"); // Throws if the kit has been locked out.
                 Configuration now = Configuration.read(control, node);
                 List<List<String>> changes = now.commandsFrom(configurations.getOrDefault(node, now));
-                node.baseline(Stream.concat(node.baseline().stream(), changes.stream())
-                        .toList());
+                node.baseline(Configuration.merge(node.baseline(), changes));
                 configurations.put(node, now);
             }
         });
@@ -82,7 +80,7 @@ public final class Baseline {
     /** Deletes the data. If more than that has changed, starts the first nodes anew, with their ports and ids. */
     public synchronized void reset() {
         cluster.heldMoves.clear();
-        if (!isDisturbed && flush()) {
+        if (isIntact() && flush()) {
             cluster.run(control -> prepare(control, false));
         } else {
             isDisturbed = true;
@@ -112,25 +110,36 @@ public final class Baseline {
                 .toList();
     }
 
-    /** Returns false if that is not enough. */
-    private boolean flush() {
+    /** {@return whether nothing but data has changed} */
+    public synchronized boolean isIntact() {
         List<Node> founders = formation.founders;
         try (Control control = new Control(cluster, QUICK_LIMIT)) {
-            if (!cluster.nodes().equals(founders) || !topology(control).equals(topology)) {
+            if (isDisturbed || !cluster.nodes().equals(founders) || !topology(control).equals(topology)) {
                 return false;
             }
             for (Node node : founders) {
                 if (!Configuration.read(control, node).equals(configurations.get(node))) {
                     return false;
                 }
-                control.send(node, CLEAR_CODE);
-            }
-            for (Node node : founders.subList(0, formation.primaries)) {
-                control.ask(node, "FLUSHALL");
             }
             return true;
         } catch (IOException | IllegalStateException e) {
             return false; // The test has ended or blocked a node, or has changed its password.
+        }
+    }
+
+    /** Returns false if a node refuses. */
+    private boolean flush() {
+        try (Control control = new Control(cluster, QUICK_LIMIT)) {
+            for (Node node : formation.founders) {
+                control.send(node, CLEAR_CODE);
+            }
+            for (Node node : formation.founders.subList(0, formation.primaries)) {
+                control.ask(node, "FLUSHALL");
+            }
+            return true;
+        } catch (IOException | IllegalStateException e) {
+            return false;
         }
     }
 

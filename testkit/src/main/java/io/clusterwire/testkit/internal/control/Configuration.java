@@ -40,11 +40,20 @@ record Configuration(Map<String, String> settings, Map<String, String> users) {
                 : List.of();
     }
 
-    /** Returns the commands that turn an earlier configuration into this one. Ports belong to the kit. */
+    /** Returns earlier and later results of {@link #commandsFrom} with only the last command for each setting or user. */
+    static List<List<String>> merge(List<List<String>> earlier, List<List<String>> later) {
+        Stream<List<String>> valid = earlier.stream()
+                .filter(old -> later.stream()
+                        .noneMatch(next ->
+                                next.get(0).equals(old.get(0)) && next.get(2).equals(old.get(2))));
+        return Stream.concat(valid, later.stream()).toList();
+    }
+
+    /** Returns the commands that turn an earlier configuration into this one. Ports and roles are not settings of a test. */
     List<List<String>> commandsFrom(Configuration earlier) {
         List<List<String>> commands = new ArrayList<>();
         settings.forEach((name, value) -> {
-            if (!value.equals(earlier.settings.get(name)) && !name.matches("(tls-)?port")) {
+            if (!value.equals(earlier.settings.get(name)) && !name.matches("(tls-)?port|(replica|slave)of")) {
                 commands.add(List.of("CONFIG", "SET", name, value));
             }
         });
