@@ -50,6 +50,7 @@ public final class ClusterBuilder {
     private Duration waitLimit = Duration.ofSeconds(60);
     private String password = "";
     private boolean tls;
+    private boolean keepsData;
     private int firstPort;
     private @Nullable Consumer<TestCluster> seed;
 
@@ -197,6 +198,21 @@ public final class ClusterBuilder {
     }
 
     /**
+     * Makes {@link TestCluster#reset} keep keys, scripts and functions, for an application that needs its data all the time, such as the consumer of a stream.
+     * The {@link #seed} runs only after the start.
+     *
+     * <p>A reset still ends all faults, finishes held moves, restores settings and users, and clears statistics. It does that in the running cluster, so roles,
+     * slots, ports and added or removed nodes stay as the last test has left them. A node that has lost its disk becomes a replica, or takes its slots again if
+     * it had no replica.
+     *
+     * @return this builder
+     */
+    public ClusterBuilder keepData() {
+        keepsData = true;
+        return this;
+    }
+
+    /**
      * Starts a cluster on 127.0.0.1.
      *
      * @return the cluster, which the caller closes. All nodes serve, and all replicas follow
@@ -222,7 +238,7 @@ public final class ClusterBuilder {
         Ports ports = hasFixedPorts() ? Ports.from(firstPort) : Ports.free(origin.ports());
         Cluster cluster = new Cluster(new Setup(servers, lines, nodeTimeout, password, tls, waitLimit), ports);
         Formation formation = Formation.start(cluster, nodes, unformed > 0 ? 0 : primaries, origin);
-        return new TestCluster(cluster, formation, seed);
+        return new TestCluster(cluster, formation, seed, keepsData);
     }
 
     boolean hasFixedPorts() {

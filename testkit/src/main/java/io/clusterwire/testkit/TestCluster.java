@@ -67,10 +67,10 @@ public final class TestCluster implements AutoCloseable {
     final Baseline baseline;
     private final Map<Node, TestNode> handles = new ConcurrentHashMap<>();
 
-    TestCluster(Cluster cluster, Formation formation, @Nullable Consumer<TestCluster> seed) {
+    TestCluster(Cluster cluster, Formation formation, @Nullable Consumer<TestCluster> seed, boolean keepsData) {
         this.cluster = cluster;
         this.formation = formation;
-        baseline = new Baseline(formation, seed == null ? null : () -> seed.accept(this));
+        baseline = new Baseline(formation, seed == null ? null : () -> seed.accept(this), keepsData);
     }
 
     /** The last step of the start. After a failure, the cluster is closed. */
@@ -272,13 +272,15 @@ public final class TestCluster implements AutoCloseable {
      * Restores the state of the start, at the same addresses. If only data has changed, keys, scripts and functions are deleted and clients stay connected.
      * Otherwise the first nodes start anew with their first ids and ports, and added nodes are removed; meanwhile a client gets no connection, an error or
      * a complete slot table. Then the {@linkplain ClusterBuilder#seed seed} runs, and statistics are cleared.
+     *
+     * <p>After {@link ClusterBuilder#keepData}, this method only ends faults and restores settings.
      */
     public void reset() {
         baseline.reset();
     }
 
     /**
-     * Makes the current settings and ACL users of the reachable first nodes part of the state that {@link #reset} restores. They also survive restarts, and
+     * Makes the current settings and ACL users of the reachable, unpaused nodes part of the state that {@link #reset} restores. They also survive restarts, except {@link TestNode#restartWithoutSettings}, and
      * added nodes get those of node 0. {@link ClusterExtension} calls this before the first test of a class, and after {@code @BeforeAll} and {@code @AfterAll} methods.
      */
     public void keepSettings() {

@@ -178,6 +178,17 @@ public final class TestNode {
     }
 
     /**
+     * Restarts the node as {@link #restart} does, but without the {@linkplain TestCluster#keepSettings kept} settings and ACL users, which only CONFIG SET and
+     * ACL SETUSER gave it. It has the settings of the builder, also after further restarts. The next reset gives the kept ones back.
+     *
+     * <p>CONFIG REWRITE saves nothing, because the kit writes the configuration file for each start.
+     */
+    public void restartWithoutSettings() {
+        owner.cluster.own(node).skipBaseline(true);
+        restart();
+    }
+
+    /**
      * Kills the node if it runs, waits until the others have noticed and have elected a successor if they can, and starts it without data and with a new id.
      * It serves no key, and is in no list of primaries or replicas, until {@link #replicate}. Replicas that could
      * not be elected may copy its empty data.

@@ -105,6 +105,22 @@ class ServerSuiteIT extends SuiteContract {
     }
 
     @Test
+    void aConsumerGroupAndAScriptOutliveAResetThatKeepsData() {
+        try (TestCluster cluster = builder().primaries(1).keepData().start()) {
+            cluster.node(0).text("XGROUP", "CREATE", "orders", "group", "$", "MKSTREAM");
+            String script = cluster.node(1).text("SCRIPT", "LOAD", "return 1");
+            TestNode successor = cluster.node(0).failOver();
+            cluster.keepSettings(); // The role is among the settings of a server.
+            cluster.node(0).kill();
+            cluster.reset();
+            assertThat(successor.text("XREADGROUP", "GROUP", "group", "one", "STREAMS", "orders", ">"))
+                    .isNull();
+            assertThat(successor.text("EVALSHA", script, "0")).isEqualTo("1");
+            assertThat(successor.replicas()).containsExactly(cluster.node(0));
+        }
+    }
+
+    @Test
     void aMoveThatTheTargetRefusesIsUndone() {
         try (TestCluster cluster = builder().primaries(1).replicas(0).start()) {
             TestNode source = write(cluster);

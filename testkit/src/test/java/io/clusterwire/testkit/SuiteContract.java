@@ -120,6 +120,58 @@ abstract class SuiteContract {
     }
 
     @Test
+    void aNodeCanLoseItsKeptSettingsUntilTheNextReset() {
+        for (ClusterBuilder builder : List.of(builder(), builder().keepData())) {
+            try (TestCluster cluster = builder.unformed(1).start()) {
+                TestNode node = cluster.node(0);
+                node.text("CONFIG", "SET", "masterauth", "of the start-up");
+                cluster.keepSettings();
+                node.restartWithoutSettings();
+                assertThat(node.call("CONFIG", "GET", "masterauth").toString()).doesNotContain("start-up");
+                node.restart();
+                assertThat(node.call("CONFIG", "GET", "masterauth").toString()).doesNotContain("start-up");
+                cluster.reset();
+                assertThat(node.call("CONFIG", "GET", "masterauth").toString()).contains("start-up");
+                node.restart();
+                assertThat(node.call("CONFIG", "GET", "masterauth").toString()).contains("start-up");
+            }
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aResetThatKeepsDataEndsFaultsAndRestoresSettings() throws IOException {
+        ClusterBuilder builder = builder().primaries(2).keepData();
+        try (TestCluster cluster =
+                builder.seed(fresh -> fresh.primaryOf(KEY).text("INCR", KEY)).start()) {
+            TestNode primary = cluster.primaryOf(KEY);
+            TestNode replica = primary.replicas().get(0);
+            try (PlainClient client = new PlainClient(primary.address())) {
+                primary.text("CONFIG", "SET", "masterauth", "of a test");
+                replica.pauseReplication();
+                primary.text("INCR", KEY);
+                cluster.node(0).startLoading();
+                cluster.node(2).isolate();
+                cluster.node(2).freeze();
+                cluster.reset();
+                assertThat(client.call("GET " + KEY)).isEqualTo("2");
+            }
+            assertThat(readAt(replica)).isEqualTo("2");
+            assertThat(primary.call("CONFIG", "GET", "masterauth").toString()).doesNotContain("of a test");
+            assertThat(cluster.replicas()).hasSize(2);
+
+            HeldMove move = cluster.holdMove(KEY);
+            primary.restartWithoutDisk();
+            cluster.node(2).kill();
+            cluster.node(0).text("CONFIG", "SET", "requirepass", "unknown to the kit");
+            cluster.reset();
+            assertThat(move.target().text("GET", KEY)).isEqualTo("2");
+            assertThat(replica.replicas()).containsExactly(primary);
+            assertThat(cluster.replicas()).hasSize(2);
+        }
+    }
+
+    @Test
     @Tag("long")
     void operationsEndWithANodeTimeoutOfHalfAnHour() {
         try (TestCluster cluster = builder().nodeTimeout(Duration.ofMinutes(30)).start()) {

@@ -30,6 +30,7 @@ import java.util.stream.Stream;
  *   <li>An operation that throws has changed nothing.
  *   <li>A permanent error is reported at once, and what Java nodes lack names {@code servers()}.
  *   <li>A Lettuce client that is connected all the time recovers when the faults have ended, and after a reset.
+ *   <li>A reset that keeps the data, as it does with even seeds, ends all faults by itself.
  * </ol>
  */
 final class KitSearch {
@@ -106,12 +107,21 @@ final class KitSearch {
 
     void run(boolean mayUseTls) {
         boolean tls = random.nextInt(6) == 0 && mayUseTls;
-        try (TestCluster started = builder(tls).start();
+        boolean keepsData = seed % 2 == 0;
+        try (TestCluster started = (keepsData ? builder(tls).keepData() : builder(tls)).start();
                 RecoveringClient client = new RecoveringClient(started, tls)) {
             cluster = started;
             client.awaitRecovery();
             for (int i = 0; i < STEPS; i++) {
                 step();
+            }
+            if (keepsData) {
+                history.add("reset, which keeps the data");
+                cluster.reset();
+                assertThat(members()).containsExactlyInAnyOrderElementsOf(cluster.nodes());
+                assertThat(cluster.describe()).doesNotContain("paused", "not serving");
+                client.awaitRecovery();
+                return;
             }
             history.add("end the faults");
             endFaults();

@@ -21,6 +21,7 @@ public abstract sealed class Node permits InProcessNode, ServerProcess {
     private volatile boolean isIsolated;
 
     private volatile List<List<String>> baseline = List.of();
+    private volatile boolean skipsBaseline;
 
     Node(Backend backend, ReservedPort port) {
         this.backend = backend;
@@ -39,7 +40,7 @@ public abstract sealed class Node permits InProcessNode, ServerProcess {
     /** The second half of {@link #start}. */
     public final synchronized void completeStart() throws IOException {
         awaitReply();
-        if (!baseline.isEmpty()) {
+        if (!baseline.isEmpty() && !skipsBaseline) {
             try (Connection connection = connect()) {
                 for (List<String> command : baseline) {
                     connection.ask(command.toArray());
@@ -62,6 +63,11 @@ public abstract sealed class Node permits InProcessNode, ServerProcess {
     /** Replaces {@link #baseline()}. */
     public final void baseline(List<List<String>> commands) {
         baseline = List.copyOf(commands);
+    }
+
+    /** Makes further starts go without {@link #baseline()}, or ends that. {@link #renew} ends it too. */
+    public final void skipBaseline(boolean skips) {
+        skipsBaseline = skips;
     }
 
     /** Changes the node timeout of this run, and returns the former one. */
@@ -152,6 +158,7 @@ public abstract sealed class Node permits InProcessNode, ServerProcess {
     public synchronized void renew() throws IOException {
         wipe();
         isIsolated = false;
+        skipsBaseline = false;
         ids.retainAll(List.of(ids.get(0)));
         while (ports.size() > 1) {
             ports.remove(ports.size() - 1).close();

@@ -15,9 +15,11 @@ public final class Baseline {
     /** A node that takes longer, for example in an endless script, is replaced. */
     private static final Duration QUICK_LIMIT = Duration.ofSeconds(5);
 
+    private static final List<String> UNPAUSE = List.of("CLIENT", "UNPAUSE");
+
     /** A node that lacks one of the commands in these lists has nothing to undo. */
     private static final List<List<String>> CLEAR_CODE =
-            List.of(List.of("CLIENT", "UNPAUSE"), List.of("SCRIPT", "FLUSH"), List.of("FUNCTION", "FLUSH"));
+            List.of(UNPAUSE, List.of("SCRIPT", "FLUSH"), List.of("FUNCTION", "FLUSH"));
 
     /** RESETSTAT is last, so that it also clears the errors of the others. */
     private static final List<List<String>> CLEAR_STATISTICS = List.of(
@@ -31,12 +33,14 @@ public final class Baseline {
     private final Formation formation;
     private final Cluster cluster;
     private final @Nullable Runnable seed;
+    private final boolean keepsData;
     private final Map<Node, Configuration> configurations = new HashMap<>();
     private List<Object> topology = List.of();
     private volatile boolean isDisturbed;
 
     /** The seed fills the empty cluster. Call {@link #establish} next. */
-    public Baseline(Formation formation, @Nullable Runnable seed) {
+    public Baseline(Formation formation, @Nullable Runnable seed, boolean keepsData) {
+        this.keepsData = keepsData;
         this.formation = formation;
         this.seed = seed;
         cluster = formation.cluster;
@@ -67,7 +71,7 @@ public final class Baseline {
     /** Adds the changes of settings and users since the last reset to the baseline. */
     public synchronized void keepSettings() {
         cluster.run(control -> {
-            for (Node node : reachableFounders()) {
+            for (Node node : healthyNodes()) {
                 control.ask(node, "INFO", "server"); // Throws if the kit has been locked out.
                 Configuration now = Configuration.read(control, node);
                 List<List<String>> changes = now.commandsFrom(configurations.getOrDefault(node, now));
@@ -77,8 +81,12 @@ public final class Baseline {
         });
     }
 
-    /** Deletes the data. If more than that has changed, starts the first nodes anew, with their ports and ids. */
+    /** Deletes the data. If more than that has changed, starts the first nodes anew, with their ports and ids. Data that is to be kept rules out both. */
     public synchronized void reset() {
+        if (keepsData) {
+            cluster.run(this::recover);
+            return;
+        }
         cluster.heldMoves.clear();
         if (isIntact() && flush()) {
             cluster.run(control -> prepare(control, false));
@@ -89,6 +97,34 @@ public final class Baseline {
         }
     }
 
+    private void recover(Control control) throws IOException {
+        for (Node node : cluster.nodes()) {
+            node.skipBaseline(false);
+            try (Control quick = new Control(cluster, QUICK_LIMIT)) {
+                Recovery.revive(node);
+                restoreSettings(quick, node);
+            } catch (IOException | IllegalStateException e) {
+                node.kill(); // The test has blocked it, or has changed its password.
+                Recovery.revive(node);
+            }
+        }
+        if (formation.primaries > 0) {
+            Recovery.complete(control);
+        }
+        isDisturbed = false;
+        for (Node node : cluster.nodes()) {
+            configurations.put(node, Configuration.read(control, node));
+            control.send(node, CLEAR_STATISTICS);
+        }
+    }
+
+    private void restoreSettings(Control control, Node node) throws IOException {
+        control.ask(node, "INFO", "server"); // Throws if the kit has been locked out.
+        control.send(node, List.of(UNPAUSE));
+        Configuration now = Configuration.read(control, node);
+        control.askAll(node, configurations.getOrDefault(node, now).commandsFrom(now));
+    }
+
     private void prepare(Control control, boolean hasStarted) throws IOException {
         if (seed != null) {
             seed.run();
@@ -96,7 +132,7 @@ public final class Baseline {
         if (seed != null || !hasStarted) {
             control.await("the replication", new Goals(control)::replicated);
         }
-        for (Node node : reachableFounders()) {
+        for (Node node : healthyNodes()) {
             if (seed != null || hasStarted) {
                 configurations.put(node, Configuration.read(control, node));
             }
@@ -104,8 +140,8 @@ public final class Baseline {
         }
     }
 
-    private List<Node> reachableFounders() {
-        return formation.founders.stream()
+    private List<Node> healthyNodes() {
+        return cluster.nodes().stream()
                 .filter(node -> node.isReachable() && !node.isReplicationPaused())
                 .toList();
     }

@@ -1,0 +1,63 @@
+package io.clusterwire.testkit.internal.control;
+
+import io.clusterwire.slot.SlotSet;
+import io.clusterwire.testkit.internal.backend.Node;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+
+/** Ends all faults as an operator would: the data stays, and so do the members, roles and slots that the faults have left. */
+final class Recovery {
+    private Recovery() {}
+
+    /** Makes a node reachable, without waiting for the others. */
+    static void revive(Node node) throws IOException {
+        if (node.isFrozen()) {
+            node.freeze(false);
+        }
+        if (node.isLoading()) {
+            node.load(false);
+        }
+        if (node.isReplicationPaused()) {
+            node.pauseReplication(false);
+        }
+        node.isolate(false);
+        if (!node.isRunning()) {
+            node.start();
+        }
+    }
+
+    /** Gives a role to each node that has lost its disk, and finishes held moves. All nodes are reachable. */
+    static void complete(Control control) throws IOException {
+        Cluster cluster = control.cluster;
+        for (Node node : strays(cluster)) {
+            Survey survey = control.survey();
+            if (survey.members.isEmpty() || survey.voters().stream().anyMatch(node.ids()::contains)) {
+                if (survey.replicasOf(node).isEmpty()) {
+                    EmptyReplacement.run(control, node);
+                } else {
+                    Failover.run(control, node);
+                }
+            }
+        }
+        for (Node node : strays(cluster)) {
+            Survey survey = control.survey();
+            Status neediest = survey.members.stream()
+                    .filter(member -> member.self().slotCount() > 0)
+                    .min(Comparator.comparingInt(
+                            primary -> survey.replicasOf(primary.node()).size()))
+                    .orElseThrow(() -> survey.refusal("no primary is left for " + node));
+            Membership.join(control, node, neediest.node());
+        }
+        control.settle("the end of all faults");
+        for (int slot : List.copyOf(cluster.heldMoves.keySet())) {
+            SlotMover.continuing(control, slot).move(SlotSet.of(slot));
+        }
+    }
+
+    private static List<Node> strays(Cluster cluster) {
+        return cluster.nodes().stream()
+                .filter(node -> cluster.strays.contains(node.id()))
+                .toList();
+    }
+}
