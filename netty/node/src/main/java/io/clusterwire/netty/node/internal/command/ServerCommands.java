@@ -61,7 +61,7 @@ final class ServerCommands {
             case "time" -> reply.array(2).bulkString("" + now / 1000).bulkString("" + now % 1000 * 1000);
             case "dbsize" -> reply.integer(info.keys());
             case "config|get" -> settings.get(request);
-            case "config|set" -> settings.set(request, explanation(request));
+            case "config|set" -> settings.set(request, () -> explanation(request));
             case "config|rewrite" ->
                 reply.error("ERR The server is running without a config file" + explanation(request));
             case "command", "command|info" -> describe(request, reply);

@@ -4,6 +4,7 @@ import static io.clusterwire.netty.node.internal.client.Checks.require;
 import static io.clusterwire.netty.node.internal.client.Checks.requireSyntax;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterwire.netty.node.CommandException;
 import io.clusterwire.netty.node.Glob;
 import io.clusterwire.netty.node.internal.client.Call;
 import io.clusterwire.netty.node.internal.client.Passwords;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** The settings of a running node, with those that tools and clients read by CONFIG GET. Only the passwords and the node timeout can be changed. */
@@ -79,7 +81,7 @@ public final class Settings {
     }
 
     /** CONFIG SET name value…: changes all given settings, or none if one is invalid. */
-    void set(Call request, String explanation) {
+    void set(Call request, Supplier<String> explanation) {
         requireSyntax(request.size() % 2 == 0);
         Map<String, byte[]> changes = new HashMap<>();
         long timeout = 0;
@@ -92,13 +94,12 @@ public final class Settings {
                         timeout >= 1 && timeout <= Integer.MAX_VALUE,
                         failed + "argument must be between 1 and " + Integer.MAX_VALUE + " inclusive");
             } else if (!name.equals(PASSWORD) && !name.equals(PRIMARY_PASSWORD)) {
-                require(
-                        fixed.containsKey(name),
-                        "ERR Unknown option or number of arguments for CONFIG SET - '" + request.quoted(i) + "'"
-                                + explanation);
-                require(
-                        request.quoted(i + 1).equals(fixed.get(name)),
-                        failed + "can't set immutable config" + explanation);
+                if (!request.quoted(i + 1).equals(fixed.get(name))) {
+                    String error = fixed.containsKey(name)
+                            ? failed + "can't set immutable config"
+                            : "ERR Unknown option or number of arguments for CONFIG SET - '" + request.quoted(i) + "'";
+                    throw new CommandException(error + explanation.get());
+                }
             }
             require(changes.put(name, request.bytes(i + 1)) == null, failed + "duplicate parameter");
         }
