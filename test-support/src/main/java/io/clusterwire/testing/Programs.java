@@ -9,10 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.opentest4j.TestAbortedException;
 
 /** Finds the programs that tests run. A method that finds none skips the calling test, with a reason that {@link SkippedTests} reports. */
@@ -25,8 +23,6 @@ public final class Programs {
 
     private static final String INSTALL = "put Valkey or Redis 8 on the path, or pass -D" + SERVERS + "=PATH";
 
-    private static @Nullable Path fallback;
-
     private Programs() {}
 
     /** {@return the server programs: those of the property, otherwise one from the path, otherwise Redis 7.0 from the class path} */
@@ -36,16 +32,11 @@ public final class Programs {
         }
         String named = System.getProperty(SERVERS, "");
         if (named.isBlank()) {
-            return List.of(Stream.of("valkey-server", "redis-server")
-                    .flatMap(name -> onPath(name).stream())
-                    .filter(program -> !output(program, "--version").matches("(?s).* v=[1-6]\\..*"))
-                    .findFirst()
-                    .orElseGet(Programs::fallback)
-                    .toString());
+            return List.of(fromKit("ServerChoice", "available"));
         }
         return Stream.of(named.split(",", -1))
                 .map(String::strip)
-                .map(name -> name.equals("redis") ? fallback().toString() : name)
+                .map(name -> name.equals("redis") ? fromKit("EmbeddedServer", "find") : name)
                 .toList();
     }
 
@@ -99,30 +90,15 @@ public final class Programs {
                 .findFirst();
     }
 
-    /** Unpacks the server of {@code org.signal:embedded-redis}, which has no command line. */
-    private static synchronized Path fallback() {
-        if (fallback != null) {
-            return fallback;
-        }
-        String system = System.getProperty("os.name").toLowerCase(Locale.ROOT).replaceAll("^mac.*", "darwin");
-        String processor =
-                System.getProperty("os.arch").replace("aarch64", "arm64").replace("x86_64", "amd64");
-        try (InputStream in = Programs.class.getResourceAsStream("/redis-server-7.0.15-" + system + "-" + processor)) {
-            if (in == null) {
-                throw missing("a server", INSTALL);
-            }
-            Path folder = Files.createTempDirectory("clusterwire-server");
-            Path program = folder.resolve("redis-server");
-            folder.toFile().deleteOnExit();
-            program.toFile().deleteOnExit();
-            Files.copy(in, program);
-            if (!program.toFile().setExecutable(true)) {
-                throw new IOException(program + " cannot be made executable");
-            }
-            fallback = program;
-            return program;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    /** Lets the test kit find a server. It is called by name, because the kit's own tests depend on this module. */
+    private static String fromKit(String type, String method) {
+        try {
+            Optional<?> program = (Optional<?>) Class.forName("io.clusterwire.testkit.internal.backend." + type)
+                    .getMethod(method)
+                    .invoke(null);
+            return program.orElseThrow(() -> missing("a server", INSTALL)).toString();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("the test kit cannot look for a server", e);
         }
     }
 

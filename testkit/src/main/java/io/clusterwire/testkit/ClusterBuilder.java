@@ -92,6 +92,9 @@ public final class ClusterBuilder {
     /**
      * Runs real servers in place of Java nodes: Valkey, or Redis 7.0 or later, on Linux or macOS.
      *
+     * <p>If the path has no such server, the kit runs the Redis 7.0 of {@code org.signal:embedded-redis:0.9.1}, provided that the tests have that dependency.
+     * It logs once which server it runs.
+     *
      * @param programs their files, used in turn; none for those of {@code clusterwire.testkit.servers}, or else {@code valkey-server} or {@code redis-server} from the path
      * @return this builder
      */
@@ -217,7 +220,7 @@ public final class ClusterBuilder {
      *
      * @return the cluster, which the caller closes. All nodes serve, and all replicas follow
      * @throws UncheckedIOException if a node cannot be started, with the end of its log, or a fixed port is in use
-     * @throws IllegalStateException if a server program is missing, Java nodes were given a setting, the class path mixes Netty 4.1 and 4.2, a node refuses
+     * @throws IllegalStateException if a server program is missing or older than 7.0, Java nodes were given a setting, the class path mixes Netty 4.1 and 4.2, a node refuses
      *     the kit's commands, or the cluster does not form in time
      */
     public TestCluster start() {

@@ -2,6 +2,10 @@ package io.clusterwire.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.testkit.internal.node.JavaNode;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +27,35 @@ class JavaSuiteTest extends SuiteContract {
         }
     }
 
+    @Test
+    void aLackingCommandIsLoggedOnceAndOnlyIfTheTestHasSentIt() {
+        List<String> warnings = new CopyOnWriteArrayList<>();
+        Logger logger = Logger.getLogger(JavaNode.class.getName());
+        logger.setFilter(record -> warnings.add(record.getMessage()));
+        try (TestCluster cluster = builder().primaries(2).replicas(0).start()) {
+            cluster.node(0).text("CONFIG", "SET", "masterauth", "kept");
+            cluster.keepSettings();
+            cluster.reset();
+            for (TestNode node : List.of(cluster.node(0), cluster.node(1), cluster.node(0))) {
+                node.call("GEOHASH", "key");
+                node.call("NO-SUCH-COMMAND");
+            }
+            assertThat(warnings)
+                    .filteredOn(text -> text.contains("GEOHASH"))
+                    .singleElement()
+                    .asString()
+                    .contains("servers()");
+            assertThat(cluster.nodes())
+                    .allSatisfy(node -> assertThat(node.log())
+                            .filteredOn(line -> line.contains("refused"))
+                            .singleElement()
+                            .asString()
+                            .contains("GEOHASH"));
+        } finally {
+            logger.setFilter(null);
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -40,6 +73,7 @@ class JavaSuiteTest extends SuiteContract {
     void whatOnlyServersCanDoNamesThem(String command) {
         try (TestCluster cluster = builder().primaries(1).replicas(0).start()) {
             assertThat(cluster.node(0).call(command.split(" ", -1)).text()).contains("servers()");
+            assertThat(cluster.describe()).contains("refused " + command.split(" ", -1)[0]);
         }
     }
 }

@@ -85,7 +85,9 @@ final class RelayProcess {
                 } else {
                     throw noRelay(name + " is not in a jar file or folder", null);
                 }
-            } catch (ClassNotFoundException | URISyntaxException e) {
+            } catch (ClassNotFoundException e) {
+                // A minimized jar lacks the classes that nothing uses.
+            } catch (URISyntaxException e) {
                 throw noRelay("the jar of " + name + " was not found", e);
             }
         }

@@ -114,7 +114,7 @@ public final class Baseline {
         isDisturbed = false;
         for (Node node : cluster.nodes()) {
             configurations.put(node, Configuration.read(control, node));
-            control.send(node, CLEAR_STATISTICS);
+            control.sendOptional(node, CLEAR_STATISTICS);
         }
     }
 
@@ -136,7 +136,7 @@ public final class Baseline {
             if (seed != null || hasStarted) {
                 configurations.put(node, Configuration.read(control, node));
             }
-            control.send(node, CLEAR_STATISTICS);
+            control.sendOptional(node, CLEAR_STATISTICS);
         }
     }
 
@@ -150,7 +150,9 @@ public final class Baseline {
     public synchronized boolean isIntact() {
         List<Node> founders = formation.founders;
         try (Control control = new Control(cluster, QUICK_LIMIT)) {
-            if (isDisturbed || !cluster.nodes().equals(founders) || !topology(control).equals(topology)) {
+            if (isDisturbed
+                    || !cluster.nodes().equals(founders)
+                    || !topology(control).equals(topology)) {
                 return false;
             }
             for (Node node : founders) {
@@ -168,7 +170,7 @@ public final class Baseline {
     private boolean flush() {
         try (Control control = new Control(cluster, QUICK_LIMIT)) {
             for (Node node : formation.founders) {
-                control.send(node, CLEAR_CODE);
+                control.sendOptional(node, CLEAR_CODE);
             }
             for (Node node : formation.founders.subList(0, formation.primaries)) {
                 control.ask(node, "FLUSHALL");

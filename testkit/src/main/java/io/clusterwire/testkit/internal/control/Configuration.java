@@ -18,14 +18,15 @@ import java.util.stream.Stream;
 record Configuration(Map<String, String> settings, Map<String, String> users) {
     /** A node that lacks one of the two commands has nothing that a test could change with it. */
     static Configuration read(Control control, Node node) throws IOException {
-        List<RespValue> replies = control.send(node, List.of(List.of("CONFIG", "GET", "*"), List.of("ACL", "LIST")));
+        List<RespValue> replies =
+                control.sendOptional(node, List.of(List.of("CONFIG", "GET", "*"), List.of("ACL", "LIST")));
         Map<String, String> settings = new TreeMap<>();
         List<String> words = texts(replies.get(0));
         for (int i = 0; i + 1 < words.size(); i += 2) {
             settings.put(words.get(i), words.get(i + 1));
         }
         Map<String, String> users = new TreeMap<>();
-        for (String line : texts(replies.get(1))) {
+        for (String line : replies.size() > 1 ? texts(replies.get(1)) : List.<String>of()) {
             String[] parts = line.split(" ", 3); // user NAME RULES
             users.put(parts[1], parts[2]);
         }

@@ -3,6 +3,7 @@ package io.clusterwire.testkit.internal.control;
 import io.clusterwire.nodes.reply.ReplyReader;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.testkit.internal.backend.Connection;
+import io.clusterwire.testkit.internal.backend.InProcessNode;
 import io.clusterwire.testkit.internal.backend.Node;
 import io.clusterwire.testkit.internal.backend.Poll;
 import java.io.IOException;
@@ -46,7 +47,17 @@ public final class Control implements AutoCloseable {
         return send(node, commands, commands.size());
     }
 
-    /** The same in any order, with at most this many commands on one connection. */
+    /** Sends commands that a node may lack. Java nodes get only those that they have, because they log the others as problems of the test. */
+    List<RespValue> sendOptional(Node node, List<List<String>> commands) throws IOException {
+        return send(
+                node,
+                commands.stream()
+                        .filter(command -> !(node instanceof InProcessNode)
+                                || command.get(0).matches("CLIENT|CONFIG"))
+                        .toList());
+    }
+
+    /** As {@link #send}, in any order, with at most this many commands on one connection. */
     List<RespValue> send(Node node, List<? extends List<?>> commands, int depth) throws IOException {
         List<Connection> open = connections.computeIfAbsent(node, key -> new ArrayList<>());
         for (int tries = 1; ; tries++) {

@@ -1,6 +1,7 @@
 package io.clusterwire.testkit.internal.node;
 
 import io.clusterwire.netty.node.CommandDescription;
+import io.clusterwire.netty.node.CommandException;
 import io.clusterwire.netty.node.MigratingStore;
 import io.clusterwire.netty.node.NettyNode;
 import io.clusterwire.netty.node.ReplicatingStore;
@@ -39,6 +40,7 @@ final class StringStore implements MigratingStore, ReplicatingStore, Transaction
 
     private final DumpFile file;
     private final Logger log;
+    private final LackingCommands lacking;
     private final long replicationTimeout;
     private final ReplicationStream stream = new ReplicationStream();
     private final Statistics statistics = new Statistics();
@@ -57,6 +59,7 @@ final class StringStore implements MigratingStore, ReplicatingStore, Transaction
     StringStore(DumpFile file, Logger log, long replicationTimeout) {
         this.file = file;
         this.log = log;
+        lacking = new LackingCommands(log);
         this.replicationTimeout = replicationTimeout;
     }
 
@@ -136,7 +139,7 @@ final class StringStore implements MigratingStore, ReplicatingStore, Transaction
 
     @Override
     public String explainUnknown(String command) {
-        return Commands.isReal(command) ? DataCommands.LACKING : "";
+        return Commands.isReal(command) ? lacking.explain(command) : "";
     }
 
     @Override
@@ -186,11 +189,11 @@ final class StringStore implements MigratingStore, ReplicatingStore, Transaction
     }
 
     /** DEBUG SLEEP seconds: the node does not respond during this time. */
-    private static void sleep(Request request) {
-        Commands.require(
-                request.size() == 3 && Commands.word(request, 1).equals("sleep"),
-                "ERR unknown subcommand or wrong number of arguments for '" + request.text(1) + "'. Try DEBUG HELP. "
-                        + DataCommands.LACKING);
+    private void sleep(Request request) {
+        if (request.size() != 3 || !Commands.word(request, 1).equals("sleep")) {
+            throw new CommandException("ERR unknown subcommand or wrong number of arguments for '" + request.text(1)
+                    + "'. Try DEBUG HELP. " + lacking.explain("debug"));
+        }
         Commands.require(request.text(2).matches("[0-9]{1,6}|[0-9]{0,6}[.][0-9]+"), "ERR value is not a valid float");
         try {
             Thread.sleep((long) (Double.parseDouble(request.text(2)) * 1000));

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Any program will do, as none is started. */
@@ -30,6 +31,13 @@ class ServerChoiceTest {
         assertThat(ServerChoice.programs(List.of(), "source", "/bin/sh")).containsExactly(SHELL);
         assertThat(ServerChoice.programs(List.of(SHELL), "source", "ls")).containsExactly(SHELL);
         assertThat(ServerChoice.programs(List.of(SHELL), "source", "java")).containsExactly(SHELL);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Linux, amd64", "Linux, aarch64", "Mac OS X, x86_64", "Mac OS X, aarch64"})
+    void theArtifactHasAServerForEachPlatform(String system, String processor) {
+        assertThat(getClass().getClassLoader().getResource(EmbeddedServer.resource(system, processor)))
+                .isNotNull();
     }
 
     @ParameterizedTest
