@@ -1,6 +1,7 @@
 package io.clusterwire.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterwire.testkit.internal.node.JavaNode;
 import java.util.List;
@@ -24,6 +25,17 @@ class JavaSuiteTest extends SuiteContract {
                     .filteredOn(thread -> thread.getName().startsWith("clusterwire-kit"))
                     .isNotEmpty()
                     .allMatch(Thread::isDaemon);
+        }
+    }
+
+    @Test
+    void noOwnerOfSlotsLeavesWhileNoOtherMemberCouldLearnOfIt() {
+        try (TestCluster cluster = builder().primaries(2).replicas(0).start()) {
+            cluster.node(1).freeze();
+            assertThatThrownBy(cluster.node(0)::replaceWithEmptyNode).hasMessageContaining("bring one back first");
+            cluster.node(0).kill();
+            assertThatThrownBy(() -> cluster.remove(cluster.node(1))).hasMessageContaining("bring one back first");
+            assertThat(cluster.nodes()).hasSize(2);
         }
     }
 

@@ -19,6 +19,10 @@ public final class EmptyReplacement {
         control.settle("agreement before the replacement");
         Survey survey = control.survey();
         SlotSet slots = slots(cluster, survey, lost);
+        if (survey.members.stream().allMatch(member -> member.node() == lost)
+                && survey.lines().anyMatch(line -> survey.isAbsent(line.id()))) {
+            throw survey.refusal("the successor of " + lost + " would meet no member: bring one back first");
+        }
         Node successor;
         if (cluster.strays.contains(lost.id())) {
             successor = lost;

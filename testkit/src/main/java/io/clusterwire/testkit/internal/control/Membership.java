@@ -133,6 +133,10 @@ public final class Membership {
     public static void remove(Control control, Node node) throws IOException {
         Survey survey = control.survey();
         requireReplaced(survey, node);
+        if (survey.members.isEmpty()
+                && (control.cluster.lastSlots.containsKey(node) || control.cluster.strays.contains(node.id()))) {
+            throw survey.refusal(node + " may own slots, and no member is reachable: bring one back first");
+        }
         SlotSet slots =
                 survey.member(node.id()).map(status -> status.self().slots()).orElse(SlotSet.EMPTY);
         if (survey.withRole(true).contains(node)) {
