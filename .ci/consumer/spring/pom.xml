@@ -34,5 +34,11 @@
       <version>${clusterwire.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.signal</groupId>
+      <artifactId>embedded-redis</artifactId>
+      <version>0.9.1</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -1,0 +1,1 @@
+class FirstTest extends SharedCluster {}

@@ -1,0 +1,1 @@
+class SecondTest extends SharedCluster {}
