@@ -4,7 +4,8 @@ import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.DatagramSocket;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -25,11 +26,19 @@ final class ReservedPort implements AutoCloseable {
         this.number = number;
         lock = new DatagramSocket(number, NetUtil.LOCALHOST4);
         try {
-            new ServerSocket(number, 1, NetUtil.LOCALHOST4).close();
-            new ServerSocket(number + BUS_OFFSET, 1, NetUtil.LOCALHOST4).close();
+            requireFree(number);
+            requireFree(number + BUS_OFFSET);
         } catch (IOException e) {
             lock.close();
             throw e;
+        }
+    }
+
+    /** Does not listen: a process that another thread starts holds a copy of the socket for a moment, which would then keep the node from its port. */
+    private static void requireFree(int port) throws IOException {
+        try (Socket probe = new Socket()) {
+            probe.setReuseAddress(true);
+            probe.bind(new InetSocketAddress(NetUtil.LOCALHOST4, port));
         }
     }
 
