@@ -17,10 +17,12 @@ final class RedisRepairs {
                         && member.self().importing().stream()
                                 .anyMatch(open -> open.slots().first() == slot)) {
                     Node owner = survey.owner(slot);
-                    if (member.view()
+                    boolean isKnown = member.view()
                             .owner(slot)
                             .filter(known -> known.id().equals(owner.id()))
-                            .isEmpty()) {
+                            .isPresent();
+                    // No member knows the new id of an owner that has lost its disk.
+                    if (!isKnown && !control.cluster.strays.contains(owner.id())) {
                         control.ask(member.node(), "CLUSTER", "SETSLOT", slot, "NODE", owner.id());
                     }
                 }
