@@ -41,7 +41,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>If a node is silent or gives only errors for 1 second, commands without keys go to other nodes. So do reads that replicas may serve. Such a
- *       read is retried once if it was already sent, except for a script or under {@link ResendRule#NEVER}.
+ *       read is retried once if it was already sent, except for a script or under {@link ResendRule#NEVER}. A read that stays at a replica fails as overtaken
+ *       if other commands for its slot wait for it. To prevent that for a slow script, name its node with {@link CallOptions#withNode}.
  *   <li>If a node is silent for 2 seconds, the core asks other nodes for the topology. It leaves the node if the node has lost its slots.
  *   <li>While commands wait for a primary that is down, the core asks for the topology every second, plus 40 ms for each primary, and at least every 5 seconds.
  *   <li>A slow write keeps its connection until its timeout, unless a read waits behind it.

@@ -15,7 +15,8 @@ import java.util.stream.IntStream;
  * One lasting fault in a cluster that is otherwise calm, while commands are submitted and messages are published.
  *
  * <ul>
- *   <li>A command for healthy shards has its reply after about a second. If only a replica fails, all shards are healthy.
+ *   <li>A command for healthy shards has its reply after about a second. If only a replica fails, all shards are healthy,
+ *       but a script that a silent replica has received stays there.
  *   <li>A subscription works again 10 seconds after the fault. Without a fault, it misses no message and keeps their order.
  *   <li>A half-open connection delays a read for about 10 seconds at most.
  * </ul>
@@ -198,7 +199,8 @@ final class Outage {
         long delay = (call.hasEnded() ? call.endedAt : cluster.now) - call.submittedAt;
         boolean needsFailing = keys.isEmpty()
                 ? failing != null && !call.text.startsWith("ECHO")
-                : keys.stream().anyMatch(key -> cluster.owner(SimulatedData.slotOf(key)) == failing);
+                : keys.stream().anyMatch(key -> cluster.owner(SimulatedData.slotOf(key)) == failing)
+                        || (fault == Fault.SILENT && cluster.hasScript(victim, call));
         boolean isLate = fault == Fault.HALF_OPEN
                 ? delay > HALF_OPEN_DELAY && (cluster.wasSentToHalfOpen(call) || !needs(keys, victim))
                 : delay > LONGEST_DELAY && !needsFailing;

@@ -176,6 +176,14 @@ final class SimulatedCluster {
         return sentToHalfOpen.contains(call);
     }
 
+    /** Whether a command is a script that only reads, and was written to a server which has not executed it. */
+    boolean hasScript(String server, Submitted call) {
+        return call.text.startsWith("FCALL_RO")
+                && wires.stream()
+                        .anyMatch(wire -> wire.server.equals(server)
+                                && wire.commands.contains(call.commands().get(0)));
+    }
+
     /** Ends all stalls and silences. */
     void heal() {
         wires.forEach(wire -> {

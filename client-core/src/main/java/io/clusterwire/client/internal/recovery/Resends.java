@@ -103,6 +103,17 @@ public final class Resends {
         for (Call call : link.withdraw(moves, trouble, this::standIn)) {
             dispatcher.sendAgain(call, timers.now());
         }
+        if (!link.node().isPrimary()) {
+            // A script stays, because an endless one would stop the next node too. It must not stop its slot instead.
+            for (Call call : link.unanswered()) {
+                if (call.isMovable()
+                        && call.mayUseReplica()
+                        && call.isOrdered()
+                        && order.nextWaiting(call.slot()) != null) {
+                    endings.abort(call, Trouble.OVERTAKEN.after(trouble));
+                }
+            }
+        }
     }
 
     private boolean isHarmless(Call call) {
