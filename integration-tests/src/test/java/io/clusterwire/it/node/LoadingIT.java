@@ -56,11 +56,12 @@ class LoadingIT {
                 PlainClient ours = new PlainClient(node.address());
                 PlainClient real = new PlainClient(cluster.node(0).address())) {
             TestNode server = cluster.node(0);
+            boolean hasShardIds = server.version().isAtLeast(7, 2, 0);
             server.startLoading();
             List<String> commands = new ArrayList<>(List.of("PING", "ASKING", "ROLE", "DBSIZE", "CLUSTER NONSENSE"));
             for (String usage : ours.call("CLUSTER HELP").split(", ", -1)) {
                 String name = usage.replaceAll("^\\[?\\+|[] ].*", "");
-                if (!name.equals("MYSHARDID") || server.version().isAtLeast(7, 2, 0)) {
+                if (!name.equals("MYSHARDID") || hasShardIds) {
                     // With each number of arguments, because a wrong one is reported first.
                     List.of("", " 1", " 1 1").forEach(arguments -> commands.add("CLUSTER " + name + arguments));
                 }
