@@ -67,8 +67,8 @@ public interface Store extends SlotKeys {
      * it if the store keeps its data through a crash, but saves a change only some time after it was made.
      *
      * <p>The node waits for the result before it confirms RESTORE, before it ends a MIGRATE that has deleted keys, and before it executes a CLUSTER
-     * subcommand that takes or gives up slots. One call covers a batch of keys. Other requests go on meanwhile, so further calls can come before
-     * the result is complete.
+     * subcommand that takes or gives up slots, except inside a transaction. One call covers a batch of keys. Other
+     * requests go on meanwhile, so further calls can come before the result is complete.
      *
      * @return completes, in any thread, when a crash can no longer undo these changes; at once by default. If it fails, the command fails. The node waits
      *     for it without a limit
