@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>The snapshot (RDB) is passed on, not parsed. Every command is returned, also PING, SELECT, MULTI, EXEC and {@code
- * REPLCONF GETACK}. The reader sends nothing: the caller sends {@code REPLCONF ACK offset} every second while the reader
- * {@link #isStreaming}.
+ * REPLCONF GETACK}. The reader sends nothing: the caller sends {@code REPLCONF ACK offset} every second while the
+ * reader {@link #isStreaming}.
  *
  * <p>An incomplete item is not consumed: call {@link #next} when more bytes have arrived, with the same buffer or with
  * another one that continues the stream at its reader index. No buffer is retained. A call that does not suit the state

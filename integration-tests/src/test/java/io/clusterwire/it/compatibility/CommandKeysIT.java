@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Asks a server for the keys of generated commands, and compares. {@link ExecutedKeysIT} covers what servers report wrongly. */
+/** Asks a server for the keys of generated commands, and compares. See also {@link ExecutedKeysIT}. */
 @Live
 class CommandKeysIT {
 

@@ -100,7 +100,7 @@ class ExecutedKeysIT {
         }
     }
 
-    /** Puts the required option and up to four others between the start and the end, and a name for each question mark. */
+    /** Puts the required option and up to four others between start and end. A question mark becomes a name. */
     private String[] generate(String start, String options, String required, String end) {
         String[] choices = options.split(";", -1);
         List<String> parts = new ArrayList<>(List.of(required));

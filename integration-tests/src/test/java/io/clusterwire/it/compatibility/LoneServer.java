@@ -29,7 +29,10 @@ import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** One server, with a connection of each kind that it accepts. The test kit cannot start one with a given nodes.conf or mix of ports. */
+/**
+ * One server, with a connection of each kind that it accepts. The test kit cannot start one with a given nodes.conf or
+ * mix of ports, or without cluster mode.
+ */
 final class LoneServer implements AutoCloseable {
     /** The client ports of the server, and the kind of its bus. */
     enum Ports {

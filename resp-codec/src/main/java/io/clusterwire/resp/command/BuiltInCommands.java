@@ -6,10 +6,10 @@ import java.util.List;
 /** The commands of Redis and Valkey, and of the modules that their official distributions ship. */
 final class BuiltInCommands {
     /**
-     * The commands of Redis up to 8.10 and Valkey up to 9.1, as those servers describe them in their replies to COMMAND.
+     * The commands of Redis up to 8.10 and Valkey up to 9.1, as their replies to COMMAND describe them.
      *
-     * <p>Columns: flags, keys (see {@link KeySpec}), request and response policy, names; a hyphen for none. A bar at the
-     * end of a name marks a command with subcommands. Subcommands that are not listed are like their command.
+     * <p>Columns: flags, keys (see {@link KeySpec}), request and response policy, names; a hyphen for none. A bar at
+     * the end of a name marks a command with subcommands. Subcommands that are not listed are like their command.
      */
     static final String TABLE = """
         -; -; -; acl| asking auth backup| bgrewriteaof bgsave client| cluster| commandlog| command| config| debug

@@ -74,8 +74,8 @@ public final class CommandInfo {
     }
 
     /**
-     * {@return whether the command can wait, and with it all later commands on the connection; XREAD and XREADGROUP do
-     * so only with BLOCK}
+     * {@return whether the command can wait, and with it all later commands on the connection; XREAD, XREADGROUP and
+     * TS.READ do so only with BLOCK}
      */
     public boolean isBlocking() {
         return blocking;

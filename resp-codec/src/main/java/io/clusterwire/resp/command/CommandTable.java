@@ -12,9 +12,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of commands that can be looked up by name. {@link #builtIn()} has the commands of Redis up to 8.12 and Valkey up
- * to 9.2, and those of their modules for JSON, probabilistic types, time series and search. Other commands come from a
- * server's reply to COMMAND, or from {@linkplain #declaring your declarations}.
+ * A set of commands that can be looked up by name. {@link #builtIn()} has the commands of Redis up to 8.12 and Valkey
+ * up to 9.2, and those of their modules for JSON, probabilistic types, time series and search. Other commands come from
+ * a server's reply to COMMAND, or from {@linkplain #declaring your declarations}.
  *
  * <pre>{@code
  * CommandTable table = CommandTable.builtIn().extendedBy(replyToCommand);

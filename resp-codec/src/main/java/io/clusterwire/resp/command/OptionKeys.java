@@ -62,7 +62,7 @@ final class OptionKeys {
         return destination == 0 ? keys : command.addKey(destination);
     }
 
-    /** {@code XREADGROUP option… STREAMS key… id…}. Only {@code GROUP group consumer} has values that are not numbers. */
+    /** {@code XREADGROUP option… STREAMS key… id…}. Only the two values of GROUP are not numbers. */
     private static int readGroup(CommandCursor command) {
         int count = command.argumentCount();
         int streams = 1;
@@ -76,7 +76,7 @@ final class OptionKeys {
         return keys > 0 ? keys : BAD_ARGUMENTS;
     }
 
-    /** {@code MIGRATE host port key|"" db timeout [COPY] [REPLACE] [AUTH password | AUTH2 user password] [KEYS key…]}. */
+    /** {@code MIGRATE host port key|"" db timeout [option…] [AUTH password | AUTH2 user password] [KEYS key…]}. */
     private static int migrate(CommandCursor command) {
         int count = command.argumentCount();
         for (int i = 6; i < count; i++) {
