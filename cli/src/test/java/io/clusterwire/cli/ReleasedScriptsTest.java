@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The arguments, variables and exit statuses of the scripts that commit 0a671ca prints. More may be added; none may go. */
+/** The arguments, variables and exit statuses of the released scripts. More may be added; none may go. */
 @EnabledOnOs({OS.LINUX, OS.MAC})
 class ReleasedScriptsTest {
     private static final String DUMP = " src/test/resources/released/collected";
@@ -47,10 +47,18 @@ class ReleasedScriptsTest {
         repair  | sh script --allow=outage --gone           | 1  | called
         repair  | sh script --gone --allow data-loss        | 1  | called
         repair  | sh script --allow=data-loss               | 1  | called
+        repair  | sh script --keep 10.0.0.1:1               | 1  | called
+        repair  | sh script --merge 10.0.0.1:1 --gone       | 1  | called
+        repair  | sh script --discard a:1 --discard b:2     | 1  | called
+        repair  | sh script --keep=a:1 --merge=b:2          | 1  | called
+        repair  | sh script --discard=a:1 --allow outage    | 1  | called
+        repair  | sh script --keep                          | 64 | usage
+        repair  | sh script --merge host                    | 64 | usage
         repair  | REDISCLI_AUTH=secret sh script            | 1  | password secret
         repair  | REPLY_SECONDS=soon sh script              | 1  | is soon
         repair  | WAIT_SECONDS=soon sh script               | 1  | is soon
         plan    | sh script                                 | 1  | called
+        plan    | sh script --unknown                       | 1  | found the argument --unknown
         plan    | REDISCLI_AUTH=secret sh script            | 1  | password secret
         plan    | REPLY_SECONDS=soon sh script              | 1  | is soon
         plan    | WAIT_SECONDS=soon sh script               | 1  | is soon
@@ -72,9 +80,13 @@ class ReleasedScriptsTest {
     /** These take effect only while keys move, which the live tests of the scripts cover. */
     @ParameterizedTest
     @CsvSource({
+        "plan, ALLOW_EVICTION",
+        "plan, KEEP_OWNER_COPY",
         "plan, KEY_BY_KEY",
         "plan, MIGRATE_USER",
         "plan, VALKEYCLI_AUTH",
+        "repair, ALLOW_EVICTION",
+        "repair, KEEP_OWNER_COPY",
         "repair, MIGRATE_USER",
         "repair, VALKEYCLI_AUTH"
     })

@@ -15,14 +15,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Opens dumps in format 1, which the collect script of commit 0a671ca saved of Valkey 9.1. Each {@code .show.jsonl} is what that commit read from its dump. Never write those
- * files again.
+ * Opens dumps that released collect scripts saved of Valkey 9.1: format 1 of commit 0a671ca, and format 2 of commit
+ * 6f4746a ({@code collected-usage}), which adds keyspace, memory and stranded keys. Each {@code .show.jsonl} is what
+ * that commit read from its dump. Never write those files again.
  */
 class StoredDumpTest {
     private static final String FOLDER = "src/test/resources/released/";
 
     @ParameterizedTest
-    @ValueSource(strings = {"collected", "collected-broken"})
+    @ValueSource(strings = {"collected", "collected-broken", "collected-usage"})
     void readsEveryValueThatTheReleaseRead(String name) throws IOException {
         CliRun show = CliRun.of("nodes", "show", "--format", "json", FOLDER + name + ".txt");
 
@@ -39,6 +40,16 @@ class StoredDumpTest {
         assertThat(codes("collected-broken.txt"))
                 .contains("failed-member", "open-slot")
                 .doesNotContain("no-myself");
+    }
+
+    @Test
+    void usesTheStrandedKeysAndTheMemoryOfFormat2() throws IOException {
+        String dump = FOLDER + "collected-usage.txt";
+        String drain = "nodes plan --rebalance --weight 127.0.0.1:25150=0 --weight 127.0.0.1:25151=0 ";
+
+        assertThat(codes("collected-usage.txt")).contains("stranded-keys").doesNotContain("reported-trouble");
+        assertThat(CliRun.of("nodes", "check", dump).out()).contains("has 3 keys in slots");
+        assertThat(CliRun.of((drain + dump).split(" ")).err()).contains("needs about", "of 15.0 MB free");
     }
 
     private static List<String> codes(String dump) throws IOException {
