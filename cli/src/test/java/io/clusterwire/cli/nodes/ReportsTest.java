@@ -37,7 +37,7 @@ class ReportsTest {
 
     @Test
     void shouldFindTheReports() throws IOException {
-        assertThat(reports()).hasSize(47);
+        assertThat(reports()).hasSize(51);
     }
 
     @ParameterizedTest
@@ -84,6 +84,9 @@ class ReportsTest {
     @CsvSource(delimiter = '|', textBlock = """
             check-names-both-ends-of-a-move | from 192.0.2.41:7100 (6545ee6b) to 192.0.2.42:7100 (84d53612)
             failover-in-a-shard-without-slots | CLUSTER FAILOVER at its replica replies OK and has no effect
+            handshakes-of-forgotten-nodes | 192.0.2.150:7001 fails and starts again under new ids
+            one-slot-filtered-from-all-views | 192.0.2.152:6380 (7e6099f8) with epoch 42
+            two-quoted-lines-of-a-larger-cluster | collect from all nodes next
             replica-of-a-lost-id-cannot-forget-it | A replica refuses to forget its own primary
             reshard-stops-with-busykey | A key exists at both the source and the target
             some-lines-of-an-overloaded-host | All 5 unreachable nodes are on host 127.0.0.1

@@ -18,6 +18,8 @@ final class Advice {
                 "Clients that connect to it get errors or old data. This input does not show a safe way to bring it back: collect from its address and from all other nodes (see clusterwire nodes collect). Never give it all slots: that makes a second cluster.";
             case Finding.STRANDED_KEYS ->
                 "A repair needs the complete CLUSTER NODES of this node: see clusterwire nodes collect.";
+            case Finding.UNCOVERED_SLOTS ->
+                "If the text is complete, clients get CLUSTERDOWN. Lines that were left out look the same, so collect from all nodes next: see clusterwire nodes collect. Find the former owner and its replicas, which have the keys. If no node owns any slot and none has keys, create the cluster: redis-cli --cluster create.";
             default -> of(code);
         };
     }
@@ -42,9 +44,7 @@ final class Advice {
             case Finding.QUORUM_AT_RISK ->
                 "If one more primary fails, commands with keys are rejected and no replica can be elected.";
             case Finding.UNCOVERED_SLOTS ->
-                "Clients get CLUSTERDOWN. If the text may be cut off, collect again. Find the former owner and its replicas first: other repairs lose the keys"
-                        + " that these still have. If no node owns any slot, create the cluster: redis-cli --cluster"
-                        + " create.";
+                "Clients get CLUSTERDOWN. Find the former owner and its replicas first: other repairs lose the keys that these still have.";
             case Finding.FAILED_PRIMARY -> "Start the primary, or promote a healthy replica.";
             case Finding.NOT_SERVING -> "No replica is elected while such a node still replies on the cluster bus.";
             case Finding.STRANDED_KEYS ->

@@ -54,6 +54,7 @@ final class GroupCheck {
         group.current.stream()
                 .filter(facts -> !detached.contains(facts))
                 .forEach(facts -> ServiceCheck.checkOwnState(facts, findings(facts)));
+        HealthCheck.checkHandshakes(group.views, between);
         disowned = compare(group.current).union(service.refusedSlots());
         ReplicationCheck replication = new ReplicationCheck(group.current);
         group.current.forEach(facts -> replication.run(facts, findings(facts)));

@@ -14,6 +14,7 @@ import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -147,6 +148,26 @@ final class HealthCheck {
             Supplier<String> message =
                     () -> subject(node) + " does not reply (fail?)" + ownSlots(node) + "." + hostRemark(node);
             findings.add(owner ? ERROR : WARNING, Finding.SUSPECTED, node, true, message);
+        }
+    }
+
+    /** A handshake ends within the node timeout. A node that shows it again under a new id has started another one. */
+    static void checkHandshakes(List<ViewFacts> views, Findings findings) {
+        Map<List<Object>, NodeId> first = new HashMap<>();
+        for (ViewFacts facts : views) {
+            NodeId queried = facts.view.myself().map(ClusterNode::id).orElse(null);
+            for (ClusterNode node : facts.impaired) {
+                String address = node.host() + ":" + node.portOrTlsPort();
+                if (queried != null
+                        && node.hasFlag(ClusterNode.HANDSHAKE)
+                        && !first.computeIfAbsent(List.of(queried, address), key -> node.id())
+                                .equals(node.id())) {
+                    String message =
+                            "The handshake with " + address + " fails and starts again under new ids. If no node runs"
+                                    + " there, a member still lists it: send CLUSTER FORGET with the id from that list to all members.";
+                    findings.add(WARNING, Finding.HANDSHAKE, List.of(node.id()), SlotSet.EMPTY, message);
+                }
+            }
         }
     }
 

@@ -125,41 +125,14 @@ final class NodeCli {
                 : "for slot in " + shellWords(slots) + "; do " + commands.apply("$slot") + "; done";
     }
 
-    /** Counts the keys in these slots in all databases, and adds how many the node hides in any slot: only INFO counts those. */
+    /** Counts the keys in these slots in database 0. */
     RepairStep countKeys(SlotSet slots, String note) {
-        String script =
-                "local n, h = 0, 0 for d, k in redis.call('INFO', 'keyspace'):gmatch('db(%d+):keys=(%d+)') do redis.call('SELECT', d) "
-                        + sum(slots)
-                        + " h = h + k for s = 0, 16383 do h = h - redis.call('CLUSTER', 'COUNTKEYSINSLOT', s) end end"
-                        + " return h > 0 and n .. ', and ' .. h .. ' hidden' or n";
-        return step(
-                RepairStep.Risk.NONE,
-                note + " Keys that it reports as hidden can be in these slots too.",
-                "EVAL \"" + script + "\" 0");
-    }
-
-    /** Counts the keys in these slots in all databases; Redis leaves out the slots that the node neither owns nor imports. */
-    RepairStep countVisibleKeys(SlotSet slots, String note) {
-        String command = slots.size() == 1 ? countInSlot(slots.toString()) : inAllDatabases(sum(slots));
-        return step(RepairStep.Risk.NONE, note, command);
-    }
-
-    /** The same command for the shell word of one slot. A plain COUNTKEYSINSLOT sees only database 0. */
-    static String countInSlot(String slot) {
-        return inAllDatabases("n = n + redis.call('CLUSTER', 'COUNTKEYSINSLOT', " + slot + ")");
-    }
-
-    private static String inAllDatabases(String add) {
-        return "EVAL \"local n = 0 for d in redis.call('INFO', 'keyspace'):gmatch('db(%d+):') do redis.call('SELECT', d) "
-                + add + " end return n\" 0";
-    }
-
-    private static String sum(SlotSet slots) {
-        String ranges = slots.ranges().stream()
-                .map(range -> "{" + range.first() + "," + range.last() + "}")
-                .collect(Collectors.joining(","));
-        return "for _, r in ipairs({" + ranges
-                + "}) do for s = r[1], r[2] do n = n + redis.call('CLUSTER', 'COUNTKEYSINSLOT', s) end end";
+        String command = slots.size() == 1
+                ? call("CLUSTER COUNTKEYSINSLOT " + slots)
+                : "printf 'CLUSTER COUNTKEYSINSLOT %s\\n' " + shellWords(slots) + " | " + call("| grep -cvx 0");
+        String counted =
+                slots.size() == 1 ? "Counts the keys in database 0" : "Counts the slots with keys in database 0";
+        return new RepairStep(command, RepairStep.Risk.NONE, counted + note);
     }
 
     /** Lists the number of keys in each database. DBSIZE counts one database, and at a Redis replica no hidden keys. */

@@ -56,6 +56,8 @@ final class Repairs {
     /** Nodes that some view shows as healthy or as owners of slots: they are never forgotten. */
     private final Set<NodeId> inUse = new HashSet<>();
 
+    private final Map<ViewFacts, Boolean> complete = new HashMap<>();
+
     /** Repairs for the findings about these views; {@code spreading} repairs the placement. */
     Repairs(ViewGroup group, ReplicationCheck replication, List<Repair> spreading) {
         this.replication = replication;
@@ -167,7 +169,9 @@ final class Repairs {
             case Finding.NO_ADDRESS -> ofNoAddress(facts, finding, failover, members);
             case Finding.UNCOVERED_SLOTS -> {
                 List<Repair> promotion = failover.ofUnlistedPrimaries();
-                yield promotion.isEmpty() && !facts.quorum.isLost() ? ofUnowned(finding.slots(), slots) : promotion;
+                yield promotion.isEmpty() && !facts.quorum.isLost() && isComplete(facts)
+                        ? ofUnowned(finding.slots(), slots)
+                        : promotion;
             }
             case Finding.OPEN_SLOT -> slots.ofOpen(finding, moves);
             case Finding.NO_REPLICA ->
@@ -176,9 +180,25 @@ final class Repairs {
                         .toList();
             case Finding.STRANDED_KEYS -> slots.ofStranded(finding.nodes().get(0));
             case Finding.REPLICA_OF_REPLICA -> members.ofChain(finding.nodes().get(0));
-            case Finding.FAILED_MEMBER -> forget(finding.nodes().get(0), members);
+            // A failed primary can be the owner of slots that the text lacks.
+            case Finding.FAILED_MEMBER ->
+                isComplete(facts) ? forget(finding.nodes().get(0), members) : List.of();
             default -> List.of();
         };
+    }
+
+    /** Whether the slots that a view lacks have no owner for certain. Lines that were left out look the same. */
+    private boolean isComplete(ViewFacts facts) {
+        return complete.computeIfAbsent(
+                facts,
+                key -> facts.unownedSlots().isEmpty()
+                        || facts.provesItsSlots()
+                        || views.stream().anyMatch(other -> !other.equals(facts) && confirms(other, facts)));
+    }
+
+    private static boolean confirms(ViewFacts other, ViewFacts facts) {
+        return other.view.nodes().size() == facts.view.nodes().size()
+                && other.unownedSlots().equals(facts.unownedSlots());
     }
 
     private List<Repair> ofNoAddress(ViewFacts facts, Finding finding, FailoverRepair failover, MemberRepair members) {

@@ -119,6 +119,7 @@ final class ServiceCheck {
         if (info != null
                 && "fail".equals(info.get(ClusterInfo.STATE))
                 && !facts.isAlone()
+                && !SlotCheck.hasNoOwner(info)
                 && info.number("cluster_known_nodes").orElse(0) != 1) {
             String message = "With cluster_state:fail a node refuses all keys, also in slots that have a healthy owner."
                     + (facts.quorum.isLost()

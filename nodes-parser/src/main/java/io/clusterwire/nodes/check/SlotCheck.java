@@ -5,9 +5,11 @@ import static io.clusterwire.nodes.check.Finding.Severity.WARNING;
 import static io.clusterwire.nodes.check.Findings.name;
 import static io.clusterwire.nodes.check.Findings.sentence;
 
+import io.clusterwire.nodes.ClusterInfo;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterNode.OpenSlot;
 import io.clusterwire.nodes.NodeRole;
+import io.clusterwire.nodes.Problem;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import java.util.HashSet;
@@ -58,8 +60,22 @@ final class SlotCheck {
         }
     }
 
+    private String withEpoch(NodeId id) {
+        ClusterNode node = facts.view.node(id).orElseThrow();
+        return name(node) + " with epoch " + Long.toUnsignedString(node.configEpoch());
+    }
+
     private void checkContested() {
+        // One view lists no node twice.
+        boolean isMixed = facts.dump.lacksLines()
+                && facts.dump.problems().stream().anyMatch(each -> each.code().equals(Problem.DUPLICATE_NODE_ID));
         new SlotClaims(facts.view).forEachContested((claimants, slots) -> {
+            if (isMixed) {
+                String message = "The owner of " + Findings.slots(slots) + " differs between lines of several views: "
+                        + Findings.list(claimants.stream().map(this::withEpoch).toList()) + ".";
+                findings.add(ERROR, Finding.SLOT_OWNER_DIFFERS, claimants, slots, message);
+                return;
+            }
             String owners = claimants.size() + " nodes in one view: " + Findings.names(facts, claimants) + ".";
             findings.add(
                     ERROR,
@@ -75,11 +91,20 @@ final class SlotCheck {
         if (!unowned.isEmpty()) {
             String message = sentence(unowned, "has", "have") + "no owner." + (facts.isAlone() ? ALONE : "");
             findings.add(ERROR, Finding.UNCOVERED_SLOTS, List.of(), unowned, message);
+        } else if (facts.view.nodes().isEmpty() && hasNoOwner(facts.info())) {
+            findings.add(ERROR, Finding.UNCOVERED_SLOTS, List.of(), facts.missingSlots(), "No slot has an owner.");
         } else if (facts.uncountedSlots() > 0) {
             String message = "The primaries that replied lack " + facts.uncountedSlots()
                     + " of the 16384 slots; CLUSTER NODES shows which.";
             findings.add(ERROR, Finding.UNCOVERED_SLOTS, List.of(), SlotSet.EMPTY, message);
         }
+    }
+
+    /** Whether CLUSTER INFO is of a node that knows others, and no owner of any slot. */
+    static boolean hasNoOwner(@Nullable ClusterInfo info) {
+        return info != null
+                && info.number("cluster_slots_assigned").orElse(-1) == 0
+                && info.number("cluster_known_nodes").orElse(0) > 1;
     }
 
     /** From Valkey 8.0 on a replica also shows the marks of its primary. Any replica can have one from its own time as a primary. */

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Repairs of slot ownership. Each starts with counting the keys, because the text does not show where they are. */
 final class SlotRepair {
-    private static final String COUNT = "The number of keys that this node has in these slots.";
-    private static final String HIDDEN =
-            " If a node has hidden keys, use the script of --repair, which finds their slots.";
+    private static final String COUNT =
+            ". Redis 8 replies 0 for a slot that the node neither owns nor imports, even if it has keys there.";
+    private static final String HIDDEN = " Prefer the script of --repair, which finds all keys.";
 
     private final ViewFacts facts;
 
@@ -153,21 +153,19 @@ final class SlotRepair {
         String cancel = NodeCli.forEach(
                 slots,
                 slot -> setSlot(target, slot, "IMPORTING " + source.idWord()) + " | grep -q ^OK && "
-                        + target.call(NodeCli.countInSlot(slot)) + " | grep -qx 0 && "
+                        + target.call("INFO keyspace") + " | grep -c '^db[1-9]' | grep -qx 0 && "
+                        + target.call("CLUSTER COUNTKEYSINSLOT " + slot) + " | grep -qx 0 && "
                         + setSlot(source, slot, "STABLE") + " && " + setSlot(target, slot, "STABLE"));
-        String atSource = "The keys at the source. Do nothing while a tool is still moving the slot.";
         List<RepairStep> steps = List.of(
-                source.node.slots().containsAll(slots)
-                        ? source.countVisibleKeys(slots, atSource)
-                        : source.countKeys(slots, atSource),
-                target.countVisibleKeys(
+                source.countKeys(slots, " of the source. Do nothing while a tool is still moving the slot."),
+                target.countKeys(
                         slots,
-                        "The keys at the target; without the IMPORTING state, Redis replies 0 even if it has some. If both have keys, the script of --repair moves the rest."),
+                        " of the target; without the IMPORTING state, Redis replies 0 even if it has some. If both have keys, the script of --repair moves the rest."),
                 new RepairStep(finish, Risk.OUTAGE, "If the source has no keys: finish the move."),
                 new RepairStep(
                         cancel,
                         Risk.DATA_LOSS,
-                        "If the source has keys and the target has none: cancel the move. This sets the target to IMPORTING, counts again, and prints nothing if it cannot cancel. A key that is created at this moment becomes unreachable."));
+                        "If the source has keys and the target has none: cancel the move. This sets the target to IMPORTING, counts again, and prints nothing if it cannot cancel or if the target uses other databases. A key that is created at this moment becomes unreachable."));
         String summary = "Finish the move of " + Findings.slots(slots) + " from " + source.address() + " to "
                 + target.address() + ", with all keys.";
         return List.of(Repair.of(

@@ -246,6 +246,15 @@ final class ViewFacts {
         return shown ? missingSlots() : SlotSet.EMPTY;
     }
 
+    /** Whether more than the lines of the listing shows that no owner was left out: a total, a verdict, or its form. */
+    boolean provesItsSlots() {
+        ClusterInfo info = info();
+        return (info != null && info.number("cluster_slots_assigned").orElse(-1) == covered.size())
+                || dump.context().troubles().stream().anyMatch(line -> line.kind() == Trouble.Kind.UNCOVERED_SLOTS)
+                || dump.form().equals(WITHOUT_TEXT)
+                || dump.form().startsWith("resp");
+    }
+
     /** Returns the slots that no member of the text owns, even if the text does not list all members. */
     SlotSet missingSlots() {
         return covered.complement();

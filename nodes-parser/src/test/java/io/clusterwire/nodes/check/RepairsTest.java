@@ -131,26 +131,14 @@ class RepairsTest {
         assertThat(repair(report, Finding.UNCOVERED_SLOTS)).isEmpty();
     }
 
-    private static String countWithHidden(int slot) {
-        return "EVAL \"local n, h = 0, 0 for d, k in redis.call('INFO', 'keyspace'):gmatch('db(%d+):keys=(%d+)') do redis.call('SELECT', d)"
-                + " for _, r in ipairs({{" + slot + "," + slot
-                + "}}) do for s = r[1], r[2] do n = n + redis.call('CLUSTER', 'COUNTKEYSINSLOT', s) end end"
-                + " h = h + k for s = 0, 16383 do h = h - redis.call('CLUSTER', 'COUNTKEYSINSLOT', s) end end"
-                + " return h > 0 and n .. ', and ' .. h .. ' hidden' or n\" 0 # none";
-    }
-
-    private static final String COUNT_5 =
-            "EVAL \"local n = 0 for d in redis.call('INFO', 'keyspace'):gmatch('db(%d+):') do redis.call('SELECT', d)"
-                    + " n = n + redis.call('CLUSTER', 'COUNTKEYSINSLOT', 5) end return n\" 0";
-
     @Test
     void shouldCountKeysBeforeASlotGetsAnOwner() {
         CheckReport report = check(line(1, "myself,master", 0, "0-8191") + line(2, "master", 0, "8193-16383"));
 
         assertThat(repair(report, Finding.UNCOVERED_SLOTS))
                 .containsExactly(
-                        "1 -p 7001 " + countWithHidden(8192),
-                        "2 -p 7002 " + countWithHidden(8192),
+                        "1 -p 7001 CLUSTER COUNTKEYSINSLOT 8192 # none",
+                        "2 -p 7002 CLUSTER COUNTKEYSINSLOT 8192 # none",
                         "1 -p 7001 CLUSTER ADDSLOTS 8192 # data-loss");
     }
 
@@ -161,10 +149,11 @@ class RepairsTest {
 
         assertThat(repair(report, Finding.OPEN_SLOT))
                 .containsExactly(
-                        "1 -p 7001 " + COUNT_5 + " # none",
-                        "2 -p 7002 " + COUNT_5 + " # none",
+                        "1 -p 7001 CLUSTER COUNTKEYSINSLOT 5 # none",
+                        "2 -p 7002 CLUSTER COUNTKEYSINSLOT 5 # none",
                         "1 -p 7001 CLUSTER SETSLOT 5 NODE c | grep ^OK && 2 -p 7002 CLUSTER SETSLOT 5 NODE c # outage",
-                        "2 -p 7002 CLUSTER SETSLOT 5 IMPORTING b | grep -q ^OK && 2 -p 7002 " + COUNT_5
+                        "2 -p 7002 CLUSTER SETSLOT 5 IMPORTING b | grep -q ^OK && 2 -p 7002 INFO keyspace"
+                                + " | grep -c '^db[1-9]' | grep -qx 0 && 2 -p 7002 CLUSTER COUNTKEYSINSLOT 5"
                                 + " | grep -qx 0 && 1 -p 7001 CLUSTER SETSLOT 5 STABLE && 2 -p 7002 CLUSTER SETSLOT 5 STABLE # data-loss");
     }
 
@@ -199,8 +188,8 @@ class RepairsTest {
         assertThat(report.slotsNotServed()).hasValue(1);
         assertThat(repair(report, Finding.SLOT_OWNER_DIFFERS))
                 .containsExactly(
-                        "1 -p 7001 " + countWithHidden(100),
-                        "2 -p 7002 " + countWithHidden(100),
+                        "1 -p 7001 CLUSTER COUNTKEYSINSLOT 100 # none",
+                        "2 -p 7002 CLUSTER COUNTKEYSINSLOT 100 # none",
                         "1 -p 7001 CLUSTER SETSLOT 100 IMPORTING c # data-loss",
                         "1 -p 7001 CLUSTER SETSLOT 100 NODE b # data-loss",
                         "2 -p 7002 CLUSTER SETSLOT 100 IMPORTING b # data-loss",
