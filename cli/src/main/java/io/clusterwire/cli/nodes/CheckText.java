@@ -177,17 +177,33 @@ final class CheckText {
                 : ", and all keys are refused at " + Counted.of(refusing, "node");
     }
 
+    private boolean has(String code) {
+        return report.findings().anyMatch(finding -> finding.code().equals(code));
+    }
+
+    /** What is down if every slot has a healthy owner. */
+    private String outage() {
+        SlotSet refusing = report.findings()
+                .filter(finding ->
+                        finding.code().equals(ProbeCheck.WRITES_REFUSED) && finding.severity() == Severity.ERROR)
+                .map(Finding::slots)
+                .reduce(SlotSet.EMPTY, SlotSet::union);
+        return refusing.isEmpty() || has(Finding.KEYS_REFUSED) || has(Finding.QUORUM_LOST)
+                ? "the cluster does not accept commands with keys"
+                : "writes are refused in " + refusing.size() + " of " + SlotHash.SLOT_COUNT + " slots";
+    }
+
     /** The first line. */
     private String state() {
         int lost = report.slotsNotServed().orElse(0);
         String what = switch (report.state()) {
             case DOWN ->
                 lost == 0
-                        ? "the cluster does not accept commands with keys"
+                        ? outage()
                         : (lacksSlots(report) ? "at least " : "") + lost + " of " + SlotHash.SLOT_COUNT
                                 + " slots are not served" + refusal();
             case DEGRADED -> degraded(report);
-            case OK -> "all slots are served";
+            case OK -> "all slots are served" + (has(ProbeCheck.NOT_CHECKED) ? ", but some checks were not made" : "");
             case UNKNOWN -> "the input does not show whether all slots are served";
         };
         Tone tone = switch (report.state()) {
@@ -206,8 +222,10 @@ final class CheckText {
         Finding one = alike.get(0);
         String head = one.severity().name().toLowerCase(Locale.ROOT) + " " + one.code();
         Tone tone = one.severity() == Severity.ERROR ? Tone.ERROR : Tone.WARNING;
+        // There is one finding for each check that was not made, and there are few checks.
+        int shown = one.code().equals(ProbeCheck.NOT_CHECKED) ? alike.size() : Math.min(SHOWN_OF_A_CODE, alike.size());
         terminal.out().line("").line(one.severity() == Severity.INFO ? head : style.paint(tone, head));
-        for (Finding finding : alike.subList(0, Math.min(SHOWN_OF_A_CODE, alike.size()))) {
+        for (Finding finding : alike.subList(0, shown)) {
             Set<String> names = views.getOrDefault(key(finding), Set.of());
             boolean everywhere = names.isEmpty()
                     || names.size() == report.views() - strays.size()
@@ -215,7 +233,7 @@ final class CheckText {
                     || finding.details().containsKey(Finding.DETAIL_PLACE);
             paragraph.print(2, finding.message() + (everywhere ? "" : " [" + someOf(names) + "]"));
         }
-        if (alike.size() > SHOWN_OF_A_CODE) {
+        if (alike.size() > shown) {
             Set<String> nodes = new LinkedHashSet<>();
             alike.subList(SHOWN_OF_A_CODE, alike.size())
                     .forEach(finding -> finding.nodes().stream()

@@ -73,12 +73,21 @@ final class CliOption {
             } else {
                 check(word, i > program);
                 printed.add(ShellWords.quotePath(word));
+                if (i < program && word.equals("exec") && lacksInput(words.subList(0, program))) {
+                    printed.add("-i");
+                }
             }
         }
         if (printed.stream().anyMatch(word -> word.endsWith(PASSWORD))) {
             terminal.complain("--cli: the password is not printed (set REDISCLI_AUTH where the commands run)");
         }
         return String.join(" ", printed);
+    }
+
+    /** Whether the words run a program in a container without standard input, which the scripts send commands through. */
+    private static boolean lacksInput(List<String> words) {
+        return words.stream().anyMatch(word -> word.matches("(.*/)?(kubectl|oc|docker|podman)"))
+                && words.stream().noneMatch(word -> word.matches("-[it]+|--tty|--stdin.*|--interactive.*"));
     }
 
     private static void check(String word, boolean ofProgram) {

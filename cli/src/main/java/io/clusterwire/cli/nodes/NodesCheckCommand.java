@@ -2,6 +2,7 @@ package io.clusterwire.cli.nodes;
 
 import io.clusterwire.cli.console.ExitStatus;
 import io.clusterwire.cli.console.Format;
+import io.clusterwire.cli.console.Paragraph;
 import io.clusterwire.cli.console.Terminal;
 import io.clusterwire.cli.console.Version;
 import io.clusterwire.nodes.check.CheckReport;
@@ -43,6 +44,9 @@ final class NodesCheckCommand implements Callable<Integer> {
             this.severity = severity;
         }
     }
+
+    private static final String UNSHOWN =
+            "Not checked: what this text cannot show, such as refused writes. See clusterwire nodes collect.";
 
     private final Terminal terminal;
 
@@ -93,13 +97,18 @@ final class NodesCheckCommand implements Callable<Integer> {
         ClusterCheck check = ignoreEpochs ? ClusterCheck.standard().ignoringEpochs() : ClusterCheck.standard();
         Diagnosis diagnosis =
                 zones.applyTo(cli.applyTo(check, terminal), dumps, terminal).diagnose(dumps.observations());
-        CheckReport report = diagnosis.report();
+        CheckReport report =
+                ProbeCheck.extend(diagnosis.report(), dumps.observations().values());
         if (repair) {
             terminal.out().text(RepairScript.of(diagnosis));
         } else if (format == Format.json) {
             terminal.out().json(json -> ReportJson.write(report, dumps.flaws(), json));
         } else {
             new CheckText(report, terminal).print();
+            if (!ProbeCheck.hasProbes(dumps.observations().values())) {
+                terminal.out().line("");
+                new Paragraph(terminal).print(0, UNSHOWN);
+            }
         }
         terminal.out().flush();
         if (format == Format.text) {

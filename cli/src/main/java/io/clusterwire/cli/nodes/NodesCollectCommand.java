@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
         name = "collect",
         description = {
             "Prints a read-only shell script that collects the state of all nodes.",
-            "From the given nodes on, it gathers CLUSTER NODES, CLUSTER INFO, INFO replication, the number of keys in each database, stranded keys, memory and the zone of every member, and records who did not answer. This command opens no connection."
+            "From the given nodes on, it gathers CLUSTER NODES, CLUSTER INFO, INFO replication, the number of keys in each database, stranded keys, memory, the causes of refused writes and the zone of every member. It records who did not answer, and each probe that failed. This command opens no connection."
         },
         footer = {
             "",
@@ -36,11 +36,13 @@ final class NodesCollectCommand implements Callable<Integer> {
             "\\w[\\w.-]*+|(?:\\w[\\w.-]*+|\\[[\\w:.%]++]|[\\p{XDigit}:]*:[\\p{XDigit}.]++):([1-9][0-9]{0,4})");
     private static final int HIGHEST_PORT = 65_535;
     private static final String USAGE = """
-        Collects the state of a cluster for clusterwire nodes check. It changes nothing.
-
-          sh collect.sh [HOST:PORT...] > dump.txt
-
-        The exit status is 1 if no node answers.
+        # Collects the state of a cluster for clusterwire nodes check. It changes nothing.
+        #
+        #   sh collect.sh [HOST:PORT...] > dump.txt
+        #
+        # The exit status is 1 if no node answers. Password: set REDISCLI_AUTH.
+        # shellcheck disable=SC2016 # awk programs in variables
+        set -fu
         """;
 
     private final Terminal terminal;
@@ -78,11 +80,10 @@ final class NodesCollectCommand implements Callable<Integer> {
             }
             call.append(' ').append(ShellWords.quote(address));
         }
-        ShellScript script = new ShellScript(USAGE, words)
+        String script = new ShellScript(words)
                 .include(NodesCollectCommand.class, "collect.sh")
-                .line("\nreply_limit=" + timeout)
-                .line(call + " \"$@\"");
-        terminal.out().text(script.toString()).flush();
+                .write(USAGE, "reply_limit=" + timeout + "\n" + call + " \"$@\"");
+        terminal.out().text(script).flush();
         return ExitStatus.OK;
     }
 }

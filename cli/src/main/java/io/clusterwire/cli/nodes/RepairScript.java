@@ -5,66 +5,86 @@ import io.clusterwire.nodes.check.Diagnosis;
 import io.clusterwire.nodes.check.Finding.RepairStep.Risk;
 import io.clusterwire.nodes.internal.ShellScript;
 import io.clusterwire.nodes.internal.ShellWords;
-import java.util.stream.Collectors;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
-/** Writes the repairs of a diagnosis as a shell script: the functions that they need, then one step for each. */
+/** Writes the repairs of a diagnosis as a shell script: the steps, and then the functions that they use. */
 final class RepairScript {
-    private static final String USAGE = """
-        Repairs a cluster. The steps are at the end of this file.
+    private static final String HEAD = """
+        # Repairs a cluster. Without arguments it is a dry run; the options follow the steps.
+        # shellcheck disable=SC2016,SC2034,SC2317,SC2329 # awk programs in variables; shared functions; indirect calls
+        set -fu
 
-          sh repair.sh                    dry run: says what each step would do and discard
-          sh repair.sh --allow outage     runs steps that can interrupt service for a moment
-          sh repair.sh --allow data-loss  also runs steps that can lose keys or writes
-          --gone                          confirms that the nodes that do not reply will never return
-
-        No step discards the larger or newer copy of a shard unless you name a node:
-
-          --keep HOST:PORT                the copy of this node wins
-          --merge HOST:PORT               copies the keys that only this stray node has into the cluster
-          --discard HOST:PORT             the copy of this node may be lost
-
-        Each step checks the ids of its nodes, its conditions and every reply. The script stops at the first refusal.
-        It can be interrupted and run again. REPLY_SECONDS (15) limits each reply, WAIT_SECONDS (600) each wait.
-        ALLOW_EVICTION=1 moves keys that do not fit. KEEP_OWNER_COPY=1 resolves BUSYKEY with the values that clients read.
+        # step RISK TEXT FUNCTION ARGUMENTS
+        steps() {
         """;
+    private static final String USAGE = """
+        }
+
+        #   sh repair.sh                    dry run: says what each step would do and discard, and lists obstacles
+        #   sh repair.sh --allow outage     runs steps that can interrupt service for a moment
+        #   sh repair.sh --allow data-loss  also runs steps that can lose keys or writes
+        #   --gone                          confirms that the nodes that do not reply will never return
+        #   --skip STEP                     leaves out the step with this number
+        #
+        # No step discards the larger or newer copy of a shard unless you name a node:
+        #
+        #   --keep HOST:PORT                the copy of this node wins
+        #   --merge HOST:PORT               copies the keys that only this stray node has into the cluster
+        #   --discard HOST:PORT             the copy of this node may be lost
+        #
+        # Each step checks the ids of its nodes, its conditions and every reply. The script stops at the first refusal.
+        # It can be interrupted and run again. REPLY_SECONDS (15) limits each reply, WAIT_SECONDS (600) each wait.
+        # ALLOW_EVICTION=1 moves keys that do not fit. KEEP_OWNER_COPY=1 resolves BUSYKEY with the values that clients read.
+        # Password: set REDISCLI_AUTH.
+        """;
+    private static final List<String> FILES = List.of(
+            "steps",
+            "add-slots",
+            "copies",
+            "fail-over",
+            "forget",
+            "gather",
+            "introduce",
+            "meet",
+            "merge",
+            "owners",
+            "promote",
+            "rejoin",
+            "replace-shard",
+            "replicate",
+            "restore",
+            "unmark",
+            "withdraw");
 
     private RepairScript() {}
 
+    /** The functions of all repairs. */
+    static ShellScript functions(String cli) {
+        ShellScript script = new ShellScript(cli).withMoves();
+        FILES.forEach(file -> script.include(RepairScript.class, "repair/" + file + ".sh"));
+        return script;
+    }
+
     static String of(Diagnosis diagnosis) {
-        if (diagnosis.actions().isEmpty()) {
+        List<Diagnosis.Action> actions = diagnosis.actions();
+        if (actions.isEmpty()) {
             return "#!/bin/sh\nprintf '%s\\n' 'No command to run. clusterwire nodes check without --repair prints the state and the advice.'\n";
         }
-        ShellScript script = new ShellScript(USAGE, diagnosis.cli()).withGuards();
-        include(script, "steps");
-        diagnosis.actions().forEach(action -> define(script, action.name()));
-        for (Diagnosis.Action action : diagnosis.actions()) {
-            script.line("\nstep " + action.risk() + " " + word(action.summary().replace("…", "...")) + " \\");
-            script.line("    " + (action.onlyIfGone() ? "if_gone " : "") + action.name() + " "
-                    + action.arguments().stream().map(RepairScript::word).collect(Collectors.joining(" ")));
+        ShellScript script = functions(diagnosis.cli());
+        Map<String, String> changes = new HashMap<>();
+        StringBuilder top = new StringBuilder(HEAD);
+        for (Diagnosis.Action action : actions) {
+            top.append(changes.computeIfAbsent(action.name(), script::changes))
+                    .append("\nstep " + action.risk() + " "
+                            + word(action.summary().replace("…", "...")))
+                    .append(" \\\n    " + (action.onlyIfGone() ? "if_gone " : "") + action.name());
+            action.arguments().forEach(argument -> top.append(' ').append(word(argument)));
+            top.append('\n');
         }
-        boolean losing = diagnosis.actions().stream().anyMatch(action -> action.risk() == Risk.DATA_LOSS);
-        return script.line("\nconclude " + (losing ? Risk.DATA_LOSS : Risk.OUTAGE))
-                .toString();
-    }
-
-    private static void define(ShellScript script, String function) {
-        switch (function) {
-            case "finish_move" -> script.withKeyMoves();
-            case "meet", "meet_if_there" -> include(script, "introduce", "meet");
-            case "rejoin" -> include(script, "introduce", "copies", "merge", "rejoin");
-            case "promote", "restore" -> include(script, "introduce", "copies", "add-slots", "promote", "restore");
-            case "assign", "claim" -> include(script, "copies", "add-slots", "owners");
-            case "replace_shard" -> include(script, "copies", "add-slots", "owners", "replace-shard");
-            case "replicate" -> include(script, "copies", "replicate");
-            case "gather" -> include(script.withKeyMoves(), "gather");
-            default -> include(script, function.replace('_', '-'));
-        }
-    }
-
-    private static void include(ShellScript script, String... files) {
-        for (String file : files) {
-            script.include(RepairScript.class, "repair/" + file + ".sh");
-        }
+        boolean losing = actions.stream().anyMatch(action -> action.risk() == Risk.DATA_LOSS);
+        return script.write(top + USAGE, "run_steps " + actions.size() + " " + (losing ? Risk.DATA_LOSS : Risk.OUTAGE));
     }
 
     private static String word(String text) {

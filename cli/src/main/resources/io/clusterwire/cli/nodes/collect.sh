@@ -9,42 +9,67 @@ enqueue() {
     esac
 }
 
-# record ADDRESS PATTERN WORD...: prints a command and its reply, which must match the pattern.
-record() {
-    recorded=$1 pattern=$2
-    shift 2
-    if call "$recorded" "$@" && say "$reply" | grep -q "$pattern"; then
-        case $* in
-            *memory) reply=$(say "$reply" | grep -E '^(used_memory(_startup)?|maxmemory(_policy)?|mem_(not_counted_for_evict|clients_normal|replication_backlog)):') ;;
-        esac
-        printf '%s> %s\n%s\n' "$recorded" "$*" "$reply"
-    else
-        say "[WARNING] $recorded did not answer $*: $reply"
-    fi
+# note NAME TEXT: adds a line to the probes of a node, once. Its value is one word.
+note() {
+    case $probes in
+        *"$1":*) return ;;
+    esac
+    probes="$probes
+$1:$(printf %.120s "$2" | tr -c 'A-Za-z0-9|.,()-' _)"
 }
 
-# The number of keys in slots that a primary neither owns nor imports. INFO also counts the keys that Redis hides.
-count_stranded="local slots, own, stranded = redis.call('CLUSTER', 'NODES'):match(' myself,%C* connected(%C*)'), {}, 0
-for slot in slots:gmatch('(%d+)%-<') do own[tonumber(slot)] = true end
-for first, last in slots:gmatch(' (%d+)%-?(%d*)') do
-    for slot = tonumber(first), tonumber(last) or tonumber(first) do own[slot] = true end
-end
-for database, keys in redis.call('INFO', 'keyspace'):gmatch('db(%d+):keys=(%d+)') do
-    redis.call('SELECT', database)
-    stranded = stranded + keys
-    for slot in pairs(own) do stranded = stranded - redis.call('CLUSTER', 'COUNTKEYSINSLOT', slot) end
-end
-return string.format('stranded_keys:%.0f', stranded)"
+# probe ADDRESS SUBJECT PATTERN WORD...: sends a command. If the reply does not match the pattern, it notes that the
+# subject was not checked, and fails.
+probe() {
+    probed=$1 subject=$2 pattern=$3
+    shift 3
+    call_unless_hung "$probed" "$@" && say "$reply" | grep -q "$pattern" && return
+    is_refused
+    note "not_checked_$subject" "$reply"
+    return 1
+}
+
+# record ADDRESS SUBJECT PATTERN WORD...: as probe, and prints the command and its reply.
+record() {
+    probe "$@"
+    result=$?
+    shift 3
+    if [ "$result" != 0 ]; then
+        say "[WARNING] $probed did not answer $*: $reply"
+        return
+    fi
+    case $* in
+        *memory) reply=$(say "$reply" | grep -E '^(used_memory(_startup)?|maxmemory(_policy)?|mem_(not_counted_for_evict|clients_normal|replication_backlog)):') ;;
+    esac
+    printf '%s> %s\n%s\n' "$probed" "$*" "$reply"
+}
 
 record_stranded() {
-    call "$1" EVAL_RO "$count_stranded" 0
-    case $reply in
-        *nknown\ command*) call "$1" EVAL "$count_stranded" 0 ;;
-    esac
+    call_unless_hung "$1" EVAL_RO "$count_stranded_lua" 0
+    ! is_refused || call "$1" EVAL "$count_stranded_lua" 0
     case $reply in
         stranded_keys:*) printf '%s> EVAL_RO\n%s\n' "$1" "$reply" ;;
-        *) say "$1 did not count its stranded keys: $reply" >&2 ;;
+        *) is_refused; note not_checked_stranded_keys "$reply" ;;
     esac
+}
+
+# note_setting ADDRESS NAME: notes a setting that decides whether the node refuses writes.
+note_setting() {
+    ! probe "$1" write_settings "^$2" CONFIG GET "$2" || note "$(say "$2" | tr - _)" "$(say "$reply" | sed 1d | grep . || say none)"
+}
+
+# note_writes ADDRESS GOOD-REPLICAS: notes what makes a primary refuse writes. INFO has the number of good replicas only
+# if the node needs some.
+note_writes() {
+    [ -z "$2" ] || note_setting "$1" min-replicas-to-write
+    probe "$1" persistence '^loading:' INFO persistence || return 0
+    saved=$(value rdb_last_bgsave_status) appended=$(value aof_last_write_status)
+    [ "$(value aof_enabled)" != 1 ] || note aof_last_write_status "$appended"
+    note rdb_last_bgsave_status "${saved:-ok}"
+    if [ "$saved" = err ]; then
+        note_setting "$1" stop-writes-on-bgsave-error
+        note_setting "$1" save
+    fi
 }
 
 visit() {
@@ -63,24 +88,26 @@ visit() {
     for member in $(members "$reply" 'myself|handshake'); do
         enqueue "${member#*@}"
     done
-    record "$1" '^cluster_state:' CLUSTER INFO
-    record "$1" '^role:' INFO replication
+    probes=''
+    record "$1" cluster_state '^cluster_state:' CLUSTER INFO
+    record "$1" replication '^role:' INFO replication
     # Only its replicas still have the address of a primary that lost its nodes.conf.
-    role=$(value role) primary=$(value master_host):$(value master_port)
+    role=$(value role) good_replicas=$(value min_slaves_good_slaves) primary=$(value master_host):$(value master_port)
     case $primary in
         ?*:[1-9]*) enqueue "$primary" ;;
     esac
-    record "$1" '^[0-9][0-9]*$' DBSIZE
-    record "$1" '^# Keyspace' INFO keyspace
+    record "$1" key_counts '^# Keyspace' INFO keyspace
     case $role:$reply in
         master:*keys=*) record_stranded "$1" ;;
     esac
-    record "$1" '^used_memory:' INFO memory
-    if call "$1" CONFIG GET availability-zone; then
+    record "$1" memory '^used_memory:' INFO memory
+    [ "$role" != master ] || note_writes "$1" "$good_replicas"
+    if probe "$1" zones '^\(availability-zone\)\{0,1\}$' CONFIG GET availability-zone; then
         case $reply in
             availability-zone?*) printf '%s> CONFIG GET availability-zone\n%s\n' "$1" "$reply" ;;
         esac
     fi
+    [ -z "$probes" ] || printf '%s> INFO probes\n# Probes%s\n' "$1" "$probes"
     say
 }
 

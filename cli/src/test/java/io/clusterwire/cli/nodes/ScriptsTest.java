@@ -37,6 +37,7 @@ class ScriptsTest {
     private static final String OPEN = HEALTHY.replace("0-9", "0-9 [0->-<b>]");
     private static final String STRAY = "\n<e> 127.0.0.5:5@15 myself,master - 0 0 0 connected 12\n";
     private static final String SECOND_REPLICA = "<f> 127.0.0.6:6@16 slave <b> 0 0 2 connected\n";
+    private static final String ONE_MISSING = "cluster_state:fail\ncluster_slots_assigned:16383\n";
     private static final String DOWN = "2*) echo refused >&2; exit 1;;";
 
     @TempDir
@@ -75,8 +76,13 @@ class ScriptsTest {
         Files.writeString(folder.resolve("script"), script);
         Files.writeString(folder.resolve("mock"), ids("""
             shift 3
+            if [ "$2" = --no-raw ]; then
+                while read -r line; do sh mock -h host -p "$1" $line; done
+                exit
+            fi
             printf '%%s\\n' "$*" >> calls
             case "$*" in
+            *rehearsal*) echo ERR syntax error;;
             %s
             5*NODES) echo '%s';;
             *NODES) sed "/@1$1 /!s/ \\[.*//; s/@1$1 /&myself,/" view;;
@@ -84,9 +90,10 @@ class ScriptsTest {
             ?\\ INFO) printf 'redis_version:7.2.0\\r\\nused_memory:1000\\r\\ndb0:keys=5,expires=0\\r\\n';;
             *CLUSTER\\ INFO) printf 'cluster_state:ok\\r\\ncluster_current_epoch:3\\r\\n';;
             *replication) echo slave_repl_offset:7;;
-            *visible) echo 0,0;;
-            *SETSLOT* | *SELECT\\ ?) echo OK;;
-            *EVAL*) echo 0;;
+            *GETSLOTMIGRATIONS | *STATUS\\ ALL) echo;;
+            *visible*) echo 0,0;;
+            *GETKEYSINSLOT*) echo '(empty array)';;
+            *PING | *SETSLOT* | *SELECT\\ ?) echo OK;;
             *) echo ERR unknown subcommand;;
             esac
             """.formatted(replies, STRAY.strip())));
@@ -105,7 +112,7 @@ class ScriptsTest {
 
     private List<String> changes() throws IOException {
         return Files.readAllLines(folder.resolve("calls")).stream()
-                .filter(call -> call.matches(". CLUSTER (?!NODES|INFO|GETSLOT|MIGRAT).*"))
+                .filter(call -> call.matches(". CLUSTER (?!NODES|INFO|SHARDS|GET|MIGRAT|.*rehearsal).*"))
                 .toList();
     }
 
@@ -163,7 +170,10 @@ class ScriptsTest {
                 Arguments.of("the last copy", replicaDown, replicaDown, DOWN + "4*) exit 1;;"),
                 Arguments.of("another shard now", spare, HEALTHY, ""),
                 Arguments.of(
-                        "another primary have keys", HEALTHY.replace("0-9", "1-9"), HEALTHY.replace("0-9", "1-9"), ""));
+                        "another primary have keys",
+                        HEALTHY.replace("0-9", "1-9") + ONE_MISSING,
+                        HEALTHY.replace("0-9", "1-9"),
+                        ""));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -215,7 +225,7 @@ class ScriptsTest {
     void shouldSayWhyItDoesNotMigrateAtomically(String source, String target, String select, String reason)
             throws Exception {
         String replies = info(1, source) + info(2, target) + "*SELECT\\ 1) echo " + select
-                + ";; *visible) echo 0,;; *MIGRATESLOTS*) echo ERR atomic;; *SETSLOT*) echo ERR each key;;";
+                + ";; *visible*) echo 0,;; *MIGRATESLOTS* | *MIGRATION?IMPORT*) echo ERR atomic;; *SETSLOT*) echo ERR each key;;";
 
         assertThat(run(plan(HEALTHY), HEALTHY, replies).out())
                 .contains(reason == null ? List.of("ERR atomic") : List.of("key by key: ", reason, "ERR each key"));
@@ -231,23 +241,37 @@ class ScriptsTest {
         assertThat(changes()).isEmpty();
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        *EVAL*) echo BUSYKEY Target key name already exists;; | slot 0: BUSYKEY
-        *EVAL*) echo 3;;                                      | slot 0: 3 keys do not move
-        *EVAL*) ;;                                            | slot 0:
-        1*SETSLOT*NODE*) echo ERR I still hold keys;;         | slot 0: 127.0.0.1:1 refused
-        """)
-    void shouldNotGiveTheTargetASlotWhoseKeysDidNotMove(String reply, String reason) throws Exception {
-        String replies = "*visible) echo 0,;; *\\ -n\\ 0) printf 'OK\\nERR\\n';;" + reply;
-        for (boolean planned : new boolean[] {true, false}) {
-            CliRun run =
-                    planned ? run(plan(HEALTHY), HEALTHY, replies) : run(repair(OPEN), OPEN, replies, "--allow=outage");
+    @Test
+    void shouldShowItsStepsFirstAndOnlyTheFunctionsThatTheyUse() {
+        String script = repair(
+                FAILED.replace("slave <b> 0 0 2", "slave,fail <a> 0 0 1").replace("12 master,fail", "12 master"));
 
-            assertThat(run.out()).contains("stopped at " + reason);
-            assertThat(run.status()).isEqualTo(1);
-            assertThat(changes()).noneMatch(call -> call.startsWith("2 CLUSTER SETSLOT 0 NODE"));
-        }
+        assertThat(script.lines().limit(10))
+                .contains("# Can send: CLUSTER FORGET")
+                .anyMatch(line -> line.startsWith("step outage "));
+        assertThat(script).contains("forget() {").doesNotContain("move_keys", "inspect", "redis.call");
+        assertThat(repair(OPEN)).contains("# Can send: CLUSTER SETSLOT, DEL, MIGRATE\n");
+    }
+
+    @Test
+    void shouldWaitForAHungNodeOnlyOnce() throws Exception {
+        run(
+                repair(FAILED),
+                FAILED,
+                "2*) exit 124;; *FAILOVER*) [ -e asked ] && echo ERR || echo OK; : > asked;;",
+                "--allow=data-loss");
+
+        assertThat(changes()).hasSize(2);
+        assertThat(Files.readAllLines(folder.resolve("calls"))).containsOnlyOnce("2 CLUSTER NODES");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "redis-cli -c --tls, redis-cli --tls",
+        "kubectl exec pod -c db -- redis-cli --tls -c, kubectl exec -i pod -c db -- redis-cli --tls"
+    })
+    void shouldSendItsInputToTheNamedNodeAndFollowNoRedirection(String given, String used) {
+        assertThat(nodes(OPEN, "check --repair", given).out()).contains("limited " + used + " \"$@\"");
     }
 
     @ParameterizedTest
@@ -266,7 +290,7 @@ class ScriptsTest {
     @Test
     void shouldRetryWhileAReplicaDoesNotAcknowledge() throws Exception {
         String replies =
-                "1*SETSLOT*NODE*) [ -e refused ] && echo OK || echo NOREPLICAS; : > refused;; 2*SETSLOT*NODE*) echo ERR end;;";
+                "1*SETSLOT*NODE*) [ -s refused ] && echo OK || echo NOREPLICAS; [ ! -e refused ] || echo >> refused; : >> refused;; 2*SETSLOT*NODE*) echo ERR end;;";
 
         run(repair(OPEN), OPEN, replies, "--allow=outage");
 
@@ -300,7 +324,7 @@ class ScriptsTest {
         String view = HEALTHY.replace("127.0.0.2", odd);
         String open = OPEN.replace("127.0.0.2", odd);
 
-        assertThat(run(plan(view), view, "*EVAL*) ;;").out()).contains(odd);
+        assertThat(run(plan(view), view, "*SETSLOT*) ;;").out()).contains(odd);
         assertThat(run(repair(open), open, "").out()).contains(odd);
         assertThat(run(nodes("", "collect 127.0.0.1:1", "sh mock").out(), view, "")
                         .out())
@@ -332,7 +356,8 @@ class ScriptsTest {
                                 .replace("@13 ", "@13 myself,")
                                 .replace("16383", "16383 [0-<-<a>]")),
                 repair(HEALTHY + "\n" + unknown),
-                repair(HEALTHY.replace("0-9", "1-9 [1-<-<b>]").replace("slave <b> 0 0 2", "master - 0 0 4")))) {
+                repair(HEALTHY.replace("0-9", "1-9 [1-<-<b>]").replace("slave <b> 0 0 2", "master - 0 0 4")
+                        + ONE_MISSING))) {
             assertThat(script).startsWith("#!/bin/sh\n").doesNotContain("echo ");
             command.add(Files.writeString(folder.resolve(command.size() + ".sh"), script)
                     .toString());

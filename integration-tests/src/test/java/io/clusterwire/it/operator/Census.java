@@ -7,9 +7,11 @@ import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.slot.HashTag;
 import io.clusterwire.testing.PlainClient;
 import io.clusterwire.testkit.TestNode;
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.util.Collection;
 import java.util.HashMap;
@@ -21,13 +23,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import javax.net.SocketFactory;
 
 /** Writes and counts keys whose names contain their database. A key has its name as its value, possibly with padding. Not thread-safe. */
 final class Census implements AutoCloseable {
     private static final Pattern KEY = Pattern.compile("<db[0-9]\\{[^}]+}[0-9]+>");
     private static final AtomicInteger NUMBERS = new AtomicInteger();
 
-    private final Map<List<Integer>, PlainClient> connections = new HashMap<>();
+    private final Map<List<Integer>, Socket> connections = new HashMap<>();
+    private final SocketFactory sockets;
+
+    Census(SocketFactory sockets) {
+        this.sockets = sockets;
+    }
 
     /** Returns a name that has not been used. */
     static String newKey(int database, int slot) {
@@ -78,26 +86,45 @@ final class Census implements AutoCloseable {
         List<Integer> place = List.of(port, database);
         try {
             if (!connections.containsKey(place)) {
-                connections.put(place, new PlainClient(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
-                String selected = connections.get(place).call("SELECT " + database);
+                Socket socket = sockets.createSocket(InetAddress.getLoopbackAddress(), port);
+                socket.setTcpNoDelay(true);
+                socket.setSoTimeout((int) Operator.LIMIT.toMillis());
+                connections.put(place, socket);
+                String selected = ask(socket, "SELECT " + database);
                 if (!selected.equals("+OK")) {
-                    connections.remove(place).close();
-                    return selected;
+                    throw new IOException(selected);
                 }
             }
-            String reply = connections.get(place).call(command);
-            if (reply.equals(PlainClient.CLOSED)) {
-                connections.remove(place).close();
-            }
-            return reply;
+            return ask(connections.get(place), command);
         } catch (IOException e) {
-            return "-" + e;
+            try (Socket broken = connections.remove(place)) {
+                return "-" + e + " at " + broken;
+            } catch (IOException unclosed) {
+                return "-" + unclosed;
+            }
         }
+    }
+
+    /** Returns a bulk string as it is, and another reply of one line with its type byte. */
+    private static String ask(Socket socket, String command) throws IOException {
+        socket.getOutputStream().write(PlainClient.request(command).getBytes(ISO_8859_1));
+        InputStream in = socket.getInputStream();
+        StringBuilder text = new StringBuilder();
+        for (int next = in.read(); next != '\n'; next = in.read()) {
+            if (next < 0) {
+                throw new EOFException();
+            }
+            text.append((char) next);
+        }
+        String line = text.toString().strip();
+        return line.matches("\\$[0-9]+")
+                ? new String(in.readNBytes(Integer.parseInt(line.substring(1)) + 2), ISO_8859_1).strip()
+                : line;
     }
 
     @Override
     public void close() throws IOException {
-        for (PlainClient connection : connections.values()) {
+        for (Socket connection : connections.values()) {
             connection.close();
         }
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.cli.console.Terminal;
 import io.clusterwire.cli.nodes.NodesCommand;
-import io.clusterwire.testing.Programs;
 import io.clusterwire.testkit.TestNode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -13,7 +12,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,12 +37,19 @@ final class Handbook {
     /** All that the commands and scripts have printed, and no dump. */
     final StringBuilder transcript = new StringBuilder();
 
+    /** The value of {@code --cli}. */
+    String cli;
+
+    /** The environment variables of the scripts. */
+    final Map<String, String> variables = new HashMap<>();
+
     private final Incidents incidents;
     private final Path folder;
     private String dump = "";
 
     Handbook(Incidents incidents, Path folder) throws IOException {
         this.incidents = incidents;
+        this.cli = incidents.access.cli(incidents.cluster);
         this.folder = Files.createDirectories(folder);
     }
 
@@ -50,9 +58,7 @@ final class Handbook {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         int status = NodesCommand.of(Terminal.plain(new ByteArrayInputStream(dump.getBytes(UTF_8)), out, err))
-                .execute(Stream.concat(
-                                Stream.of(arguments.split(" ")),
-                                Stream.of("--cli", Programs.cli().toString()))
+                .execute(Stream.concat(Stream.of(arguments.split(" ")), Stream.of("--cli", cli))
                         .toArray(String[]::new));
         assertThat(status).as("%s%n%s%n%s", arguments, err, dump).isLessThan(2);
         return new Result(status, out.toString(UTF_8), err.toString(UTF_8));
@@ -66,7 +72,8 @@ final class Handbook {
                 .redirectOutput(folder.resolve("out").toFile())
                 .redirectError(folder.resolve("err").toFile());
         builder.environment().put("WAIT_SECONDS", "60");
-        builder.environment().remove("REDISCLI_AUTH");
+        builder.environment().compute("REDISCLI_AUTH", (name, old) -> incidents.access.password());
+        builder.environment().putAll(variables);
         Process shell = builder.start();
         try {
             assertThat(shell.waitFor(5, TimeUnit.MINUTES)).as("the script ends").isTrue();
@@ -85,10 +92,12 @@ final class Handbook {
 
     /** Collects from all running nodes, and returns the report. */
     Result check() throws Exception {
-        dump = run(
-                        nodes("collect").out(),
-                        incidents.running().stream().map(TestNode::toString).toArray(String[]::new))
-                .out();
+        return collect(incidents.running().stream().map(TestNode::toString).toArray(String[]::new));
+    }
+
+    /** Collects from these addresses, and returns the report. */
+    Result collect(String... addresses) throws Exception {
+        dump = run(nodes("collect").out(), addresses).out();
         Result report = noted("check", nodes("check"));
         assertThat(report.err()).as(dump).isEmpty();
         return report;
@@ -110,7 +119,7 @@ final class Handbook {
 
     /** Checks and repairs until the cluster is healthy, apart from missing replicas. Every stop must say what to do. */
     void restoreHealth() throws Exception {
-        for (int round = 0; !HEALTHY.matcher(check().out()).matches(); round++) {
+        for (int round = 0; !isHealthy(); round++) {
             assertThat(round).as("the rounds of repairs").isLessThan(MOST_ROUNDS);
             List<String> arguments = new ArrayList<>(List.of("--allow", "data-loss"));
             // The former id of a node that has returned is gone too.
@@ -135,9 +144,22 @@ final class Handbook {
         }
     }
 
+    /** When nothing else is left, the operator permits the search for stranded keys that the report has left out. */
+    private boolean isHealthy() throws Exception {
+        String report = check().out();
+        if (HEALTHY.matcher(report).matches() && report.contains("Not checked: stranded keys")) {
+            incidents.permit("+eval", "+eval_ro");
+            report = check().out();
+        }
+        return HEALTHY.matcher(report).matches();
+    }
+
     /** Does what a script that has stopped advises. */
     void follow(Result stopped) {
-        if (stopped.err().contains("Raise maxmemory")) {
+        if (stopped.err().matches("(?s).*refuses (EVAL|CONFIG).*")) {
+            assertThat(incidents.access).isIn(Access.NO_EVAL, Access.NO_CONFIG);
+            incidents.permit("+eval", "+eval_ro", "+config");
+        } else if (stopped.err().contains("Raise maxmemory")) {
             incidents.running().forEach(node -> node.text("CONFIG", "SET", "maxmemory", "0"));
         } else if (stopped.err().contains("masterauth")) {
             incidents.repairReplication();

@@ -106,10 +106,9 @@ class HiddenKeysIT {
     @Test
     void slotsWithoutAnOwnerReturnToTheirKeys() throws Exception {
         try (Operator operator = new Operator(folder, Operator.servers(2, 1), false)) {
-            String counts = operator.run(commands(dropSlots(operator), "COUNTKEYS"));
+            assertThat(dropSlots(operator)).contains("Redis 8 replies 0").doesNotContain("EVAL");
             operator.repair(DATA_LOSS);
             operator.assertWhole();
-            assertThat(counts.lines()).hasSize(4).allMatch(count -> count.matches("1|0, and 1 hidden"));
         }
     }
 

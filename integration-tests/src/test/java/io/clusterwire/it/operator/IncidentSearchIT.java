@@ -32,6 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Combines random incidents under writes, and then follows the handbook. Every key that some node held after the incidents, and every write that was
  * acknowledged later, must be readable at the end, unless a script announced that it discards a copy that is not larger than the one it keeps.
  *
+ * <p>The seed also chooses the {@link Access} of the scripts.
+ *
  * <p>{@code -Dincidents.seeds=1-50} chooses the seeds, and {@code -Dincidents.parallel} how many clusters run at once. The default seeds have a lost
  * shard, an intact primary with a stale replica, and a plan over stranded keys.
  */
@@ -48,6 +50,7 @@ class IncidentSearchIT {
     @Test
     void theHandbookLosesNoKey() throws Exception {
         assertThat(Programs.cli()).isExecutable(); // A skip inside the pool would count as a failed seed.
+        Programs.tlsServer();
         List<Callable<String>> runs = new ArrayList<>();
         for (String range : System.getProperty("incidents.seeds", "2,40,50").split(",", -1)) {
             String[] ends = range.split("-", -1);
@@ -72,7 +75,9 @@ class IncidentSearchIT {
     private String search(int seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
         long start = System.nanoTime();
-        try (Incidents incidents = new Incidents(random.nextInt(5) > 0, random.nextBoolean())) {
+        Access access = Access.values()[(seed + seed / 10) % Access.values().length];
+        try (Incidents incidents = new Incidents(random.nextInt(5) > 0, random.nextBoolean(), access)) {
+            incidents.history.add("access " + access);
             Handbook handbook = new Handbook(incidents, folder.resolve("" + seed));
             String failure = "";
             try {
@@ -118,7 +123,7 @@ class IncidentSearchIT {
             }
             Map<String, Set<String>> held = new HashMap<>();
             ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor();
-            Census client = new Census();
+            Census client = incidents.newClient();
             try {
                 SplittableRandom keys = random.split();
                 Future<?> writing =
@@ -224,7 +229,8 @@ class IncidentSearchIT {
             if (kind > 7 && replicated) {
                 incidents.kill(incidents.replica(shard));
             }
-            if (kind == 9) {
+            // A node of another builder would have another certificate.
+            if (kind == 9 && incidents.access != Access.TLS) {
                 incidents.addNode(null);
             }
             return null;

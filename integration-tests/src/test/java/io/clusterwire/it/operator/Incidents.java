@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.net.SocketFactory;
 
 /** A cluster of three shards, and what can happen to its data. No replica starts an election by itself, so that a seed decides the state. */
 final class Incidents implements AutoCloseable {
@@ -33,10 +34,12 @@ final class Incidents implements AutoCloseable {
     static final int USED_SLOTS = 4;
 
     final TestCluster cluster;
-    final Census census = new Census();
+    final Access access;
+    final Census census;
     final int databases;
     final List<String> history = new ArrayList<>();
 
+    private final List<String> settings;
     private final List<TestCluster> spares = new ArrayList<>();
     private final Set<TestNode> cutOff = new HashSet<>();
     private final Set<NodeId> gone = new HashSet<>();
@@ -46,8 +49,16 @@ final class Incidents implements AutoCloseable {
 
     /** Starts the cluster, with several databases if they are wanted and the server has them. */
     Incidents(boolean replicated, boolean severalDatabases) {
+        this(replicated, severalDatabases, Access.HANDBOOK);
+    }
+
+    /** The same with further settings, as names and values. */
+    Incidents(boolean replicated, boolean severalDatabases, Access access, String... settings) {
+        this.access = access;
+        this.settings = List.of(settings);
         databases = severalDatabases && hasDatabases() ? DATABASES : 1;
         cluster = servers().primaries(SHARDS).replicas(replicated ? 1 : 0).start();
+        census = newClient();
         for (int shard = 0; shard < SHARDS; shard++) {
             primaries[shard] = cluster.node(shard);
             replicas[shard] = replicated ? cluster.node(SHARDS + shard) : null;
@@ -70,7 +81,25 @@ final class Incidents implements AutoCloseable {
                 .nodeTimeout(Duration.ofSeconds(2))
                 .setting("rdbcompression", "no")
                 .setting("repl-backlog-size", "64kb");
+        access.applyTo(builder);
+        for (int i = 0; i < settings.size(); i += 2) {
+            builder.setting(settings.get(i), settings.get(i + 1));
+        }
         return databases > 1 ? builder.setting("cluster-databases", "" + databases) : builder;
+    }
+
+    Census newClient() {
+        return new Census(access == Access.TLS ? cluster.sslContext().getSocketFactory() : SocketFactory.getDefault());
+    }
+
+    /** Changes the ACL permissions of the scripts at all nodes. */
+    void permit(String... rules) {
+        running().forEach(node -> permit(node, rules));
+    }
+
+    void permit(TestNode node, String... rules) {
+        node.text(Stream.concat(Stream.of("ACL", "SETUSER", Access.USER), Stream.of(rules))
+                .toArray(String[]::new));
     }
 
     TestNode primary(int shard) {
@@ -99,7 +128,7 @@ final class Incidents implements AutoCloseable {
 
     /** Returns the keys that a new client cannot read. */
     Set<String> unreadable(Collection<String> keys) throws IOException {
-        try (Census client = new Census()) {
+        try (Census client = newClient()) {
             return client.unreadable(running().get(0), keys);
         }
     }

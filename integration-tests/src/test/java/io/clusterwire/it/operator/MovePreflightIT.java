@@ -232,7 +232,7 @@ class MovePreflightIT {
     @Test
     @Tag("long")
     @Tag("valkey-only")
-    void thePrintedCommandsCountTheKeysOfAllDatabases() throws Exception {
+    void thePrintedCommandsLeaveAMoveAloneThatHasKeysInAnotherDatabase() throws Exception {
         start(true);
         assumeTrue(incidents.databases > 1, "the server has one database");
         List<String> keys = incidents.write(1, 0, 30, 0);
@@ -240,7 +240,7 @@ class MovePreflightIT {
 
         Result run = handbook.run(printed(handbook.check().out(), ""));
 
-        assertThat(run.out().lines()).startsWith("18", "12");
+        assertThat(source.text("CLUSTER", "NODES")).as(run.all()).contains("[0->-");
         assertThat(incidents.unreadable(keys)).isEmpty();
     }
 }

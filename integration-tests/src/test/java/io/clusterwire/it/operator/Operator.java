@@ -9,7 +9,6 @@ import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
-import io.clusterwire.testing.Programs;
 import io.clusterwire.testkit.ClusterBuilder;
 import io.clusterwire.testkit.TestCluster;
 import io.clusterwire.testkit.TestNode;
@@ -36,7 +35,7 @@ import redis.clients.jedis.Jedis;
 /** A cluster with keys, and the path of the handbook: collect, check, run the script, collect again. */
 final class Operator implements AutoCloseable {
     static final Duration LIMIT = Duration.ofMinutes(2);
-    private static final String PASSWORD = "pa55$word";
+    private static final String PASSWORD = Access.PASSWORD;
 
     /** Wraps the command line: records changes, and hangs after each new one, so that the script can be killed there. */
     private static final String WRAPPER = """
@@ -44,7 +43,8 @@ final class Operator implements AutoCloseable {
         printf %s "$input" | "$@" || exit
         words="$*$input"
         case $words in
-            *EVAL_RO* | *' SELECT '* | *' TIME' | *'local bytes'*) exit ;;
+            *EVAL_RO* | *' SELECT '* | *' TIME' | *rehearsal* | *' COPY '* | *' MULTI' | *' EXEC' | *' ASKING' | *MULTI?CLUSTER*) exit ;;
+            *GETKEYSINSLOT* | *'MEMORY USAGE'* | *'local sizes'* | *' PING' | *'FUNCTION LIST' | *SHARDS | *'DUMP "'* | *'COUNTKEYSINSLOT '[0-9]*) exit ;;
             *'CLUSTER NODES' | *' INFO'* | *DBSIZE | *'CONFIG GET'* | *MYID | *' COUNTKEYS'* | *GETSLOTMIG* | *' STATUS '* | *'local filled'*) exit ;;
         esac
         change=$(printf %s "${words#* -p * }" | cksum)
@@ -64,18 +64,14 @@ final class Operator implements AutoCloseable {
     private String dump = "";
     private int interruptions;
 
-    /** Starts a cluster; if {@code secure}, with TLS and a password. */
+    /** Starts a cluster in which the scripts have the ACL rule of the handbook; if {@code secure}, with TLS and a password. */
     Operator(Path folder, ClusterBuilder builder, boolean secure) throws IOException {
         this.folder = folder;
         this.secure = secure;
-        List<String> words =
-                new ArrayList<>(List.of("sh", "wrapper", Programs.cli().toString()));
         Files.writeString(folder.resolve("wrapper"), WRAPPER);
-        cluster = (secure ? LiveServers.mutualTls(builder).password(PASSWORD) : builder).start();
-        if (secure) {
-            words.addAll(LiveServers.cliOptions(cluster));
-        }
-        cli = "'" + String.join("' '", words) + "'";
+        Access access = secure ? Access.TLS : Access.HANDBOOK;
+        cluster = access.applyTo(secure ? builder.password(PASSWORD) : builder).start();
+        cli = "sh wrapper " + access.cli(cluster);
         write(IntStream.range(0, 100).mapToObj(i -> "key:" + i));
     }
 
@@ -94,7 +90,7 @@ final class Operator implements AutoCloseable {
 
     /** Starts a server that knows no other, without TLS and password. */
     TestNode addSpare() {
-        TestCluster spare = servers(1, 0).unformed(1).start();
+        TestCluster spare = Access.HANDBOOK.applyTo(servers(1, 0)).unformed(1).start();
         spares.add(spare);
         return spare.node(0);
     }
@@ -233,7 +229,7 @@ final class Operator implements AutoCloseable {
                 .redirectOutput(folder.resolve("out").toFile())
                 .redirectError(folder.resolve("err").toFile());
         builder.environment().putAll(Map.of("WAIT_SECONDS", "60", "TMPDIR", folder.toString()));
-        builder.environment().compute("REDISCLI_AUTH", (name, old) -> secure ? PASSWORD : null);
+        builder.environment().put("REDISCLI_AUTH", PASSWORD);
         Path hanging = folder.resolve("hanging");
         Process shell = builder.start();
         shell.getOutputStream().close();

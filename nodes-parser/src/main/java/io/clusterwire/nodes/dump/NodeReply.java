@@ -28,7 +28,9 @@ record NodeReply(Subject subject, Map<String, String> values, int lines) {
         /** INFO memory. */
         MEMORY,
         /** The number of keys in slots that the node neither owns nor imports. */
-        STRANDED
+        STRANDED,
+        /** What the collect script has found out about refused writes, and its probes that failed. */
+        PROBES
     }
 
     static final String VALUE = "";

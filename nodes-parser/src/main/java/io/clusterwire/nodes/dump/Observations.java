@@ -207,7 +207,7 @@ final class Observations {
         String keys = entry.replies.getOrDefault(Subject.KEYS, Map.of()).get(NodeReply.VALUE);
         String zone = entry.replies.getOrDefault(Subject.ZONE, Map.of()).get(NodeReply.VALUE);
         Map<String, String> usage = new LinkedHashMap<>();
-        Stream.of(Subject.KEYSPACE, Subject.MEMORY, Subject.STRANDED)
+        Stream.of(Subject.KEYSPACE, Subject.MEMORY, Subject.STRANDED, Subject.PROBES)
                 .forEach(subject -> usage.putAll(entry.replies.getOrDefault(subject, Map.of())));
         OptionalLong size = keys == null ? OptionalLong.empty() : Numbers.unsigned(keys);
         return new Observation(

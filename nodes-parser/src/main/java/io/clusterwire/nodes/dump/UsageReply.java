@@ -8,12 +8,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads INFO keyspace, INFO memory, and the number of stranded keys that the collect script prints. */
+/** Reads INFO keyspace, INFO memory, and the stranded keys and probes that the collect script prints. */
 final class UsageReply {
     private static final Pattern DATABASE = Pattern.compile("(db[0-9]{1,9}):(keys=([0-9]{1,12})(?:,\\S*+)?)");
     private static final Pattern MEMORY = Pattern.compile(
             "((?:used_memory|maxmemory|total_system_memory|mem_|allocator_|active_defrag|lazyfree|number_of_)[a-z_]*+):(\\S++)");
     private static final Pattern STRANDED = Pattern.compile("(stranded_keys):([0-9]{1,18})");
+    private static final Pattern PROBE = Pattern.compile("([a-z_]++):(\\S*+)");
 
     private UsageReply() {}
 
@@ -28,6 +29,9 @@ final class UsageReply {
         }
         if (first.equals("# Memory") || first.startsWith("used_memory:")) {
             return read(Subject.MEMORY, MEMORY, section, index);
+        }
+        if (first.equals("# Probes")) {
+            return read(Subject.PROBES, PROBE, section, index);
         }
         return first.startsWith("stranded_keys:") ? read(Subject.STRANDED, STRANDED, section, index) : null;
     }

@@ -1,6 +1,8 @@
-set -fu
-errors=$(mktemp 2>/dev/null) || errors=/dev/null
-trap '[ "$errors" = /dev/null ] || rm -f "$errors"' EXIT
+errors=/dev/null hung=/dev/null
+if work=$(mktemp -d 2>/dev/null); then
+    errors=$work/errors hung=$work/hung
+    trap 'rm -rf "$work"' EXIT
+fi
 trap 'exit 130' HUP INT TERM
 cr=$(printf '\r')
 
@@ -8,39 +10,49 @@ say() {
     printf '%s\n' "$*"
 }
 
-# limited COMMAND...: runs a command for at most $reply_limit seconds.
+# limited COMMAND...: runs a command for at most $time_limit seconds.
 limited() {
     if command -v timeout >/dev/null; then
-        timeout "$reply_limit" "$@"
+        timeout "$time_limit" "$@"
         return
     fi
     { "$@" <&3 & } 3<&0
     call_pid=$!
-    (sleep "$reply_limit" && kill "$call_pid") >/dev/null 2>&1 &
+    (sleep "$time_limit" && kill "$call_pid") >/dev/null 2>&1 &
     wait "$call_pid"
     set -- $?
     kill $! 2>/dev/null
     return "$1"
 }
 
-# call [ID@]HOST:PORT WORD...: sets $reply to the reply. Without one it fails, and $reply is the reason.
-# With the words - DATABASE LINES, it sends several commands on one connection.
-call() {
-    called=${1#*@}
+# cli_at [ID@]HOST:PORT WORD...
+cli_at() {
+    at=${1#*@}
     shift
-    if [ "$1" = -x ]; then # The last word is the password, which stays out of the process list.
-        reply=$(printf %s "${REDISCLI_AUTH-${VALKEYCLI_AUTH-}}" | cli -h "${called%:*}" -p "${called##*:}" "$@" 2>"$errors")
-    elif [ "$1" = - ]; then
-        reply=$(say "$3" | cli -h "${called%:*}" -p "${called##*:}" -n "$2" 2>"$errors")
+    cli -h "${at%:*}" -p "${at##*:}" "$@" 2>"$errors"
+}
+
+# call [ID@]HOST:PORT WORD...: sets $reply to the reply. Without one it fails, and $reply is the reason.
+# With the words - LINES SECONDS OPTION..., it sends several commands on one connection, and allows more time for them.
+call() {
+    called=${1#*@} time_limit=$reply_limit
+    shift
+    if [ "$1" = - ]; then
+        time_limit=$((reply_limit + $3))
+        reply=$(say "$2" | { shift 3; cli_at "$called" "$@"; })
     else
-        reply=$(cli -h "${called%:*}" -p "${called##*:}" "$@" 2>"$errors" </dev/null)
+        reply=$(cli_at "$called" "$@" </dev/null)
     fi
     set -- $?
     case $1 in
         0) ;;
-        124 | 143) reply="no reply within $reply_limit s" ;;
+        124 | 143)
+            reply="no reply within $time_limit s"
+            say "$called" >>"$hung"
+            ;;
         *)
-            reply=$({ say "$reply"; cat "$errors"; } | sed '/^$/d; /^command terminated/d; s/^Could not connect to [^ ]* at [^ ]* //' | tail -n 1)
+            reply=$({ say "$reply"; cat "$errors"; } |
+                sed '/^$/d; /^command terminated/d; s/^Could not connect to [^ ]* at [^ ]* //' | tail -n 1)
             reply=${reply:-exit status $1}
             ;;
     esac
@@ -51,9 +63,26 @@ call() {
     return "$1"
 }
 
+# call_unless_hung NODE WORD...: as call, but does not wait for a node again that has timed out in this run.
+call_unless_hung() {
+    if [ -s "$hung" ] && grep -qxF -e "${1#*@}" "$hung"; then
+        called=${1#*@} reply="no reply within $reply_limit s"
+        return 1
+    fi
+    call "$@"
+}
+
+# is_refused: whether $reply says that the command is not permitted, or is disabled or renamed.
+is_refused() {
+    case $reply in
+        *NOPERM* | *'nknown command'* | *'nknown subcommand'*) reply=${reply%%, with args beginning*} ;;
+        *) return 1 ;;
+    esac
+}
+
 # members LISTING FLAGS: ID@HOST:PORT of the nodes in CLUSTER NODES that have an address and none of the flags.
 members() {
-    say "$1" | awk -v flags=",($2)," 'NF >= 8 && ("," $3 ",") !~ flags { sub(/[@,].*/, "", $2); if ($2 ~ /.:[1-9][0-9]*$/) print $1 "@" $2 }'
+    say "$1" | awk -v flags=",($2)," "$members_awk"
 }
 
 # value NAME: a field of the INFO in $reply.

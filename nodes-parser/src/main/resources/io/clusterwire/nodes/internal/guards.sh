@@ -1,24 +1,42 @@
 # A NODE is ID@HOST:PORT. SLOTS are ranges with commas, such as 0-99,200.
 reply_limit=${REPLY_SECONDS:-15}
 wait_limit=${WAIT_SECONDS:-600}
-place=start
-allowed=yes
-can_skip=no
+place=start allowed=yes can_skip=no quiet=no
+obstacles='' other_way='' obstacle_status=1
 
+# stop TEXT: ends a step or a plan, and lists the obstacles that are known by now.
 stop() {
     if [ "$allowed" = yes ]; then
-        say "stopped at $place: $*" >&2
+        say "stopped at $place: $*$obstacles${obstacles:+$other_way}" >&2
     else
-        say "  not possible now: $*"
+        say "  not possible now: $*$obstacles${obstacles:+$other_way}"
     fi
+    [ -z "$obstacles" ] || exit "$obstacle_status"
     exit 1
 }
 
 # postpone TEXT: skips a repair, because a later one can make it possible. A plan stops.
 postpone() {
-    [ "$can_skip" = yes ] || stop "$*"
+    [ "$can_skip$obstacles" = yes ] || stop "$*"
     say "  skipped: $*"
     exit 4
+}
+
+# obstacle TEXT: notes why a step cannot run. The step goes on looking for others, up to its first change.
+obstacle() {
+    case $obstacles in
+        *"  - $*"*) ;;
+        *) obstacles="$obstacles
+  - $*" ;;
+    esac
+}
+
+require_no_obstacle() {
+    [ -z "$obstacles" ] || stop "there are obstacles:"
+}
+
+not_checked() {
+    [ "$quiet" = yes ] || say "  not checked: $*"
 }
 
 for seconds in "$reply_limit" "$wait_limit"; do
@@ -29,11 +47,40 @@ done
 
 # ask NODE WORD...: as call, but stops without a reply.
 ask() {
-    call "$@" || stop "$called: $reply"
+    call "$@" && return
+    case $reply in
+        'no reply within'*) reply="$reply. A slow node or a large key needs a greater REPLY_SECONDS" ;;
+    esac
+    stop "$called: $reply"
 }
 
-# permit TEXT: ends the step of a dry run before its first change.
+# The commands that a node is given one more second for, if they are sent together.
+reads_per_second=50
+
+# ask_all NODE DATABASE LINES [SECONDS]: sends several commands, and stops unless each has a reply. Texts are quoted in
+# both directions, so that no byte of a key is special. The seconds are added to the time limit.
+ask_all() {
+    commands=$(say "$3" | grep -c '')
+    if [ "$2" = 0 ]; then
+        ask "$1" - "$3" $((${4:-0} + commands / reads_per_second)) --no-raw
+    else
+        ask "$1" SELECT "$2"
+        [ "$reply" = OK ] || stop "$called refused SELECT $2: $reply"
+        ask "$1" - "$3" $((${4:-0} + commands / reads_per_second)) --no-raw -n "$2"
+    fi
+    reply=$(say "$reply" | awk -v commands="$commands" "$replies_awk") \
+        || stop "$called did not reply to all of $commands commands. Does the command of --cli pass on its standard input?" \
+            "$(tail -n 1 "$errors")"
+}
+
+# first_error: the first error among the replies of ask_all.
+first_error() {
+    say "$reply" | sed -n 's/^(error) //p' | head -n 1
+}
+
+# permit TEXT: comes before each change. It ends the step of a dry run, and a step that has obstacles.
 permit() {
+    require_no_obstacle
     [ "$allowed" = yes ] && return
     say "  its conditions hold; next it would $*"
     exit 3
@@ -41,7 +88,7 @@ permit() {
 
 # offer NODE WORD...: sends a command that changes something.
 offer() {
-    [ "$allowed" = yes ] || permit "send to ${1#*@}: $(shift; printf %.100s "$*")"
+    [ "$allowed$obstacles" = yes ] || permit "send to ${1#*@}: $(shift; printf %.100s "$*")"
     ask "$@"
 }
 
@@ -113,20 +160,25 @@ marked() {
 
 # slots_of SLOTS in|outside SLOTS: intersection or difference.
 slots_of() {
-    printf '%s\n' "$1" "$3" | awk -F, -v how="$2" '
-        { for (i = 1; i <= NF; i++) if ((n = split($i, r, "-"))) for (s = r[1] + 0; s <= r[n] + 0; s++) if (NR == 1) a[s]; else b[s] }
-        END {
-            for (s = 0; s <= 16384; s++) {
-                now = (s in a) && (s in b) == (how == "in")
-                if (now && !before) printf "%s%d", ranges++ ? "," : "", (first = s)
-                if (!now && before && first < s - 1) printf "-%d", s - 1
-                before = now
-            }
-        }'
+    printf '%s\n' "$1" "$3" | awk -F, -v how="$2" "$slots_of_awk"
 }
 
 each_slot() {
     say "$1" | tr , '\n' | awk -F- 'NF { for (s = $1 + 0; s <= $NF + 0; s++) print s }'
+}
+
+count_of() {
+    each_slot "$1" | grep -c .
+}
+
+# groups_of SIZE SLOTS: the slots in groups, one on each line.
+groups_of() {
+    each_slot "$2" | awk -v size="$1" '{ printf "%s%s", $1, NR % size ? "," : "\n" }'
+}
+
+# for_slots SLOTS COMMAND [ARGUMENTS]: the command for each slot, one on each line.
+for_slots() {
+    each_slot "$1" | sed "s/.*/$2 &${3:+ $3}/"
 }
 
 # survey NODE ID [FLAGS]: looks at a node and asks the members that it lists, except those with the flags. Sets $live to those that
@@ -135,7 +187,7 @@ survey() {
     look "$1"
     live='' own='' seen=''
     for member in "$1" $(members "$view" "myself|handshake${3:+|$3}"); do
-        call "$member" CLUSTER NODES || continue
+        call_unless_hung "$member" CLUSTER NODES || continue
         member_line=$(say "$reply" | awk '$3 ~ /myself/')
         [ -n "$member_line" ] || stop "$called runs, but replies: $reply"
         [ "${member_line%% *}" = "${member%%@*}" ] || continue

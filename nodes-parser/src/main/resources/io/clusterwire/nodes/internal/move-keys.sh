@@ -1,58 +1,94 @@
-# Moves keys of a slot in the server, where no byte of a key is special, and returns how many are left. The server is blocked meanwhile, so one
-# call ends after 500 keys or 4 MB, and before it has sent half of ARGV[5] bytes.
-migrate="if redis.replicate_commands then redis.replicate_commands() end
-local keys, room, bytes = redis.call('CLUSTER', 'GETKEYSINSLOT', ARGV[1], 500), tonumber(ARGV[5]), 0
-if #keys > 0 then
-    local words = {'MIGRATE', ARGV[2], ARGV[3], '', ARGV[4], 5000}
-    if ARGV[7] ~= '' and ARGV[6] ~= '' then
-        words[7], words[8], words[9] = 'AUTH2', ARGV[6], ARGV[7]
-    elseif ARGV[7] ~= '' then
-        words[7], words[8] = 'AUTH', ARGV[7]
-    end
-    words[#words + 1] = 'KEYS'
-    for i, key in ipairs(keys) do
-        bytes = bytes + (tonumber(redis.pcall('MEMORY', 'USAGE', key)) or 40000)
-        local full = room and 2 * bytes > room
-        if full and i == 1 then return 'FULL' end
-        if full or (bytes > 4000000 and i > 1) then break end
-        words[#words + 1] = key
-    end
-    redis.call(unpack(words))
-end
-return redis.call('CLUSTER', 'COUNTKEYSINSLOT', ARGV[1])"
+# The most slots that are open at a time, and the keys that such a group should have. Clients are redirected meanwhile.
+group_slots=100
 
-# move_keys SOURCE TARGET SLOT DATABASE OWNER: if memory is tight, it reads the free memory of the target before each batch.
-move_keys() {
-    left='' destination=${2#*@} room=any
-    while [ "$left" != 0 ]; do
-        [ "$tight" = no ] || { inspect "$2"; room=$((free - limit / 200)); }
-        offer "$1" -x -n "$4" EVAL "$migrate" 0 "$3" "${destination%:*}" "${destination##*:}" "$4" "$room" "${MIGRATE_USER-$user}"
-        case $reply in
-            *BUSYKEY*) resolve_duplicates "$@"; left=''; continue ;;
-            FULL) no_room "$2" "$destination has only $(megabytes "$free") of memory left. All keys can be read, and the slot stays open" ;;
-            *OOM*) stop "$reply. Raise maxmemory at $destination, and run the script again" ;;
-            *NOAUTH* | *WRONGPASS*) stop "$reply. Set REDISCLI_AUTH here: the source needs it to reach the target" ;;
-            *CLUSTERDOWN*) stop "$reply. Collect and check again" ;;
-            *IOERR*) stop "$reply. Check that ${1#*@} reaches $destination, and run the script again" ;;
-            '' | *[!0-9]*) stop "$reply" ;;
-        esac
-        [ -z "$left" ] || [ "$reply" -lt "$left" ] || stop "$reply keys do not move"
-        left=$reply
+group_keys=5000
+
+# The slots that a node is given one more second for: it saves its nodes.conf for each, or waits for its replicas.
+slots_per_second=4
+
+# mark_slots NODE SLOTS STATE: if the node refuses a slot, sends them one by one, which retries or stops.
+# Sends: CLUSTER SETSLOT
+mark_slots() {
+    permit "send to ${1#*@}: $(for_slots "$2" 'CLUSTER SETSLOT' "$3" | head -n 1)"
+    ask_all "$1" 0 "$(for_slots "$2" 'CLUSTER SETSLOT' "$3")" $((group_slots / slots_per_second))
+    say "$reply" | grep -qvx OK || return 0
+    for slot in $(each_slot "$2"); do
+        place="slot $slot"
+        # shellcheck disable=SC2086 # the state and a node
+        send "$1" CLUSTER SETSLOT "$slot" $3
     done
 }
 
-# move_slot SOURCE TARGET SLOT: moves a slot that the source owns, key by key.
-move_slot() {
-    place="slot $3"
-    send "$2" CLUSTER SETSLOT "$3" IMPORTING "${1%%@*}"
-    send "$1" CLUSTER SETSLOT "$3" MIGRATING "${2%%@*}"
-    keyspace "$1"
-    for database in $(databases); do
-        move_keys "$1" "$2" "$3" "$database" "$1"
+# accepted_lines LINES: prints each line as soon as standard input has the reply OK for it.
+accepted_lines() {
+    while read -r answer; do
+        case $answer in
+            \([0-9]*s\)) continue ;;
+            OK) say "${1%%"$newline"*}" ;;
+        esac
+        set -- "${1#*"$newline"}"
     done
-    # The source first: it refuses while it has keys. The target would not, and the source would delete them.
-    send "$1" CLUSTER SETSLOT "$3" NODE "${2%%@*}"
-    send "$2" CLUSTER SETSLOT "$3" NODE "${2%%@*}"
+}
+
+newline='
+'
+
+# hand_over SOURCE TARGET SLOTS: gives slots to the target. The source comes first: it refuses while it has keys. The
+# target would not, and the source would delete them. Clients are redirected in a circle between the two commands, so
+# the target gets each slot as soon as the source has replied.
+hand_over() {
+    lines=$(for_slots "$3" 'CLUSTER SETSLOT' "NODE ${2%%@*}")
+    permit "send to ${1#*@}: ${lines%%"$newline"*}"
+    time_limit=$((reply_limit + group_slots / slots_per_second))
+    taken=$(say "$lines" | cli_at "$1" --no-raw | accepted_lines "$lines" | cli_at "$2" --no-raw | grep -cx OK)
+    [ "$taken" != "$(count_of "$3")" ] || return 0
+    look "$1"
+    kept=$(slots_of "$3" in "$(owned "$me")") followed=$(field 4 "$me")
+    for slot in $(each_slot "$(slots_of "$3" outside "$kept"),$kept"); do
+        place="slot $slot"
+        # A source becomes a replica of the target with its last slot.
+        [ "$followed" = "${2%%@*}" ] || send "$1" CLUSTER SETSLOT "$slot" NODE "${2%%@*}"
+        send "$2" CLUSTER SETSLOT "$slot" NODE "${2%%@*}"
+    done
+}
+
+# start_progress SLOTS: starts to count that many slots.
+start_progress() {
+    total_slots=$1 moved_slots=0 started=$(date +%s) reported=0
+}
+
+progress_seconds=5
+
+# report_progress SLOTS: adds slots that have moved, and prints the remaining time now and then.
+report_progress() {
+    moved_slots=$((moved_slots + $(count_of "$1"))) now=$(date +%s)
+    [ "$moved_slots" -lt "$total_slots" ] && [ $((now - reported)) -ge "$progress_seconds" ] || return 0
+    reported=$now
+    say "  $moved_slots of $total_slots slots moved, about $(((now - started + 1) * (total_slots - moved_slots) / moved_slots)) s left"
+}
+
+# move_each_key SOURCE TARGET SLOTS: moves slots that the source owns with MIGRATE, in groups.
+move_each_key() {
+    look "$1"
+    keyspace "$1"
+    size=$((group_keys * $(count_of "$(owned "$me")") / (keys + 1) + 1))
+    for group in $(groups_of $((size < group_slots ? size : group_slots)) "$3"); do
+        name_place "$group"
+        mark_slots "$2" "$group" "IMPORTING ${1%%@*}"
+        mark_slots "$1" "$group" "MIGRATING ${2%%@*}"
+        name_place "$group"
+        move_keys "$1" "$2" "$group" "$1"
+        hand_over "$1" "$2" "$group"
+        report_progress "$group"
+    done
+}
+
+name_place() {
+    place=$(slots_of "$1" in "$1")
+    case $place in
+        *[,-]*) place="slots $place" ;;
+        *) place="slot $place" ;;
+    esac
 }
 
 has_no_stranded_keys() {
@@ -60,36 +96,49 @@ has_no_stranded_keys() {
     [ -z "$filled" ]
 }
 
-# prepare_move SOURCE TARGET SLOTS: the preflight for slots that the source owns.
-prepare_move() {
-    require_service "$1" "$2"
-    require_room "$1" "$2" "$3"
+# require_no_stranded_keys SOURCE SLOTS: with its last slot the source becomes a replica, and drops all keys.
+require_no_stranded_keys() {
     look "$1"
-    [ -z "$(slots_of "$(owned "$me")" outside "$3")" ] || return 0
-    # With its last slot the source becomes a replica, and drops all keys. Redis deletes those of an earlier move in the background.
+    [ -z "$(slots_of "$(owned "$me")" outside "$2")" ] || return 0
+    # Redis deletes the keys of an earlier move in the background.
     within 5 has_no_stranded_keys "$1" \
         || postpone "${1#*@} would become a replica, and lose its stranded keys of slots $filled. Collect and check again"
 }
 
-# finish_slot SOURCE TARGET SLOT: continues a move from wherever it was interrupted.
-finish_slot() {
-    place="slot $3"
+# rehearse_each_key SOURCE TARGET SLOTS: checks all that move_each_key needs, except memory.
+rehearse_each_key() {
+    rehearse_migration "$@"
+    rehearse "$2" 'CLUSTER SETSLOT'
+    require_functions "$1" "$2"
+}
+
+# find_open SOURCE TARGET SLOTS: finds the slots that one of the nodes has marked. Sets $open to them, $leaving to those
+# that the source still owns, and $released to the others. Stops if their move cannot be finished.
+find_open() {
     look "$1"
-    if [ -n "$(slots_of "$3" in "$(owned "$me")")" ]; then
-        peer=$(say "$me" | sed -n "s/.*\[$3->-\([^]]*\)].*/\1/p")
-        case ${2%%@*} in
-            "${peer:-${2%%@*}}" | "$(field 4 "$(line_of "$peer")")") move_slot "$@" ;;
-            *) stop "${1#*@} moves it to another node, $peer. Collect and check again" ;;
-        esac
-    elif flagged master "$me"; then
-        filled_slots "$1" "$3"
-        [ -z "$filled" ] || stop "${1#*@} does not own the slot, but has keys in it. Collect and check again"
-        send "$1" CLUSTER SETSLOT "$3" NODE "${2%%@*}"
-        send "$2" CLUSTER SETSLOT "$3" NODE "${2%%@*}"
-    else # A source becomes a replica of the target with its last slot.
+    open='' leaving='' released=''
+    flagged slave "$me" || open=$(marked "$me")
+    look "$2"
+    flagged master "$me" || stop "${2#*@} is a replica now. Collect and check again"
+    open=$(slots_of "$3" in "$open,$(marked "$me")")
+    [ -n "$open" ] || return 0
+    no_third_party "$open" "$2" "$1"
+    look "$1"
+    leaving=$(slots_of "$open" in "$(owned "$me")") released=$(slots_of "$open" outside "$(owned "$me")")
+    # After a failover of the target, the mark names its former primary.
+    for peer in $(say "$me" | tr ' ' '\n' | sed -n 's/.*->-\(.*\)]/\1/p' | sort -u); do
+        [ "$peer" = "${2%%@*}" ] || [ "$(field 4 "$(line_of "$peer")")" = "${2%%@*}" ] && continue
+        elsewhere=$(slots_of "$leaving" in "$(say "$me" | tr ' ' '\n' | sed -n "s/^.\(.*\)->-$peer]/\1/p" | tr '\n' ,)")
+        [ -z "$elsewhere" ] || stop "${1#*@} moves slots $elsewhere to another node, $peer. Collect and check again"
+    done
+    if flagged master "$me"; then
+        filled_slots "$1" "$released"
+        [ -z "$filled" ] || stop "${1#*@} does not own slot $filled, but has keys in it. Collect and check again"
+        rehearse "$1" 'CLUSTER SETSLOT'
+    else
         [ "$(field 4 "$me")" = "${2%%@*}" ] || stop "${1#*@} is a replica now. Collect and check again"
-        send "$2" CLUSTER SETSLOT "$3" NODE "${2%%@*}"
     fi
+    rehearse "$2" 'CLUSTER SETSLOT'
 }
 
 # is_unmarked REPLICA PRIMARY SLOTS: whether a synchronised replica has no mark for the slots; if it has, its primary removes it.
@@ -116,24 +165,26 @@ settle() {
 
 # finish_move SOURCE TARGET SLOTS: finishes the move of those slots that one of the nodes has marked.
 finish_move() {
-    look "$1"
-    open=
-    flagged slave "$me" || open=$(marked "$me")
-    look "$2"
-    flagged master "$me" || stop "${2#*@} is a replica now. Collect and check again"
-    open=$(slots_of "$3" in "$open,$(marked "$me")")
+    find_open "$@"
     [ -n "$open" ] || return 0
-    no_third_party "$open" "$2" "$1"
-    look "$1"
-    leaving=$(slots_of "$open" in "$(owned "$me")")
-    # After a failover of the source, a Redis target still lists the former primary for the slots that it imports, and can be down for that.
-    look "$2"
-    for slot in $(each_slot "$(slots_of "$leaving" outside "$(owned "$(line_of "$1")"),$(owned "$me")")"); do
-        send "$2" CLUSTER SETSLOT "$slot" NODE "${1%%@*}"
+    if [ -n "$leaving" ]; then
+        rehearse_each_key "$1" "$2" "$leaving"
+        require_room "$1" "$2" "$leaving"
+        require_no_stranded_keys "$1" "$leaving"
+    fi
+    for group in $(groups_of "$group_slots" "$released"); do
+        hand_over "$1" "$2" "$group"
     done
-    [ -z "$leaving" ] || prepare_move "$1" "$2" "$leaving"
-    for slot in $(each_slot "$open"); do
-        finish_slot "$1" "$2" "$slot"
-    done
+    if [ -n "$leaving" ]; then
+        # After a failover of the source, a Redis target still lists the former primary for the slots that it imports,
+        # and can be down for that.
+        look "$2"
+        for slot in $(each_slot "$(slots_of "$leaving" outside "$(owned "$(line_of "$1")"),$(owned "$me")")"); do
+            send "$2" CLUSTER SETSLOT "$slot" NODE "${1%%@*}"
+        done
+        require_service "$1" "$2"
+        [ -n "${total_slots-}" ] || start_progress "$(count_of "$leaving")"
+        move_each_key "$1" "$2" "$leaving"
+    fi
     settle "$1" "$2" "$open"
 }

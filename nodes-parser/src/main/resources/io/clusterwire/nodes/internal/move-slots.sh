@@ -3,86 +3,145 @@ owns() {
     [ -z "$(slots_of "$2" outside "$(owned "$me")")" ]
 }
 
-# has_atomic_migration: after inspecting a node, whether it is Valkey 9.0, Redis 8.4 or later.
+# has_atomic_migration NODE: whether the node is Valkey 9.0, Redis 8.4 or later, and lets this script follow a migration.
 has_atomic_migration() {
-    say "$version" | awk -F . -v server="$server" '{ exit $1 * 100 + $2 < (server == "Valkey" ? 900 : 804) }'
+    inspect "$1"
+    if [ "$server" = Valkey ]; then
+        is_at_least 9 0 && set -- "$1" 'CLUSTER GETSLOTMIGRATIONS'
+    else
+        is_at_least 8 4 && set -- "$1" 'CLUSTER MIGRATION'
+    fi || { why="${1#*@} runs $server $version, which has no atomic migration"; return 1; }
+    can "$@" || { why="$called refuses $2"; return 1; }
 }
 
 # judge_atomic_migration: sets $why to the reason for moving key by key; empty if atomic migration is known to be safe.
 judge_atomic_migration() {
     why=
-    inspect "$target"
-    has_atomic_migration || why="${target#*@} runs $server $version, which has no atomic migration"
-    target_server=$server evicted_before=$evicted
-    inspect "$source"
-    has_atomic_migration || why="${source#*@} runs $server $version, which has no atomic migration"
     if [ "${KEY_BY_KEY-}" = 1 ]; then
         why="KEY_BY_KEY=1"
-    elif [ -n "$why" ]; then
+    elif ! { has_atomic_migration "$target" && target_server=$server && has_atomic_migration "$source"; }; then
         return
     elif [ "$server" != "$target_server" ]; then
         why="$server and $target_server have different kinds of atomic migration"
     elif [ "$tight" = yes ]; then
         why="${target#*@} has little free memory, which is checked before each batch"
+    elif [ "$server" = Valkey ] && ! can "$source" 'CLUSTER MIGRATESLOTS'; then
+        why="$called refuses CLUSTER MIGRATESLOTS"
     elif ask "$source" SELECT 1 && [ "$reply" = OK ]; then
         why="${source#*@} has several databases, and atomic migration can put writes into the wrong one (Valkey 9.1.0)"
+    elif hides_keys "$target" && [ "$keys" != 0 ] && ! can "$target" EVAL; then
+        why="without EVAL, stranded keys at ${target#*@} cannot be found, and atomic migration would delete them"
     fi
 }
 
-move_each_slot() {
-    for slot in $(each_slot "$1"); do
-        move_slot "$source" "$target" "$slot"
-    done
-    place="slots $planned"
+# prepare_move SLOTS: the preflight of slots that the source owns. Sets $each_key to those that move key by key, and
+# $why to the reason; $atomic has the others.
+prepare_move() {
+    judge_atomic_migration
+    each_key=$1 atomic=''
+    if [ -z "$why" ]; then
+        # Atomic migration deletes keys that the target already has (Redis 8.8), or crashes the target (Valkey 9.1.0).
+        filled_slots "$target" "$1"
+        each_key=$filled atomic=$(slots_of "$1" outside "$filled")
+        why="${target#*@} has stranded keys there, which become readable again"
+        require_writable "$source"
+        require_writable "$target"
+        inspect "$target"
+        [ "$server" = Redis ] || require_functions "$source" "$target" # Redis copies them.
+    fi
+    [ -z "$each_key" ] || rehearse_each_key "$source" "$target" "$each_key"
+    require_service "$source" "$target"
+    if [ -n "$each_key" ]; then
+        [ -n "$atomic" ] && method="key by key for slots $each_key: $why" || method="key by key: $why"
+    else
+        method="atomic slot migration"
+    fi
 }
 
 # move_rest SLOTS: moves slots that the source owns, in the way that the preflight allows.
 move_rest() {
-    prepare_move "$source" "$target" "$1"
-    judge_atomic_migration
-    # Atomic migration deletes keys that the target already has (Redis 8.8), or crashes the target (Valkey 9.1.0).
-    filled_slots "$target" "$1"
-    occupied=$filled vacant=$(slots_of "$1" outside "$filled")
-    if [ -n "$occupied" ]; then
-        say "  key by key for slots $occupied: ${target#*@} has stranded keys there, which become readable again"
-        move_each_slot "$occupied"
-        [ -z "$vacant" ] || await_known "$target" "$occupied"
+    require_room "$source" "$target" "$1"
+    prepare_move "$1"
+    require_no_stranded_keys "$source" "$1"
+    inspect "$target"
+    evicted_before=$evicted
+    say "  $method"
+    if [ -n "$each_key" ]; then
+        move_each_key "$source" "$target" "$each_key"
+        [ -z "$atomic" ] || await_known "$target" "$each_key"
     fi
-    if [ -n "$vacant" ] && { [ -n "$why" ] || ! move_atomically "$vacant"; }; then
-        say "  key by key: ${why:-the server has no command for atomic migration}"
-        move_each_slot "$vacant"
+    place="slots $planned"
+    if [ -n "$atomic" ] && ! move_atomically "$atomic"; then
+        say "  key by key: $why"
+        rehearse_each_key "$source" "$target" "$atomic"
+        move_each_key "$source" "$target" "$atomic"
+        place="slots $planned"
     fi
     inspect "$target"
-    [ "$evicted" -le "$evicted_before" ] || no_room "$target" "${target#*@} has evicted $((evicted - evicted_before)) keys for lack of memory during this move"
+    [ "$evicted" -le "$evicted_before" ] \
+        || no_room "$target" "${target#*@} has evicted $((evicted - evicted_before)) keys for lack of memory during this move"
+    require_no_obstacle
 }
 
-# move_atomically SLOTS: moves whole slots; fails if the server lacks the command or the password for it.
+# move_atomically SLOTS: after inspecting the target, moves whole slots; fails if the source cannot log in for that.
 move_atomically() {
     moving=$1
     set --
     for range in $(say "$moving" | tr , ' '); do
         set -- "$@" "${range%-*}" "${range#*-}"
     done
-    offer "$source" CLUSTER MIGRATESLOTS SLOTSRANGE "$@" NODE "${target%%@*}"
+    if [ "$server" = Valkey ]; then
+        offer "$source" CLUSTER MIGRATESLOTS SLOTSRANGE "$@" NODE "${target%%@*}"
+    else
+        offer "$target" CLUSTER MIGRATION IMPORT "$@"
+    fi
     case $reply in
-        *nknown\ subcommand*) offer "$target" CLUSTER MIGRATION IMPORT "$@" ;;
+        *\ * | '') stop "$called refused the migration: $reply" ;;
     esac
-    case $reply in
-        *nknown\ subcommand*) return 1 ;;
-        *\ * | '') stop "$reply" ;;
-    esac
+    task=$reply
     await "the migration ends" is_idle "$source" "$target"
-    within 5 owns "$target" "$moving" && return
+    if within 5 owns "$target" "$moving"; then
+        report_progress "$moving"
+        return 0
+    fi
     reason=$(say "$migrations" | awk '/^(message|last_error)$/ { getline; if (NF) { print; exit } }')
     case $migrations in
-        *last_error*) reason="$reason (${target#*@} retries until CLUSTER MIGRATION CANCEL ALL)" ;;
+        *last_error*) # Redis would retry for ever, and refuse other changes of these slots.
+            offer "$target" CLUSTER MIGRATION CANCEL ID "$task"
+            ;;
         *) # Valkey has rolled the migration back. MIGRATE uses the password of this script instead of masterauth.
             case $reason in
-                *AUTH*) why="atomic migration failed, check masterauth at ${source#*@}: $reason"; return 1 ;;
+                *AUTH* | *NOPERM*) why="atomic migration failed, check masterauth at ${source#*@}: $reason"; return 1 ;;
             esac
             ;;
     esac
     stop "the migration failed: ${reason%.}. KEY_BY_KEY=1 moves the slots with MIGRATE instead"
+}
+
+# find_rest SLOTS: sets $rest to the planned slots that have not arrived, except these. The source must own them.
+find_rest() {
+    look "$target"
+    rest=$(slots_of "$planned" outside "$(owned "$me"),$1")
+    [ -n "$rest" ] || return 0
+    owns "$source" "$rest" || stop "${source#*@} does not own all of $rest. Collect and plan again"
+    no_third_party "$rest" "$target" "$source"
+}
+
+# rehearse_move: checks a move without a change. $promised has the memory that earlier moves take, as ID=BYTES.
+rehearse_move() {
+    find_open "$source" "$target" "$planned"
+    [ -z "$leaving" ] || rehearse_each_key "$source" "$target" "$leaving"
+    find_rest "$open"
+    method="nothing is left to move"
+    [ -z "$open" ] || method="finishes the open slots $open"
+    if [ -n "$rest$leaving" ]; then
+        require_room "$source" "$target" "$rest,$leaving" "$move_count" \
+            "$(say "$promised" | awk -F = -v id="${target%%@*}" '$1 "" == id { n += $2 } END { printf "%.0f", n }')"
+        promised="$promised$newline${target%%@*}=$bytes" all_slots=$all_slots,$rest,$leaving
+        [ -z "$rest" ] || prepare_move "$rest"
+        require_no_stranded_keys "$source" "$all_slots"
+    fi
+    [ "$allowed" = yes ] || say "  $method"
 }
 
 # move SOURCE-HOST PORT ID TARGET-HOST PORT ID FIRST LAST...: moves those slots of the ranges that have not arrived yet.
@@ -92,22 +151,42 @@ move() {
     planned=$(printf '%s-%s,' "$@")
     planned=${planned%,}
     place="slots $planned"
-    say "${source#*@} -> ${target#*@}: $place"
+    [ "$rehearsing:$allowed" = yes:yes ] || say "${source#*@} -> ${target#*@}: $place"
     look "$source"
-    look "$target"
-    flagged master "$me" || stop "${target#*@} is a replica now. Collect and plan again"
-    await "an earlier migration ends" is_idle "$source" "$target"
+    if [ "$allowed" = yes ]; then
+        await "an earlier migration ends" is_idle "$source" "$target"
+    else
+        is_idle "$source" "$target" || not_checked "the result of an atomic migration that is running"
+    fi
+    if [ "$rehearsing" = yes ]; then
+        rehearse_move
+        return
+    fi
     finish_move "$source" "$target" "$planned"
     place="slots $planned"
-    look "$target"
-    rest=$(slots_of "$planned" outside "$(owned "$me")")
-    if [ -n "$rest" ]; then
-        owns "$source" "$rest" || stop "${source#*@} does not own all of $rest. Collect and plan again"
-        no_third_party "$rest" "$target" "$source"
-        move_rest "$rest"
-    fi
+    find_rest ''
+    [ -z "$rest" ] || move_rest "$rest"
     settle "$source" "$target" "$planned"
     say "  done"
 }
 
-[ $# = 0 ] || stop "found the argument $1 (expected: none; this script moves the slots at once)"
+# run_plan MOVES ARGUMENT...: rehearses all moves, and then makes them.
+run_plan() {
+    move_count=$1 rehearsing=yes promised='' all_slots=''
+    shift
+    case $* in
+        '') ;;
+        --dry-run) allowed=no ;;
+        *) stop "found the argument $* (expected: --dry-run, or none to move the slots at once)" ;;
+    esac
+    moves
+    place="the rehearsal, before any change"
+    require_no_obstacle
+    if [ "$allowed" = no ]; then
+        say "Nothing was changed. To move the slots, run this script without --dry-run."
+        return
+    fi
+    rehearsing=no quiet=yes
+    start_progress "$(count_of "$all_slots")"
+    moves
+}

@@ -222,7 +222,8 @@ class SlotPlanTest {
         assertThat(plan.script(THREE).lines())
                 .startsWith("#!/bin/sh", "# Moves 4 slots.")
                 .contains("move() {")
-                .endsWith(
+                .containsSequence(
+                        "moves() {",
                         "move 192.0.2.2 6379 " + id(2) + " 192.0.2.1 6379 " + id(1) + " 5461 5462",
                         "move 192.0.2.3 6379 " + id(3) + " 192.0.2.1 6379 " + id(1) + " 10923 10924");
     }

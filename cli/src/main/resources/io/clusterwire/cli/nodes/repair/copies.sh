@@ -1,24 +1,6 @@
-# chosen keep|merge|discard NODE: whether the operator has said that about the keys of a node.
-chosen() {
-    case $choices in
-        *" $1=${2#*@} "*) ;;
-        *) return 1 ;;
-    esac
-}
-
 # exceeds NAME=NUMBER,... NAME=NUMBER,... counts|offsets: whether a number of the first list is above its counterpart.
-# Offsets compare only within one replication id, and a few pings of 14 bytes are no data.
 exceeds() {
-    printf '%s\n' "$2" "$1" | awk -F , -v what="$3" '
-        { for (i = 1; i <= NF; i++) if (split($i, pair, "=") == 2) if (NR == 1) theirs[pair[1]] = pair[2]; else ours[pair[1]] = pair[2] }
-        END {
-            for (name in ours) {
-                known = name in theirs
-                lead = ours[name] - theirs[name]
-                if (lead > 0 && (what == "counts" || (known && name !~ /^0*$/ && (lead % 14 || lead > 280)))) exit 0
-            }
-            exit 1
-        }'
+    printf '%s\n' "$2" "$1" | awk -F , -v what="$3" "$exceeds_awk"
 }
 
 # weigh LOSER KEEPER: sets $lost_keys and $keys, and $better to what the copy of the loser is: larger, newer, both or nothing.

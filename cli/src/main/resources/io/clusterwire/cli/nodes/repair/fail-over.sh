@@ -13,6 +13,7 @@ fail_over() {
         marks=$(marked "$me")
         is_primary "$2" || is_primary "$1" || stop "${2#*@} is no primary any more. Collect and check again"
         [ -z "$marks$(marked "$me")" ] || stop "the shard has open slots. Collect and check again"
+        rehearse "$1" 'CLUSTER FAILOVER'
         inspect "$1"
         if [ "$server" = Valkey ] && is_primary "$2"; then
             stranded_slots "$2"

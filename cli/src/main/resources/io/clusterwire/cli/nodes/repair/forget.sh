@@ -11,6 +11,9 @@ forget() {
         *) [ -z "$(owned "$primary")" ] || stop "its primary is down too: node $2 may have the last copy of the keys" ;;
     esac
     for member in $live; do
+        rehearse "$member" 'CLUSTER FORGET'
+    done
+    for member in $live; do
         offer "$member" CLUSTER FORGET "$2"
         case $reply in
             OK | *'Unknown node'*) ;;

@@ -18,6 +18,7 @@ has_met() {
 introduce() {
     has_met "$1" "$2" && return
     look "$1"
+    rehearse "$1" 'CLUSTER MEET'
     look "$2"
     bus_port=$(field 2 "$me" | sed -n 's/^[^@]*@\([0-9]*\).*/\1/p')
     met=${2#*@}

@@ -12,9 +12,8 @@ meet() {
 
 # meet_if_there NODE MISSING: as meet, for one of several addresses.
 meet_if_there() {
-    if ! call "$2" CLUSTER MYID || [ "$reply" != "${2%%@*}" ]; then
-        say "  skipped: the node is not at $called: $reply"
-        exit 4
+    if ! call_unless_hung "$2" CLUSTER MYID || [ "$reply" != "${2%%@*}" ]; then
+        postpone "the node is not at $called: $reply"
     fi
     meet "$@"
 }

@@ -1,29 +1,29 @@
-# For the next keys of a SCAN, the cursor and then lines with the slot and a RESTORE command.
-export_keys="local function quoted(text)
-    local quote = string.char(34)
-    return quote .. text:gsub('[^%w]', function(c) return string.format('%cx%02x', 92, c:byte()) end) .. quote
-end
-local found = redis.call('SCAN', ARGV[1], 'COUNT', 100)
-local lines = {'cursor ' .. found[1]}
-for _, key in ipairs(found[2]) do
-    local dump, ttl = redis.call('DUMP', key), redis.call('PTTL', key)
-    if dump and ttl ~= 0 and ttl ~= -2 then
-        lines[#lines + 1] = string.format('%d %d RESTORE ', redis.call('CLUSTER', 'KEYSLOT', key), redis.call('MEMORY', 'USAGE', key))
-            .. quoted(key) .. string.format(' %.0f ', math.max(ttl, 0)) .. quoted(dump)
-    end
-end
-return lines"
+# rehearse_merge STRAY OWNER...: checks the commands that merge_keys needs.
+rehearse_merge() {
+    other_way="
+  The keys stay where they are. Another way to keep them: SAVE at ${1#*@}, and load its data files into a server without cluster mode."
+    rehearse "$1" MULTI EXEC 'CONFIG GET' 'CONFIG SET' EVAL SCAN DUMP PTTL 'MEMORY USAGE' 'CLUSTER KEYSLOT'
+    inspect "$1"
+    stray_counts=$counts
+    require_databases "$1" "$stray_counts"
+    shift
+    for recipient in "$@"; do
+        rehearse "$recipient" RESTORE
+        require_writable "$recipient"
+        require_databases "$recipient" "$stray_counts"
+    done
+}
 
 # import_keys PRIMARY DATABASE LINES: stores those exported keys whose slots the primary owns.
+# Sends: RESTORE
 import_keys() {
     look "$1"
-    batch=$({ owned "$me"; say; say "$3"; } | awk '
-        NR == 1 { n = split($0, ranges, ","); next }
-        { for (i = 1; i <= n; i++) if ((m = split(ranges[i], r, "-")) && r[1] + 0 <= $1 && $1 <= r[m] + 0) print }')
+    batch=$({ owned "$me"; say; say "$3"; } | awk "$owned_lines_awk")
     [ -n "$batch" ] || return 0
     inspect "$1"
     require_free "$1" "$(say "$batch" | awk '{ n += $2 } END { printf "%.0f", n }')"
-    ask "$1" - "$2" "$(say "$batch" | awk -v how="$replace" '{ print $3, $4, $5, $6, how }')"
+    require_no_obstacle
+    ask "$1" - "$(say "$batch" | awk -v how="$replace" '{ print $3, $4, $5, $6, how }')" 0 -n "$2"
     stored=$(say "$reply" | grep -c '^OK')
     present=$(say "$reply" | grep -c '^BUSYKEY')
     [ $((stored + present)) = "$(say "$batch" | grep -c .)" ] \
@@ -31,13 +31,16 @@ import_keys() {
     copied=$((copied + stored)) shared=$((shared + present)) unplaced=$((unplaced - stored - present))
 }
 
-# merge STRAY MEMBER [REPLACE]: copies the keys of a stray node to the owners of their slots. The stray node refuses reads, because it lacks
+# merge_keys STRAY MEMBER [REPLACE]: copies the keys of a stray node to the owners of their slots. The stray node refuses reads, because it lacks
 # slots. One transaction lifts that and restores it, so that no client reads old values.
-merge() {
+# Sends: CONFIG SET
+merge_keys() {
     replace=${3-} copied=0 shared=0 unplaced=0
     survey "$2" - 'fail|fail[?]|slave'
     owners=$live
     # shellcheck disable=SC2086 # one word for each node
+    rehearse_merge "$1" $owners
+    # shellcheck disable=SC2086
     require_service $owners
     permit "copy the keys of ${1#*@} to the owners of their slots"
     ask "$1" CONFIG GET cluster-allow-reads-when-down
@@ -46,11 +49,11 @@ merge() {
     for database in $(databases); do
         cursor=0
         while :; do
-            ask "$1" - "$database" "MULTI
+            ask "$1" - "MULTI
 CONFIG SET cluster-allow-reads-when-down yes
-EVAL $(one_line "$export_keys") 0 $cursor
+EVAL \"$(one_line "$export_keys_lua")\" 0 $cursor
 CONFIG SET cluster-allow-reads-when-down ${setting:-no}
-EXEC"
+EXEC" 0 -n "$database"
             cursor=$(say "$reply" | sed -n 's/^cursor //p')
             [ -n "$cursor" ] || stop "$called cannot export its keys: $(say "$reply" | grep -v -e '^OK' -e '^QUEUED' -e '^$' | head -n 1)"
             exported=$(say "$reply" | awk '$3 == "RESTORE"')

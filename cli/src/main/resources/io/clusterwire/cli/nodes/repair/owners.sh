@@ -12,6 +12,7 @@ find_holders() {
     done
     for holder in $holders; do
         filled_slots "$holder" "$1"
+        [ "$hidden" = 0 ] || require_no_obstacle
         [ "$hidden" = 0 ] || is_copy "$holder" \
             || stop "replica ${holder#*@} hides $hidden keys, which may be the last of these slots: restore its link (check masterauth), or promote it"
         [ -n "$filled" ] || continue
@@ -41,7 +42,11 @@ assign() {
         esac
     done
     heir=$1
+    rehearse "$1" 'CLUSTER ADDSLOTS'
     find_holders "$unowned"
+    for share in $shares; do
+        rehearse "${share#*=}" 'CLUSTER ADDSLOTS'
+    done
     for share in "$(slots_of "$unowned" outside "$held")=$heir" $shares; do
         add_slots "${share#*=}" "${share%%=*}"
         await_known "${share#*=}" "${share%%=*}"
@@ -69,6 +74,8 @@ claim() {
     unowned=$(slots_of "$unowned" outside "$(owned "$me")")
     [ -n "$unowned" ] || return 0
     no_third_party "$unowned" "$1" "$2"
+    rehearse "$1" 'CLUSTER SETSLOT'
+    rehearse "$2" 'CLUSTER SETSLOT'
     filled_slots "$2" "$unowned"
     held=$filled
     filled_slots "$1" "$held"

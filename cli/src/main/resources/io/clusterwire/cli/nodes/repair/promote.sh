@@ -8,6 +8,9 @@ is_replaced() {
     [ -n "$successor" ] && [ -n "$(owned "$(line_of "$successor")")" ] && [ -z "$(owned "$(line_of "$old")")" ]
 }
 
+# Above any real offset: the replica that the operator has chosen wins.
+chosen_offset=999999999999999999
+
 # choose REPLICA...: sets $best to the replica of $old with the greatest offset, if possible one with keys, and $candidates to all its replicas.
 choose() {
     best='' best_offset=-2 best_keys=0 candidates=''
@@ -19,11 +22,14 @@ choose() {
         offset=$(value slave_repl_offset)
         say "  $called has $keys keys, offset $offset"
         [ "$keys" != 0 ] || offset=-1
-        ! chosen keep "$replica" || offset=999999999999999999
+        ! chosen keep "$replica" || offset=$chosen_offset
         candidates="$candidates $replica"
         [ "${offset:-0}" -le "$best_offset" ] || best=$replica best_offset=${offset:-0} best_keys=$keys
     done
 }
+
+# The seconds by which a replica can lose its link before the last PONG of a primary that has crashed.
+link_tolerance=3
 
 # require_current REPLICA: stops if the replica lost its link before $old went down. That primary then has newer data on its disk.
 require_current() {
@@ -34,9 +40,10 @@ require_current() {
     if [ "$down" != -1 ]; then
         look "$1"
         pong=$(field 6 "$(line_of "$old")")
+        rehearse "$1" TIME || require_no_obstacle
         ask "$1" TIME
         early=$(say "$reply" | awk -v down="$down" -v pong="$pong" 'NR == 1 { printf "%.0f", (pong > 0 ? down - ($1 - pong / 1000) : 0) }')
-        [ "$early" -gt 3 ] || return 0
+        [ "$early" -gt "$link_tolerance" ] || return 0
         since="lost its link $early s before its primary went down"
     fi
     [ "$gone" = yes ] || stop "${1#*@} has $best_keys keys, but $since. The old primary has the newer copy, and would discard it." \
@@ -51,7 +58,9 @@ compare_copies() {
             "Start the old primary, or add --gone if it will never return"
         require_current "$best"
         say "  discards: what the old primary has beyond the $best_keys keys of ${best#*@}"
-    elif ! chosen merge "$1"; then
+    elif chosen merge "$1"; then
+        rehearse_merge "$1"
+    else
         look "$1"
         require_dispensable "$1" "$best" "To keep the keys of both, add --merge ${1#*@}: ${best#*@} is promoted, and gets the keys that it lacks.
   To keep only the copy of ${1#*@}, add --keep ${1#*@}: it gets its slots back"
@@ -81,6 +90,7 @@ elect() {
         within 10 is_replaced "$1" || stop "another node serves slots of $old. Collect and check again"
         return
     fi
+    rehearse "$best" 'CLUSTER FAILOVER'
     compare_copies "$stray"
     look "$best"
     # An election is safer, and possible if a majority of the voters replies and knows the old primary.

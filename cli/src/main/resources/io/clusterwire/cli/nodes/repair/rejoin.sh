@@ -14,10 +14,18 @@ ensure_claims_lose() {
     survey "$owner" - 'fail|fail[?]|slave'
     claimed=$(slots_of "$claimed" outside "$(owned "$(say "$own" | grep -v "^${1%%@*} ")")")
     [ -z "$claimed" ] || postpone "${1#*@} may have the only keys of slots $claimed, which nobody serves. Collect and check again"
+    # Of two primaries with the same epoch, one takes the greatest: that must not be the stray node.
+    colliding=''
+    for primary in $live; do
+        if [ "${primary%%@*}" != "${1%%@*}" ] && is_primary "$primary" && [ "$(field 7 "$me")" = 0 ]; then
+            colliding="$colliding $primary"
+            rehearse "$primary" 'CLUSTER BUMPEPOCH'
+        fi
+    done
     if chosen keep "$1"; then
-        merge "$1" "$owner" REPLACE
+        merge_keys "$1" "$owner" REPLACE
     elif chosen merge "$1"; then
-        merge "$1" "$owner"
+        merge_keys "$1" "$owner"
     else
         merging="To keep the keys that only ${1#*@} has, add --merge ${1#*@}: it copies them into the cluster."
         [ -z "$foreign" ] || chosen discard "$1" || stop "${1#*@} has keys in slots $foreign of other shards, and this step would discard them." \
@@ -27,11 +35,8 @@ ensure_claims_lose() {
         require_dispensable "$1" "$owner" "$merging
   To keep its values too, in place of those in the cluster, add --keep ${1#*@}"
     fi
-    # Of two primaries with the same epoch, one takes the greatest: that must not be the stray node.
-    for primary in $live; do
-        if [ "${primary%%@*}" != "${1%%@*}" ] && is_primary "$primary" && [ "$(field 7 "$me")" = 0 ]; then
-            send "$primary" CLUSTER BUMPEPOCH
-        fi
+    for primary in $colliding; do
+        send "$primary" CLUSTER BUMPEPOCH
     done
 }
 
@@ -40,6 +45,7 @@ rejoin() {
     find_owner "$2" "$3"
     [ "${owner%%@*}" != "${1%%@*}" ] || return 0
     require_no_other_cluster "$1" "$owner"
+    rehearse "$1" 'CLUSTER MEET' 'CLUSTER REPLICATE'
     require_room_for_copy "$1" "$owner"
     has_no_slots "$1" || ensure_claims_lose "$1"
     join_cluster "$1" "$owner"

@@ -27,7 +27,15 @@ replace_shard() {
     old_epoch=$(field 7 "$seen" | sort -n | tail -n 1)
     old_epoch=${old_epoch:-0}
     say "  discards: all keys that node $old had in slots $unserved. If it ever returns, it deletes them"
+    for recipient in "$@"; do
+        case $recipient in
+            *@*) rehearse "$recipient" 'CLUSTER BUMPEPOCH' 'CLUSTER DELSLOTS' 'CLUSTER ADDSLOTS' ;;
+        esac
+    done
     find_holders "$unserved"
+    for share in $shares; do
+        rehearse "${share#*=}" 'CLUSTER BUMPEPOCH' 'CLUSTER DELSLOTS' 'CLUSTER ADDSLOTS'
+    done
     for share in $shares; do
         inherit "${share#*=}" "${share%%=*}"
     done

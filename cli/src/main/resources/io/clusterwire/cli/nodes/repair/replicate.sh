@@ -34,6 +34,7 @@ replicate() {
         else
             require_other_copy "$1" "$3"
         fi
+        rehearse "$1" 'CLUSTER REPLICATE'
         require_room_for_copy "$1" "$primary"
         send "$1" CLUSTER REPLICATE "${primary%%@*}"
     fi

@@ -37,8 +37,15 @@ restore() {
     done
 }
 
+# More elections than can take place before the node has joined.
+epoch_lead=10
+
 # reclaim STRAY MEMBER OLD-ID SLOTS: prepares a node that is still alone, so that its claim to exactly these slots wins.
 reclaim() {
+    rehearse "$1" 'CLUSTER ADDSLOTS' 'CLUSTER DELSLOTS' 'CLUSTER SET-CONFIG-EPOCH' 'CLUSTER MEET'
+    for replica in $followers; do
+        rehearse "$replica" 'CLUSTER REPLICATE'
+    done
     survey "$2" "$3"
     require_down "$3"
     changed=$(slots_of "$4" outside "$(owned "$(line_of "$3")")")$(slots_of "$4" in "$(owned "$own")")
@@ -63,5 +70,5 @@ reclaim() {
     fi
     add_slots "$1" "$(slots_of "$4" outside "$(owned "$me")")"
     # With a smaller epoch than its former id, or than a replica that is elected meanwhile, it would lose the slots and delete their keys.
-    [ "$(field 7 "$me")" -gt "$old_epoch" ] || send "$1" CLUSTER SET-CONFIG-EPOCH $((epoch + 10))
+    [ "$(field 7 "$me")" -gt "$old_epoch" ] || send "$1" CLUSTER SET-CONFIG-EPOCH $((epoch + epoch_lead))
 }

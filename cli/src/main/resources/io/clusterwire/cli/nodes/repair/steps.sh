@@ -1,9 +1,9 @@
 usage() {
-    say "usage: sh repair.sh [--allow outage|data-loss] [--gone] [--keep|--merge|--discard HOST:PORT]..." >&2
+    say "usage: sh repair.sh [--allow outage|data-loss] [--gone] [--keep|--merge|--discard HOST:PORT]... [--skip STEP]..." >&2
     exit 64
 }
 
-allow='' gone=no number=0 pending=0 skipped=0 choices=' ' can_skip=yes
+allow='' gone=no choices=' ' can_skip=yes obstacle_status=5
 while [ $# -gt 0 ]; do
     case $1:${2-} in
         --allow:outage | --allow:data-loss) allow=$2; shift ;;
@@ -11,28 +11,56 @@ while [ $# -gt 0 ]; do
         --gone:*) gone=yes ;;
         --keep:?*:* | --merge:?*:* | --discard:?*:*) choices="$choices${1#--}=$2 "; shift ;;
         --keep=?*:*:* | --merge=?*:*:* | --discard=?*:*:*) choices="$choices${1#--} " ;;
+        --skip:[1-9] | --skip:[1-9]*[0-9]) choices="${choices}skip=$2 "; shift ;;
         *) usage ;;
     esac
     shift
 done
 
+# chosen keep|merge|discard NODE, chosen skip STEP: whether the operator has said that.
+chosen() {
+    case $choices in
+        *" $1=${2#*@} "*) ;;
+        *) return 1 ;;
+    esac
+}
+
+# rehearse_step TEXT FUNCTION WORD...: makes the dry run of a step, and prints it only if the step has obstacles.
+rehearse_step() {
+    said=$(allowed=no; shift; "$@")
+    [ $? = "$obstacle_status" ] || return 0
+    printf '%s\n' "$place: $1" "$said" >&2
+    blocked="$blocked --skip $number"
+}
+
 # step RISK TEXT FUNCTION WORD...: runs one repair; if its risk is not allowed, only up to its first change.
 step() {
     number=$((number + 1))
     place="step $number" risk=$1
-    say "$place (risk: $risk): $2"
-    shift 2
+    shift
     case $allow:$risk in
         :* | outage:data-loss) allowed=no ;;
         *) allowed=yes ;;
     esac
+    if [ "$rehearsing" = yes ]; then
+        chosen skip "$number" || [ "$allowed" = no ] || rehearse_step "$@"
+        return
+    fi
+    say "$place (risk: $risk): $1"
+    shift
+    if chosen skip "$number"; then
+        say "  skipped: --skip $number"
+        skipped=$((skipped + 1))
+        return
+    fi
     ("$@")
     case $?:$allow in
         0:*) say "  done" ;;
         4:*) skipped=$((skipped + 1)) ;;
         3:) pending=$((pending + 1)) ;;
         3:*) allowed=yes; stop "it needs --allow $risk" ;;
-        *) [ "$pending" -gt 0 ] || exit 1; say "  (an earlier step may change that)" ;;
+        "$obstacle_status":) blocked="$blocked --skip $number" ;;
+        *) [ "$pending$blocked" != 0 ] || exit 1; say "  (an earlier step may change that)" ;;
     esac
 }
 
@@ -42,10 +70,21 @@ if_gone() {
     "$@"
 }
 
-# conclude RISK
-conclude() {
+require_no_blocked_step() {
+    allowed=yes place="the rehearsal"
+    [ -z "$blocked" ] || stop "nothing was changed. Remove the obstacles, or leave out their steps with$blocked"
+}
+
+# run_steps STEPS RISK: rehearses all steps, and then runs them. Each step also rehearses itself.
+run_steps() {
+    number=0 pending=0 skipped=0 blocked='' rehearsing=yes
+    [ -z "$allow" ] || [ "$1" = 1 ] || steps
+    require_no_blocked_step
+    number=0 rehearsing=no
+    steps
+    require_no_blocked_step
     if [ -z "$allow" ]; then
-        say "Nothing was changed. To repair, run this script with --allow $1."
+        say "Nothing was changed. To repair, run this script with --allow $2."
     else
         say "$((number - skipped)) of $number steps are done. Collect and check again."
     fi
@@ -63,8 +102,7 @@ require_down() {
 # find_owner NODE SLOT: sets $owner to the healthy primary that has the slot in the view of the node and in its own, and looks at it.
 find_owner() {
     look "$1"
-    owner=$(say "$view" | awk -v slot="$2" '{
-        for (i = 9; i <= NF; i++) if ($i ~ /^[0-9]/ && (n = split($i, r, "-")) && r[1] + 0 <= slot && slot <= r[n] + 0) print }')
+    owner=$(say "$view" | awk -v slot="$2" "$owner_line_awk")
     if flagged myself "$owner"; then
         owner=$1
     else

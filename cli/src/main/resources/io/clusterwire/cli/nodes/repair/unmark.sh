@@ -1,5 +1,6 @@
 # unmark NODE SLOTS: removes the mark of slots that a node owns and imports.
 unmark() {
+    rehearse "$1" 'CLUSTER SETSLOT'
     for slot in $(each_slot "$2"); do
         look "$1"
         case $me in

@@ -1,0 +1,12 @@
+-- The number of keys in slots that a primary neither owns nor imports. INFO also counts the keys that Redis hides.
+local slots, own, stranded = redis.call('CLUSTER', 'NODES'):match(' myself,%C* connected(%C*)'), {}, 0
+for slot in slots:gmatch('(%d+)%-<') do own[tonumber(slot)] = true end
+for first, last in slots:gmatch(' (%d+)%-?(%d*)') do
+    for slot = tonumber(first), tonumber(last) or tonumber(first) do own[slot] = true end
+end
+for database, keys in redis.call('INFO', 'keyspace'):gmatch('db(%d+):keys=(%d+)') do
+    redis.call('SELECT', database)
+    stranded = stranded + keys
+    for slot in pairs(own) do stranded = stranded - redis.call('CLUSTER', 'COUNTKEYSINSLOT', slot) end
+end
+return string.format('stranded_keys:%.0f', stranded)

@@ -1,0 +1,3 @@
+# Reads FUNCTION LIST, and prints the names of the functions.
+previous == "name" { print; previous = ""; next }
+{ previous = $0 }
