@@ -51,7 +51,8 @@ call() {
             say "$called" >>"$hung"
             ;;
         *)
-            reply=$({ say "$reply"; cat "$errors"; } |
+            # A node that refuses the connection says why in its reply to AUTH.
+            reply=$({ say "$reply"; cat "$errors"; grep '^AUTH failed' "$errors"; } |
                 sed '/^$/d; /^command terminated/d; s/^Could not connect to [^ ]* at [^ ]* //' | tail -n 1)
             reply=${reply:-exit status $1}
             ;;
