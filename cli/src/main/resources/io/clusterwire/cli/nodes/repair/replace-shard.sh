@@ -1,11 +1,26 @@
+has_greater_epoch() {
+    send "$1" CLUSTER BUMPEPOCH
+    [ "${reply#* }" -gt "$old_epoch" ]
+}
+
+# break_tie PRIMARY: a node that shares the greatest epoch with $old takes no new one until another member has. Without
+# another member, nobody has to be convinced.
+break_tie() {
+    for member in $live; do
+        [ "$member" != "$1" ] || continue
+        send "$member" CLUSTER BUMPEPOCH
+        within 10 has_greater_epoch "$1" || stop "${1#*@} has no greater epoch than node $old yet. Collect and check again"
+        return
+    done
+}
+
 # inherit PRIMARY SLOTS: makes a primary the owner of slots of $old. Its new epoch wins without a vote, also against $old if that returns.
 inherit() {
     [ -n "$2" ] || return 0
     is_primary "$1" || stop "${1#*@} is a replica now. Collect and check again"
     say "  ${1#*@} gets slots $2"
     listed=$(slots_of "$2" in "$(owned "$(line_of "$old")")")
-    send "$1" CLUSTER BUMPEPOCH
-    [ "${reply#* }" -gt "$old_epoch" ] || stop "${1#*@} has no greater epoch than node $old yet. Run the script again"
+    has_greater_epoch "$1" || break_tie "$1"
     # shellcheck disable=SC2046 # one word for each slot
     [ -z "$listed" ] || send "$1" CLUSTER DELSLOTS $(each_slot "$listed")
     add_slots "$1" "$2"
