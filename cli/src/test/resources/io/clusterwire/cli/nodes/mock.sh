@@ -30,7 +30,7 @@ eval 'answer() {
         *rehearsal* | *COPY* | *"CLUSTER MIGRATION STATUS"*) ;;
         ?\ MIGRATE\ *) echo "$1 MIGRATE" >> changes ;;
         ?\ DEL\ * | ?\ RESTORE\ *) echo "$1 ${2%% *}" >> changes ;;
-        *CLUSTER\ SHARDS | *CLUSTER\ NODES | *CLUSTER\ INFO | *CLUSTER\ MYID | *CLUSTER\ GET* | *CLUSTER\ COUNT*) ;;
+        *CLUSTER\ SHARDS | *SLOT-STATS* | *CLUSTER\ NODES | *CLUSTER\ INFO | *CLUSTER\ MYID | *CLUSTER\ GET* | *CLUSTER\ COUNT*) ;;
         ?\ CLUSTER\ *) echo "$1 $(echo "$2" | cut -d " " -f 2-4)" >> changes ;;
     esac
     case "$1 $2" in

@@ -102,12 +102,26 @@ list_filled() {
     hidden=${reply%%,*} filled=$filled,${reply#*,}
 }
 
+# count_visible NODE: as count_keys for all slots. From Redis 8.2 on, one command counts those of the node's shard.
+count_visible() {
+    ask "$1" CLUSTER SLOT-STATS SLOTSRANGE 0 16383
+    if is_refused; then
+        count_keys "$1" 0 0-16383
+        return
+    fi
+    shard_counts=$(say "$reply" | awk '$0 == "key-count" { getline; if ($0 > 0) print slot, $0 } { slot = $0 }') counted=''
+    look "$1"
+    imported=$(slots_of "$(marked "$me")" outside "$(owned "$me")")
+    [ -z "$imported" ] || count_keys "$1" 0 "$imported"
+    counted=$(printf '%s\n' "$shard_counts" "$counted")
+}
+
 # count_hidden NODE: as list_filled, without Lua. Clients can write during the count, so it is trusted only if it repeats.
 count_hidden() {
     for _ in 1 2 3; do
         keyspace "$1"
         before=$keys
-        count_keys "$1" 0 0-16383
+        count_visible "$1"
         keyspace "$1"
         filled=$(slots_in "$counted")
         hidden=$(((before < keys ? before : keys) - $(say "$counted" | awk '{ n += $2 } END { printf "%.0f", n }')))
