@@ -83,7 +83,7 @@
           </annotationProcessorPaths>
           <compilerArgs combine.children="append">
             <arg>-Aproject=${project.groupId}/${project.artifactId}</arg>
-            <arg>-Aother.resource.patterns=io/clusterwire/.*[.](txt|sh)</arg>
+            <arg>-Aother.resource.patterns=io/clusterwire/.*[.](txt|sh|awk|lua)</arg>
           </compilerArgs>
         </configuration>
       </plugin>
