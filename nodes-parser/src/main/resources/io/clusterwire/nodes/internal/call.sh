@@ -52,7 +52,7 @@ call() {
             ;;
         *)
             # A node that refuses the connection says why in its reply to AUTH.
-            reply=$({ say "$reply"; cat "$errors"; grep '^AUTH failed' "$errors"; } |
+            reply=$({ say "$reply"; cat "$errors"; sed -n 's/^AUTH failed: //p' "$errors"; } |
                 sed '/^$/d; /^command terminated/d; s/^Could not connect to [^ ]* at [^ ]* //' | tail -n 1)
             reply=${reply:-exit status $1}
             ;;
