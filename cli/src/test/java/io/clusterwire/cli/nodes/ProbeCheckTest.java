@@ -50,7 +50,8 @@ class ProbeCheckTest {
     @Test
     void shouldSayInOneLineWhatAPasteCannotShow() {
         assertThat(check(PRIMARY + REPLICA).lines())
-                .endsWith("Not checked: what this text cannot show, such as refused writes. See clusterwire nodes collect.");
+                .endsWith(
+                        "Not checked: what this text cannot show, such as refused writes. See clusterwire nodes collect.");
     }
 
     @Test
@@ -60,6 +61,8 @@ class ProbeCheckTest {
 
         assertThat(check(view).out()).contains("collect from all nodes next").doesNotContain("ADDSLOTS");
         assertThat(check(view + second).out()).contains("ADDSLOTS 0");
-        assertThat(check(view + "cluster_state:fail\ncluster_slots_assigned:16383\n").out()).contains("ADDSLOTS 0");
+        assertThat(check(view + "cluster_state:fail\ncluster_slots_assigned:16383\n")
+                        .out())
+                .contains("ADDSLOTS 0");
     }
 }
