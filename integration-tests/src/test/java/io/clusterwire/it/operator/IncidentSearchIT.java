@@ -75,7 +75,8 @@ class IncidentSearchIT {
     private String search(int seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
         long start = System.nanoTime();
-        Access access = Access.values()[(seed + seed / 10) % Access.values().length];
+        List<Access> kinds = List.of(Access.values());
+        Access access = kinds.get((seed + seed / 10) % kinds.size());
         try (Incidents incidents = new Incidents(random.nextInt(5) > 0, random.nextBoolean(), access)) {
             incidents.history.add("access " + access);
             Handbook handbook = new Handbook(incidents, folder.resolve("" + seed));
