@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterwire.testkit.internal.node.JavaNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ServerSocket;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,13 +34,32 @@ class JavaSuiteTest extends SuiteContract {
     }
 
     @Test
-    void noOwnerOfSlotsLeavesWhileNoOtherMemberCouldLearnOfIt() {
+    void noNodeLeavesOrJoinsWhileNoMemberCouldLearnOfIt() {
         try (TestCluster cluster = builder().primaries(2).replicas(0).start()) {
             cluster.node(1).freeze();
             assertThatThrownBy(cluster.node(0)::replaceWithEmptyNode).hasMessageContaining("bring one back first");
             cluster.node(0).kill();
             assertThatThrownBy(() -> cluster.remove(cluster.node(1))).hasMessageContaining("bring one back first");
+            assertThatThrownBy(cluster::addPrimary).hasMessageContaining("bring one back first");
             assertThat(cluster.nodes()).hasSize(2);
+        }
+    }
+
+    @Test
+    void aRestartWaitsForAPortThatIsBusyForAMoment() throws IOException {
+        try (TestCluster cluster = builder().unformed(1).start()) {
+            TestNode node = cluster.node(0);
+            node.kill();
+            ServerSocket other = new ServerSocket(node.port(), 1, node.address().getAddress());
+            CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS).execute(() -> {
+                try {
+                    other.close();
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
+            node.restart();
+            assertThat(node.text("PING")).isEqualTo("PONG");
         }
     }
 

@@ -53,6 +53,7 @@ public final class InProcessNode extends Node {
     @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for an idle thread to end.
     private JavaNode bind(Duration nodeTimeout) throws IOException {
         requireDown();
+        awaitFreePorts();
         Setup setup = backend.setup;
         Tls tls = setup.tls() ? backend.tls() : null;
         NodeOptions options = NodeOptions.of(ServerVersion.valkey(9, 1, 0))

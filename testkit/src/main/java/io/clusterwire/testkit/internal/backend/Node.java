@@ -220,6 +220,10 @@ public abstract sealed class Node permits InProcessNode, ServerProcess {
         }
     }
 
+    final void awaitFreePorts() {
+        ports.get(ports.size() - 1).awaitFree();
+    }
+
     /** Notes the id that the node has reported. */
     public final void identify(NodeId id) {
         ids.addIfAbsent(id);

@@ -6,7 +6,9 @@ import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * A free client port, with its bus port. No other test cluster takes it while its node is down, in any process: all hold the UDP port of the same number.
@@ -17,6 +19,7 @@ final class ReservedPort implements AutoCloseable {
     private static final int LOWEST = 12_000;
 
     private static final int TRIES = 500;
+    private static final Duration FREE_LIMIT = Duration.ofSeconds(5);
 
     final int number;
     private final DatagramSocket lock;
@@ -50,6 +53,20 @@ final class ReservedPort implements AutoCloseable {
                 if (tries == TRIES) {
                     throw new IOException("no free port from " + LOWEST + " to " + (LOWEST + BUS_OFFSET - 1), e);
                 }
+            }
+        }
+    }
+
+    /** Waits a little for the ports of a node that has ended: a process that another thread starts can still hold copies of its sockets. */
+    void awaitFree() {
+        long deadline = System.nanoTime() + FREE_LIMIT.toNanos();
+        while (System.nanoTime() - deadline < 0) {
+            try {
+                requireFree(number);
+                requireFree(number + BUS_OFFSET);
+                return;
+            } catch (IOException e) {
+                LockSupport.parkNanos(10_000_000); // If the port stays in use, the node reports that.
             }
         }
     }

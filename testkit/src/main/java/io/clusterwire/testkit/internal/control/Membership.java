@@ -87,8 +87,12 @@ public final class Membership {
 
     /** Adds a replica of a primary, or a primary without slots for null. */
     public static Node add(Control control, @Nullable Node primary) throws IOException {
+        Survey survey = control.survey();
         if (primary != null) {
-            control.survey().requirePrimary(primary);
+            survey.requirePrimary(primary);
+        }
+        if (survey.members.isEmpty() && !control.cluster.lastSlots.isEmpty()) {
+            throw survey.refusal("a new node would meet no member: bring one back first");
         }
         Node node = control.cluster.add();
         try {
