@@ -1,0 +1,68 @@
+package io.clusterwire.netty.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.node.NodeOptions;
+import io.clusterwire.nodes.ServerVersion;
+import io.clusterwire.testing.PlainClient;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A request that the node refuses never reaches the store. */
+class RefusalsTest extends NodeFixture {
+    /** The commands are separated by semicolons. The reply is that of the last one. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        valkey-9.1.0 | MULTI; SET b; EXEC                | -EXECABORT Transaction discarded because of previous errors
+        valkey-9.1.0 | MULTI; SET b 1; EXEC now          | -EXECABORT Transaction discarded because of: wrong number
+        valkey-9.1.0 | MULTI; SET b 1; EXEC now; EXEC    | -ERR EXEC without MULTI
+        valkey-9.1.0 | MULTI; SET b 1; SET a 1; EXEC     | -CROSSSLOT
+        valkey-9.1.0 | MULTI; MULTI                      | -ERR Command 'multi' not allowed inside a transaction
+        valkey-8.0.0 | MULTI; WATCH b                    | -ERR Command not allowed inside a transaction
+        redis-8.0.0  | MULTI; MULTI                      | -ERR MULTI calls can not be nested
+        valkey-9.1.0 | MULTI; MIGRATE h 1 b 0 0          | -ERR Command 'migrate' not allowed inside a transaction
+        valkey-9.1.0 | MULTI; CLUSTER SETSLOT 1          | -ERR Command 'cluster' not allowed inside a transaction
+        valkey-9.1.0 | SUBSCRIBE news; SET b 1           | -ERR Can't execute 'set'
+        valkey-9.1.0 | SUBSCRIBE news; PING              | [pong
+        valkey-9.1.0 | HELLO 3; SUBSCRIBE news; GET b    | nil
+        valkey-9.1.0 | CLIENT NONSENSE                   | -ERR unknown subcommand
+        """)
+    void theNodeChecksARequestAsServersDo(String version, String commands, String reply) throws Exception {
+        ScriptedStore data = new ScriptedStore();
+        PlainClient client = connect(serving(builder(data).options(NodeOptions.of(ServerVersion.parse(version)))));
+        String last = null;
+        for (String command : commands.split("; ", -1)) {
+            last = client.call(command);
+        }
+        assertThat(last).startsWith(reply);
+        assertThat(data.values).isEmpty();
+    }
+
+    @Test
+    void redisReportsAnInvalidCommandBeforeTheMissingPassword() throws Exception {
+        NodeOptions options = NodeOptions.of(ServerVersion.parse("redis-8.0.0"));
+        ScriptedStore data = new ScriptedStore();
+        data.isLoading = true;
+        PlainClient client = connect(serving(builder(data).options(options).password("secret")));
+        assertThat(client.call("SET b")).startsWith("-ERR wrong number");
+        assertThat(client.call("SET b 1")).startsWith("-NOAUTH");
+        client.call("AUTH secret");
+        assertThat(client.call("SET b 1")).startsWith("-LOADING Redis");
+    }
+
+    @Test
+    void aKeyThatOnlyTheStoreDeclaresIsRouted() throws Exception {
+        PlainClient client = connect(serving(builder(new ScriptedStore())));
+        client.call("CLUSTER DELSLOTS 3300");
+        assertThat(client.call("SLOWSET b 1")).startsWith("-CLUSTERDOWN");
+    }
+
+    @Test
+    void aBrowserCannotSendCommands() throws Exception {
+        PlainClient client = connect(serving(builder()));
+        client.write("POST / HTTP/1.1\r\nSET b 1\r\n");
+        assertThat(client.read()).isEqualTo(PlainClient.CLOSED);
+        assertThat(store.values).isEmpty();
+    }
+}
