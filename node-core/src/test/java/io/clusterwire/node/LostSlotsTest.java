@@ -207,6 +207,58 @@ class LostSlotsTest extends TestNode {
     }
 
     @Test
+    void shouldKeepAllKeysOnceAReplicaThatCannotCopyHasTakenSome() {
+        core.copiedBy(id(3), false);
+        core.slotCommands().setMigrating(5, id(1), now);
+        take(3, FIVE);
+        assertThat(core.state().migratingTo(5)).isNull();
+        take(1, SIX);
+        assertKeys(BOTH, SlotSet.EMPTY);
+    }
+
+    @Test
+    void shouldNotKeepKeysForANodeThatCannotCopyButIsNotItsReplica() {
+        forget(2);
+        core.copiedBy(id(4), false);
+        take(1, FIVE);
+        assertKeys(SlotSet.EMPTY, FIVE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldDeleteKeysOnlyAfterALoadAndOnlyAsAPrimary(boolean isReplaced) {
+        core.loading(true, now);
+        take(1, FIVE.union(SlotSet.of(7)).union(SlotSet.of(8)));
+        assertKeys(SlotSet.EMPTY, SlotSet.EMPTY);
+        core.filled(7, true);
+        if (isReplaced) {
+            take(3, at(0).slots());
+        }
+        core.loading(false, now);
+        assertKeys(SlotSet.EMPTY, isReplaced ? SlotSet.EMPTY : FIVE.union(SlotSet.of(7)));
+    }
+
+    @Test
+    void shouldKeepKeysThatAreNotLoadedYet() {
+        core.loading(true, now);
+        take(addStranger(), SlotSet.ofRange(7, 8));
+        core.filled(7, false);
+        core.filled(7, true);
+        core.loading(false, now);
+        assertKeys(SlotSet.of(7), SlotSet.EMPTY);
+    }
+
+    @Test
+    void shouldTakeNoSlotAfterALoadAsAMemberOfACluster() {
+        core.slotCommands().delete(FIVE, now);
+        core.loading(true, now);
+        core.loaded(now);
+        core.loading(false, now);
+        assertThat(core.state().owner(5)).isNull();
+        assertKeys(FIVE, SlotSet.EMPTY);
+    }
+
+    @Test
     void shouldKeepTheLoadedKeysOfItsPrimary() {
         start(3, LargeCluster.OPTIONS);
         core.filled(5, true);

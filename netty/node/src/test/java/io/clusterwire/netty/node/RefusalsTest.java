@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.testing.PlainClient;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +28,7 @@ class RefusalsTest extends NodeFixture {
         valkey-9.1.0 | SUBSCRIBE news; PING              | [pong
         valkey-9.1.0 | HELLO 3; SUBSCRIBE news; GET b    | nil
         valkey-9.1.0 | CLIENT NONSENSE                   | -ERR unknown subcommand
+        valkey-9.1.0 | MULTI; NOSUCH                     | -ERR unknown command
         """)
     void theNodeChecksARequestAsServersDo(String version, String commands, String reply) throws Exception {
         ScriptedStore data = new ScriptedStore();
@@ -49,6 +51,64 @@ class RefusalsTest extends NodeFixture {
         assertThat(client.call("SET b 1")).startsWith("-NOAUTH");
         client.call("AUTH secret");
         assertThat(client.call("SET b 1")).startsWith("-LOADING Redis");
+    }
+
+    @Test
+    void valkeyReportsTheMissingPasswordFirst() throws Exception {
+        PlainClient client = connect(serving(builder(new ScriptedStore()).password("secret")));
+        assertThat(client.call("SET b")).startsWith("-NOAUTH");
+    }
+
+    @Test
+    void aCommandWhoseKeysCannotBeFoundIsNotPassedOn() throws Exception {
+        assertThat(connect(serving(builder())).call("GET")).startsWith("-ERR wrong number");
+    }
+
+    @Test
+    void aStoreWithoutTransactionsGetsNoQueuedCommand() throws Exception {
+        PlainClient client = connect(serving(builder(new Store() {
+            @Override
+            public void execute(Request request) {
+                store.execute(request);
+            }
+
+            @Override
+            public boolean exists(byte[] key) {
+                return store.exists(key);
+            }
+
+            @Override
+            public long count(int slot) {
+                return store.count(slot);
+            }
+
+            @Override
+            public List<byte[]> keys(int slot, int limit) {
+                return store.keys(slot, limit);
+            }
+
+            @Override
+            public void drop(int slot) {
+                store.drop(slot);
+            }
+
+            @Override
+            public List<CommandDescription> commands() {
+                return CommandDescription.parse("set 3 write 1 1 1");
+            }
+        })));
+        assertThat(client.call("MULTI") + client.call("PING")).isEqualTo("+OK+QUEUED");
+        assertThat(client.call("SET b 1")).contains("not a TransactionalStore");
+    }
+
+    @Test
+    void aClientThatHasLeftIsNoSubscriber() throws Exception {
+        NettyNode node = serving(builder());
+        PlainClient subscriber = connect(node);
+        subscriber.call("SUBSCRIBE news");
+        subscriber.close();
+        PlainClient publisher = connect(node);
+        PlainClient.await(() -> publisher.call("PUBLISH news x").equals(":0"));
     }
 
     @Test

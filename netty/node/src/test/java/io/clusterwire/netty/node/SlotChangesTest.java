@@ -116,6 +116,41 @@ class SlotChangesTest extends ShardFixture {
         assertThat(changer.read()).isEqualTo("+OK");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"GET b", "EXEC"})
+    void aReadOfAMovedKeyWaitsUntilTheDeletionIsDurable(String command) throws Exception {
+        from.put("b", "1");
+        openSlot();
+        PlainClient reader = connect(source);
+        if (command.equals("EXEC")) {
+            assertThat(reader.call("MULTI") + reader.call("GET b")).isEqualTo("+OK+QUEUED");
+        }
+        from.delaysCommits = true;
+        send(source, migrate("b"));
+        CompletableFuture<Boolean> deleted = from.nextCommit();
+
+        reader.write(command + "\r\nSET a answered\r\n");
+        assertThat(operator.call("MGET b")).as("another refusal does not wait").startsWith("-ERR");
+        settle(source);
+        assertThat(from.values).isEmpty();
+        deleted.complete(true);
+
+        assertThat(reader.read()).isEqualTo("-ASK 3300 " + address(target));
+    }
+
+    @Test
+    void aCommandOfATransactionIsRedirectedWhenItIsQueued() throws Exception {
+        PlainClient client = connect(target);
+        client.call("MULTI");
+        assertThat(client.call("SET b 1")).isEqualTo("-MOVED 3300 " + address(source));
+    }
+
+    @Test
+    void aLoadingNodeStillRedirectsToTheOwner() throws Exception {
+        to.isLoading = true;
+        assertThat(ask(target, "GET b")).isEqualTo("-MOVED 3300 " + address(source));
+    }
+
     @Test
     void onlyTheWritesOfItsSlotWaitForTheCommitOfASetSlot() throws Exception {
         from.delaysCommits = true;
