@@ -115,7 +115,6 @@ final class Transfer implements TargetLink.User {
     }
 
     private void end(Runnable complete) {
-        state = State.ENDING;
         if (!hasDeleted) {
             complete.run();
             return;
@@ -317,6 +316,7 @@ final class Transfer implements TargetLink.User {
     }
 
     private void release(boolean isReusable) {
+        state = State.ENDING; // First, because closing the channel fails a pending write.
         stopTimer();
         Channel used = channel;
         TargetLink link = used == null ? null : used.pipeline().get(TargetLink.class);
