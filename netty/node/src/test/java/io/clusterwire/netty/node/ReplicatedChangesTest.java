@@ -45,7 +45,7 @@ class ReplicatedChangesTest extends NodeFixture {
 
     /** The other node never replies, and is not suspected within the time of a test. */
     private PlainClient start(String own, String other) throws Exception {
-        int port = closing(new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1")))
+        int port = closing(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
                 .getLocalPort();
         NodeOptions options = NodeOptions.of(ServerVersion.valkey(9, 1, 0)).nodeTimeout(600_000);
         node = closing(builder(data).options(options).bind());
@@ -103,6 +103,18 @@ class ReplicatedChangesTest extends NodeFixture {
     }
 
     @Test
+    void aNodeThatHasBecomeAReplicaInATransactionSendsNothing() throws Exception {
+        PlainClient operator = start("master - 0 0 2 connected", " 0-16383");
+        operator.call("MULTI");
+        operator.call("CLUSTER SETSLOT 3300 STABLE");
+        operator.call("CLUSTER REPLICATE " + OTHER);
+        assertThat(operator.call("EXEC")).isEqualTo("[+OK, +OK]");
+
+        ShardFixture.settle(node);
+        assertThat(sent).isEmpty();
+    }
+
+    @Test
     void aReplicaWithAnUnusableCopyServesNoReadsAndReportsNoOffset() throws Exception {
         PlainClient reader = start("slave " + OTHER + " 0 0 1 connected", " 0-16383");
         assertThat(reader.call("READONLY") + reader.call("GET b")).isEqualTo("+OKnil");
@@ -116,6 +128,16 @@ class ReplicatedChangesTest extends NodeFixture {
         read.complete(RespText.bulk("wrong"));
         assertThat(reader.read()).startsWith("-MOVED");
         assertThat(reader.call("GET b")).startsWith("-MOVED");
+    }
+
+    @Test
+    void aPromotedReplicaGivesAwayNoSlotWithReplicatedKeys() throws Exception {
+        PlainClient operator = start("slave " + OTHER + " 0 0 1 connected", " 0-16383");
+        data.put("b", "replicated");
+        confirmed.complete(true);
+        assertThat(operator.call("CLUSTER FAILOVER TAKEOVER")).isEqualTo("+OK");
+
+        assertThat(operator.call("CLUSTER SETSLOT 3300 NODE " + OTHER)).contains("still hold keys");
     }
 
     private long offset() {

@@ -155,7 +155,7 @@ class SlotChangesTest extends ShardFixture {
     void onlyTheWritesOfItsSlotWaitForTheCommitOfASetSlot() throws Exception {
         from.delaysCommits = true;
         send(source, "CLUSTER SETSLOT 3300 STABLE");
-        from.nextCommit();
+        assertThat(from.nextCommit()).isNotDone();
         assertThat(operator.call("SET a 1")).isEqualTo("+OK");
     }
 

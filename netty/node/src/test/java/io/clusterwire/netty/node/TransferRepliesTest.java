@@ -37,7 +37,7 @@ class TransferRepliesTest extends NodeFixture {
 
     @BeforeEach
     void listen() throws Exception {
-        listener = closing(new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1")));
+        listener = closing(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
         listener.setSoTimeout(LIMIT_MILLIS);
     }
 
@@ -264,12 +264,13 @@ class TransferRepliesTest extends NodeFixture {
         assertThat(mover.read()).isEqualTo("-IOERR error or timeout connecting to the client");
     }
 
-    @Test
-    void aSortedSetWaitsForThePopThatIsAboutToTakeFromIt() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"BLPOP {b}none b 0", "BLMOVE b {b}none LEFT LEFT 0"})
+    void aSortedSetWaitsForThePopThatIsAboutToTakeFromIt(String pop) throws Exception {
         start();
         from.values.put("b", StoredValue.ofSortedSet(Map.of(ByteBuffer.allocate(1), 1.0)));
-        connect(source).write("BLPOP b 0\r\n");
-        from.nextReply();
+        connect(source).write(pop + "\r\n");
+        assertThat(from.nextReply()).isNotDone();
 
         migrate("0 20 KEYS b");
 
