@@ -1,13 +1,14 @@
 package io.clusterwire.benchmarks;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import java.io.InputStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The input of a benchmark in a {@code heap} buffer, a {@code direct} one, or {@code mixed}: four classes of buffers in rotation. The compiler inlines
+ * The input of a benchmark in a {@code heap} buffer, a {@code direct} one as sockets deliver it, or {@code mixed}: four classes of buffers in rotation. The compiler inlines
  * calls of at most two classes, and a real application has more.
  */
 @NullMarked
@@ -20,7 +21,10 @@ final class InputBuffers {
     InputBuffers(String kind, byte[] bytes) {
         buffers = switch (kind) {
             case "heap" -> new ByteBuf[] {Unpooled.buffer(bytes.length).writeBytes(bytes)};
-            case "direct" -> new ByteBuf[] {direct(bytes)};
+            case "direct" ->
+                new ByteBuf[] {
+                    ByteBufAllocator.DEFAULT.directBuffer(bytes.length).writeBytes(bytes)
+                };
             case "mixed" ->
                 new ByteBuf[] {
                     Unpooled.wrappedBuffer(bytes),

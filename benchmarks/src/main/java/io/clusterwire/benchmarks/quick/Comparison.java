@@ -84,7 +84,9 @@ record Comparison(List<BenchmarkListEntry> methods, Map<String, String> paramete
                         * method.getWarmupTime().get().convertTo(TimeUnit.MILLISECONDS)
                 + method.getMeasurementIterations().get()
                         * method.getMeasurementTime().get().convertTo(TimeUnit.MILLISECONDS);
-        return (millis / 1000.0 + SECONDS_TO_START) * method.getForks().get() * methods.size();
+        return (millis / 1000.0 + SECONDS_TO_START)
+                * Math.max(1, method.getForks().get())
+                * methods.size();
     }
 
     /** Runs JMH and returns the scores, fastest first. A method that fails has none, and JMH's log goes to standard error. */

@@ -24,8 +24,7 @@ final class MainResults {
     record Time(String library, double nanoseconds, double error) {}
 
     private static final String HASHING = "hashing";
-    private static final String WRITING = "writing";
-    private static final String READING = "reading";
+    private static final String NO_CHART = "";
     private static final String TOPOLOGY = "topology";
 
     private static final List<Operation> OPERATIONS = List.of(
@@ -38,25 +37,9 @@ final class MainResults {
             new Operation(HASHING, "slots of mixed keys, byte[]", "MixOfBytes", "ours", "keys=sample"),
             new Operation(HASHING, "slots of mixed keys, String", "MixOfString", "ours", "keys=sample"),
             new Operation(HASHING, "slot of 64 bytes, direct ByteBuf", "SlotOfByteBuf", "ours", "length=64 tag=none"),
-            new Operation(WRITING, "write GET", "WriteCommand", "ours", "buffer=heap command=get"),
-            new Operation(WRITING, "write MSET with 100 pairs", "WriteCommand", "ours", "buffer=heap command=mset100"),
+            new Operation(NO_CHART, "read 100 SET requests (server)", "ReadRequests", "ours", "buffer=mixed"),
             new Operation(
-                    READING,
-                    "read 100 bulk strings, each to a byte[]",
-                    "ReadValues",
-                    "oursBytes",
-                    "buffer=heap replies=bulks100"),
-            new Operation(
-                    READING, "the same, each to a RespValue", "ReadValues", "ours", "buffer=heap replies=bulks100"),
-            new Operation(
-                    READING,
-                    "the same in place (less work: peers copy)",
-                    "ReadValues",
-                    "oursInPlace",
-                    "buffer=heap replies=bulks100"),
-            new Operation(
-                    READING, "read CLUSTER SHARDS, 300 nodes", "ReadValues", "ours", "buffer=heap replies=shards300"),
-            new Operation(READING, "read 100 SET requests (server)", "ReadRequests", "ours", "buffer=heap"),
+                    TOPOLOGY, "read CLUSTER SHARDS, 300 nodes", "ReadValues", "ours", "buffer=mixed replies=shards300"),
             new Operation(TOPOLOGY, "parse CLUSTER NODES, 1000 nodes", "NodesText", "ours", "nodes=1000 runs=8"),
             new Operation(TOPOLOGY, "first slot table, 300 primaries", "SlotsReply", "oursFirst", "primaries=300"),
             new Operation(TOPOLOGY, "the same, refreshed", "SlotsReply", "ours", "primaries=300"));
@@ -67,8 +50,11 @@ final class MainResults {
     /** Our score, then those of all peers, fastest first. */
     private final Map<Operation, List<Score>> results = new LinkedHashMap<>();
 
+    private final TrafficResults traffic;
+
     /** Collects the results of the operations from a report. */
     MainResults(QuickReport report) {
+        traffic = new TrafficResults(report);
         for (Operation operation : OPERATIONS) {
             report.scores().stream()
                     .filter(operation::matches)
@@ -82,18 +68,20 @@ final class MainResults {
 
     /** What must run to measure all operations. */
     static List<Comparison> comparisons() {
-        return OPERATIONS.stream()
+        Stream<Comparison> others = OPERATIONS.stream()
                 .flatMap(operation -> Comparison.select(
                         operation.benchmark + "Benchmark\\.(?!floor)", List.of(operation.parameters.split(" ", -1)))
                         .stream())
-                .distinct()
+                .distinct();
+        return Stream.concat(Comparison.select("TrafficBenchmark", List.of()).stream(), others)
                 .toList();
     }
 
-    /** Returns a table in Markdown: our time, and the time of the fastest other library as a multiple of it. */
+    /** Returns the table of the traffic, and then a table in Markdown: our time, and the time of the fastest other library as a multiple of it. */
     String markdown() {
-        StringBuilder out = new StringBuilder(
-                "| operation | time | ratio | fastest peer | bytes, ours | bytes, peer |\n|---|---:|---:|---|---:|---:|\n");
+        StringBuilder out = new StringBuilder(traffic.markdown())
+                .append(
+                        "| operation | time | ratio | fastest peer | bytes, ours | bytes, peer |\n|---|---:|---:|---|---:|---:|\n");
         results.forEach((operation, scores) -> {
             Score ours = scores.get(0);
             Score peer = scores.get(1);
@@ -116,15 +104,18 @@ final class MainResults {
         Files.createDirectories(folder);
         Map<String, Map<String, List<Time>>> topics = new LinkedHashMap<>();
         results.forEach((operation, all) -> topics.computeIfAbsent(operation.topic, topic -> new LinkedHashMap<>())
-                .put(
-                        operation.label,
-                        all.stream()
-                                .map(score -> new Time(
-                                        score.peer().orElse("Clusterwire"), score.nanoseconds(), score.error()))
-                                .toList()));
+                .put(operation.label, times(all)));
+        topics.remove(NO_CHART);
+        topics.putAll(traffic.charts());
         for (Map.Entry<String, Map<String, List<Time>>> topic : topics.entrySet()) {
             Files.writeString(folder.resolve(topic.getKey() + ".svg"), BarChart.svg(topic.getKey(), topic.getValue()));
         }
+    }
+
+    static List<Time> times(List<Score> scores) {
+        return scores.stream()
+                .map(score -> new Time(score.peer().orElse("Clusterwire"), score.nanoseconds(), score.error()))
+                .toList();
     }
 
     /** Returns a time with a unit and two or three digits. */

@@ -28,13 +28,24 @@ class MainResultsTest {
 
     @Test
     void comparesWithTheFastestOtherLibrary() {
-        measured("WriteCommandBenchmark.jedis", "buffer=heap,command=get", 40);
-        measured("WriteCommandBenchmark.ours", "buffer=heap,command=get", 12.5);
-        measured("WriteCommandBenchmark.lettuce", "buffer=heap,command=get", 25);
-        measured("WriteCommandBenchmark.floorWriteBytes", "buffer=heap,command=get", 5);
+        measured("NodesTextBenchmark.jedis", "nodes=1000,runs=8", 40);
+        measured("NodesTextBenchmark.ours", "nodes=1000,runs=8", 12.5);
+        measured("NodesTextBenchmark.lettuce", "nodes=1000,runs=8", 25);
+        measured("NodesTextBenchmark.floorSplit", "nodes=1000,runs=8", 5);
 
         assertThat(new MainResults(report).markdown())
-                .endsWith("|\n| write GET | 13 ns ± 10 % | 2.00 ± 0.40 | Lettuce | 0 | 0 |\n");
+                .endsWith("|\n| parse CLUSTER NODES, 1000 nodes | 13 ns ± 10 % | 2.00 ± 0.40 | Lettuce | 0 | 0 |\n");
+    }
+
+    @Test
+    void givesTheGeometricMeanOfTheTraffic() {
+        for (String parameters : List.of("heap,kind=get", "direct,kind=get", "heap,kind=set", "direct,kind=set")) {
+            measured("WriteTrafficBenchmark.ours", "buffer=" + parameters, parameters.equals("heap,kind=set") ? 5 : 20);
+            measured("WriteTrafficBenchmark.jedis", "buffer=" + parameters, 40);
+        }
+
+        assertThat(new MainResults(report).markdown())
+                .contains("| write GET | 2.00 ± 0.40 | 2.00 ± 0.40 | Jedis | 20 ns |", "| **4.00** | **2.00** |");
     }
 
     @Test
@@ -70,7 +81,7 @@ class MainResultsTest {
 
         new MainResults(report).writeCharts(folder);
 
-        assertThat(new MainResults(report).markdown().lines()).hasSize(2 + MainResults.SIZE);
+        assertThat(new MainResults(report).markdown().lines()).hasSize(4 + TrafficResults.SIZE + 2 + MainResults.SIZE);
         try (var charts = Files.list(folder)) {
             assertThat(charts).hasSize(4);
         }

@@ -1,0 +1,250 @@
+package io.clusterwire.benchmarks;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.clusterwire.resp.ReplyDecoder;
+import io.clusterwire.resp.RespReader;
+import io.clusterwire.resp.RespValueReader;
+import io.lettuce.core.codec.ByteArrayCodec;
+import io.lettuce.core.codec.StringCodec;
+import io.lettuce.core.output.ArrayOutput;
+import io.lettuce.core.output.CommandOutput;
+import io.lettuce.core.output.IntegerOutput;
+import io.lettuce.core.output.MapOutput;
+import io.lettuce.core.output.StatusOutput;
+import io.lettuce.core.output.ValueListOutput;
+import io.lettuce.core.output.ValueOutput;
+import io.lettuce.core.protocol.RedisStateMachine;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.redis.ArrayRedisMessage;
+import io.netty.handler.codec.redis.FullBulkStringRedisMessage;
+import io.netty.handler.codec.redis.IntegerRedisMessage;
+import io.netty.handler.codec.redis.RedisArrayAggregator;
+import io.netty.handler.codec.redis.RedisBulkStringAggregator;
+import io.netty.handler.codec.redis.RedisDecoder;
+import io.netty.handler.codec.redis.SimpleStringRedisMessage;
+import io.netty.util.ReferenceCountUtil;
+import io.vertx.redis.client.Response;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.NullUnmarked;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Param;
+import redis.clients.jedis.BuilderFactory;
+import redis.clients.jedis.Protocol;
+import redis.clients.jedis.util.RedisInputStream;
+
+/**
+ * Reads the replies of {@link Traffic} into Java types. For the kind {@code value}, each library returns its own
+ * untyped form. Jedis reads the buffer through its stream, and Vert.x gets a copy, as from its own sockets.
+ */
+@NullUnmarked
+public class ReadTrafficBenchmark extends TrafficTiming {
+    @Param({"status", "integer", "bytes", "string", "list", "map", "large", "value"})
+    public String kind;
+
+    private enum Result {
+        STATUS,
+        LONG,
+        BYTES,
+        STRING,
+        LIST,
+        MAP,
+        VALUE
+    }
+
+    private Result result;
+    private ReplyDecoder<?> decoder;
+    private InputBuffers input;
+    /** The length of each batch, for the libraries that read all bytes that they get. */
+    private final List<Integer> batches = new ArrayList<>();
+
+    private int batch;
+    private final RespReader typed = new RespReader();
+    private final RespValueReader values = new RespValueReader(push -> {});
+    private RedisInputStream jedis;
+    private final RedisStateMachine lettuce = new RedisStateMachine();
+    private final VertxReplies vertx = new VertxReplies();
+    private final EmbeddedChannel netty =
+            new EmbeddedChannel(new RedisDecoder(), new RedisBulkStringAggregator(), new RedisArrayAggregator());
+
+    @Override
+    String kind() {
+        return kind;
+    }
+
+    @Override
+    void prepare(String work) {
+        byte[] replies = new Traffic().replies(work);
+        input = new InputBuffers(buffer, replies);
+        jedis = new RedisInputStream(input.stream(Integer.MAX_VALUE));
+        ByteBuf in = input.next();
+        while (in.isReadable()) {
+            int start = in.readerIndex();
+            for (int i = 0; i < BATCH; i++) {
+                typed.skip(in);
+            }
+            batches.add(in.readerIndex() - start);
+        }
+        result = switch (work) {
+            case "status" -> Result.STATUS;
+            case "integer" -> Result.LONG;
+            case "bytes", "large" -> Result.BYTES;
+            case "string" -> Result.STRING;
+            case "list" -> Result.LIST;
+            case "map" -> Result.MAP;
+            default -> Result.VALUE;
+        };
+        decoder = switch (result) {
+            case STATUS, STRING -> ReplyDecoder.STRING;
+            case LONG -> ReplyDecoder.LONG;
+            case BYTES -> ReplyDecoder.BYTES;
+            case LIST -> ReplyDecoder.listOf(ReplyDecoder.STRING);
+            case MAP -> ReplyDecoder.mapOf(ReplyDecoder.STRING, ReplyDecoder.STRING);
+            case VALUE -> ReplyDecoder.VALUE;
+        };
+    }
+
+    /** Starts the next batch, and after the last one the first. Each method reads the input from its start. */
+    private ByteBuf nextBatch() {
+        batch = batch == batches.size() ? 1 : batch + 1;
+        return batch == 1 ? input.next() : input.current();
+    }
+
+    /** Makes the next call of any method start with the first batch. */
+    void rewind() {
+        batch = 0;
+        jedis = new RedisInputStream(input.stream(Integer.MAX_VALUE));
+    }
+
+    int position() {
+        return input.current().readerIndex();
+    }
+
+    @Benchmark
+    public Object[] ours() {
+        ByteBuf in = nextBatch();
+        Object[] results = new Object[BATCH];
+        for (int i = 0; i < BATCH; i++) {
+            results[i] = result == Result.VALUE ? values.next(in) : typed.read(in, decoder);
+        }
+        return results;
+    }
+
+    @Benchmark
+    public Object[] jedis() {
+        nextBatch();
+        Object[] results = new Object[BATCH];
+        for (int i = 0; i < BATCH; i++) {
+            Object reply = Protocol.read(jedis);
+            results[i] = switch (result) {
+                case STATUS, STRING -> BuilderFactory.STRING.build(reply);
+                case LIST -> BuilderFactory.STRING_LIST.build(reply);
+                case MAP -> BuilderFactory.STRING_MAP.build(reply);
+                case LONG, BYTES, VALUE -> reply;
+            };
+        }
+        return results;
+    }
+
+    @Benchmark
+    public Object[] lettuce() {
+        ByteBuf in = nextBatch();
+        Object[] results = new Object[BATCH];
+        for (int i = 0; i < BATCH; i++) {
+            CommandOutput<?, ?, ?> output = switch (result) {
+                case STATUS -> new StatusOutput<>(StringCodec.UTF8);
+                case LONG -> new IntegerOutput<>(StringCodec.UTF8);
+                case BYTES -> new ValueOutput<>(ByteArrayCodec.INSTANCE);
+                case STRING -> new ValueOutput<>(StringCodec.UTF8);
+                case LIST -> new ValueListOutput<>(StringCodec.UTF8);
+                case MAP -> new MapOutput<>(StringCodec.UTF8);
+                case VALUE -> new ArrayOutput<>(ByteArrayCodec.INSTANCE);
+            };
+            if (!lettuce.decode(in, output)) {
+                throw new IllegalStateException("incomplete");
+            }
+            results[i] = output.get();
+        }
+        return results;
+    }
+
+    @Benchmark
+    public Object[] vertx() {
+        ByteBuf in = nextBatch();
+        byte[] copy = new byte[batches.get(batch - 1)];
+        in.readBytes(copy);
+        vertx.expect(BATCH);
+        vertx.read(copy);
+        Object[] results = new Object[BATCH];
+        for (int i = 0; i < BATCH; i++) {
+            Response reply = vertx.replies().get(i);
+            results[i] = switch (result) {
+                case STATUS, STRING -> reply.toString();
+                case LONG -> reply.toLong();
+                case BYTES -> reply.toBytes();
+                case LIST, MAP -> collect(reply.size(), at -> reply.get(at).toString());
+                case VALUE -> reply;
+            };
+        }
+        return results;
+    }
+
+    /** Its messages are slices of the input, so it copies every string of the kind {@code value} too. */
+    @Benchmark
+    public Object[] nettyCodecRedis() {
+        ByteBuf in = nextBatch();
+        netty.writeInbound(in.readRetainedSlice(batches.get(batch - 1)));
+        Object[] results = new Object[BATCH];
+        for (int i = 0; i < BATCH; i++) {
+            Object reply = netty.readInbound();
+            results[i] = switch (result) {
+                case STATUS -> ((SimpleStringRedisMessage) reply).content();
+                case LONG -> ((IntegerRedisMessage) reply).value();
+                case BYTES -> ByteBufUtil.getBytes(content(reply));
+                case STRING -> content(reply).toString(UTF_8);
+                case LIST, MAP -> {
+                    List<?> children = ((ArrayRedisMessage) reply).children();
+                    yield collect(
+                            children.size(), at -> content(children.get(at)).toString(UTF_8));
+                }
+                case VALUE -> owned(reply);
+            };
+            ReferenceCountUtil.release(reply);
+        }
+        return results;
+    }
+
+    private static Object owned(Object reply) {
+        if (reply instanceof ArrayRedisMessage array) {
+            List<Object> children = new ArrayList<>(array.children().size());
+            array.children().forEach(child -> children.add(owned(child)));
+            return children;
+        }
+        return reply instanceof FullBulkStringRedisMessage bulk ? ByteBufUtil.getBytes(bulk.content()) : reply;
+    }
+
+    private static ByteBuf content(Object bulk) {
+        return ((FullBulkStringRedisMessage) bulk).content();
+    }
+
+    private Object collect(int size, IntFunction<String> element) {
+        if (result == Result.LIST) {
+            List<String> list = new ArrayList<>(size);
+            for (int i = 0; i < size; i++) {
+                list.add(element.apply(i));
+            }
+            return list;
+        }
+        Map<String, String> map = new HashMap<>(size);
+        for (int i = 0; i < size; i += 2) {
+            map.put(element.apply(i), element.apply(i + 1));
+        }
+        return map;
+    }
+}

@@ -1,0 +1,92 @@
+package io.clusterwire.benchmarks;
+
+import io.netty.util.ResourceLeakDetector;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Measurement;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OperationsPerInvocation;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.Warmup;
+
+/**
+ * Measures all kinds of traffic in one JVM, as they occur in an application. Before the first measurement, every
+ * library has done every kind of work, so the compiler cannot specialize its code for one input.
+ */
+@NullMarked
+@State(Scope.Thread)
+@BenchmarkMode(Mode.AverageTime)
+@OutputTimeUnit(TimeUnit.NANOSECONDS)
+@OperationsPerInvocation(TrafficTiming.BATCH)
+@Warmup(iterations = 2, time = 100, timeUnit = TimeUnit.MILLISECONDS)
+@Measurement(iterations = 10, time = 40, timeUnit = TimeUnit.MILLISECONDS)
+@Fork(0)
+public abstract class TrafficTiming {
+    /** Replies or commands in one call of a benchmark method. */
+    static final int BATCH = 16;
+
+    private static final int ROUNDS = 100;
+    private static final long SLICE_NANOS = 2_000_000;
+
+    private static boolean isWarm;
+
+    @Param({"heap", "direct"})
+    public String buffer = "heap";
+
+    /** Creates the input of one kind of work. */
+    abstract void prepare(String work);
+
+    abstract String kind();
+
+    @Setup
+    public void warmUpAndPrepare() throws Exception {
+        if (!isWarm) {
+            ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
+            warmUp();
+            isWarm = true;
+        }
+        prepare(kind());
+    }
+
+    private static void warmUp() throws Exception {
+        List<Callable<?>> all = new ArrayList<>();
+        for (Class<? extends TrafficTiming> type : List.of(ReadTrafficBenchmark.class, WriteTrafficBenchmark.class)) {
+            for (String kind : choices(type, "kind")) {
+                for (String buffer : choices(type, "buffer")) {
+                    TrafficTiming state = type.getConstructor().newInstance();
+                    state.buffer = buffer;
+                    state.prepare(kind);
+                    for (Method method : type.getMethods()) {
+                        if (method.isAnnotationPresent(Benchmark.class)) {
+                            all.add(() -> method.invoke(state));
+                        }
+                    }
+                }
+            }
+        }
+        for (int round = 1; round <= ROUNDS; round++) {
+            for (Callable<?> work : all) {
+                // The first slices are short, so that the profiles have seen every kind when the compiler starts.
+                long end = System.nanoTime() + SLICE_NANOS * round / ROUNDS;
+                do {
+                    work.call();
+                } while (System.nanoTime() < end);
+            }
+        }
+    }
+
+    static String[] choices(Class<?> type, String parameter) throws NoSuchFieldException {
+        return type.getField(parameter).getAnnotation(Param.class).value();
+    }
+}

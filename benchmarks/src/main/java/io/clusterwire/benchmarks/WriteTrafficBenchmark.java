@@ -1,0 +1,161 @@
+package io.clusterwire.benchmarks;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.clusterwire.resp.RespWriter;
+import io.lettuce.core.codec.StringCodec;
+import io.lettuce.core.output.StatusOutput;
+import io.lettuce.core.protocol.CommandArgs;
+import io.lettuce.core.protocol.CommandType;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.redis.ArrayRedisMessage;
+import io.netty.handler.codec.redis.FullBulkStringRedisMessage;
+import io.netty.handler.codec.redis.RedisMessage;
+import io.vertx.core.internal.buffer.BufferInternal;
+import io.vertx.redis.client.Command;
+import io.vertx.redis.client.Request;
+import io.vertx.redis.client.impl.RequestImpl;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullUnmarked;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.TearDown;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.Protocol;
+import redis.clients.jedis.util.RedisOutputStream;
+
+/**
+ * Writes the commands of {@link Traffic} from strings into a buffer that is large enough. Other libraries also create
+ * the objects that their callers need for each command. Jedis flushes once for a batch, as in a pipeline.
+ */
+@NullUnmarked
+public class WriteTrafficBenchmark extends TrafficTiming {
+    private static final int CAPACITY = 4 << 20;
+
+    @Param({"get", "set", "ascii", "chinese", "large"})
+    public String kind;
+
+    private boolean isGet;
+    private String[][] commands;
+    private int next;
+    private ByteBuf out;
+    private final RespWriter writer = new RespWriter();
+    private final NettyEncoder netty = new NettyEncoder();
+    private final RedisOutputStream jedis = new RedisOutputStream(new OutputStream() {
+        @Override
+        public void write(int b) {
+            out.writeByte(b);
+        }
+
+        @Override
+        public void write(byte[] bytes, int from, int length) {
+            out.writeBytes(bytes, from, length);
+        }
+    });
+
+    @Override
+    String kind() {
+        return kind;
+    }
+
+    @Override
+    void prepare(String work) {
+        isGet = work.equals("get");
+        commands = new Traffic().arguments(work);
+        out = buffer.equals("heap") ? Unpooled.buffer(CAPACITY) : ByteBufAllocator.DEFAULT.directBuffer(CAPACITY);
+    }
+
+    @TearDown
+    public void release() {
+        out.release();
+    }
+
+    /** Makes the next call of any method start with the first command. */
+    void rewind() {
+        next = 0;
+    }
+
+    private String[] nextArguments() {
+        next = next == commands.length ? 1 : next + 1;
+        return commands[next - 1];
+    }
+
+    @Benchmark
+    public ByteBuf ours() {
+        writer.wrap(out.clear());
+        for (int i = 0; i < BATCH; i++) {
+            String[] arguments = nextArguments();
+            writer.command(1 + arguments.length).argument(isGet ? "GET" : "SET");
+            for (String argument : arguments) {
+                writer.argument(argument);
+            }
+        }
+        return out;
+    }
+
+    @Benchmark
+    public ByteBuf jedis() throws IOException {
+        out.clear();
+        for (int i = 0; i < BATCH; i++) {
+            CommandArguments command = new CommandArguments(isGet ? Protocol.Command.GET : Protocol.Command.SET);
+            for (String argument : nextArguments()) {
+                command.add(argument);
+            }
+            Protocol.sendCommand(jedis, command);
+        }
+        jedis.flush();
+        return out;
+    }
+
+    @Benchmark
+    public ByteBuf lettuce() {
+        out.clear();
+        for (int i = 0; i < BATCH; i++) {
+            CommandArgs<String, String> arguments = new CommandArgs<>(StringCodec.UTF8);
+            for (String argument : nextArguments()) {
+                arguments.addValue(argument);
+            }
+            new io.lettuce.core.protocol.Command<>(
+                            isGet ? CommandType.GET : CommandType.SET, new StatusOutput<>(StringCodec.UTF8), arguments)
+                    .encode(out);
+        }
+        return out;
+    }
+
+    @Benchmark
+    public ByteBuf vertx() {
+        out.clear();
+        for (int i = 0; i < BATCH; i++) {
+            Request request = Request.cmd(isGet ? Command.GET : Command.SET);
+            for (String argument : nextArguments()) {
+                request.arg(argument);
+            }
+            out.writeBytes(((BufferInternal) ((RequestImpl) request).encode()).getByteBuf());
+        }
+        return out;
+    }
+
+    @Benchmark
+    public ByteBuf nettyCodecRedis() {
+        out.clear();
+        for (int i = 0; i < BATCH; i++) {
+            String[] arguments = nextArguments();
+            List<RedisMessage> children = new ArrayList<>(1 + arguments.length);
+            children.add(bulk(isGet ? "GET" : "SET"));
+            for (String argument : arguments) {
+                children.add(bulk(argument));
+            }
+            netty.encode(new ArrayRedisMessage(children), out);
+        }
+        return out;
+    }
+
+    private static RedisMessage bulk(String text) {
+        return new FullBulkStringRedisMessage(Unpooled.wrappedBuffer(text.getBytes(UTF_8)));
+    }
+}

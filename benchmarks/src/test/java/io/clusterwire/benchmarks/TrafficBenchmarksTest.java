@@ -1,0 +1,50 @@
+package io.clusterwire.benchmarks;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.ByteBuf;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Test;
+
+/** All contestants of the traffic benchmarks do the same work. */
+class TrafficBenchmarksTest {
+    @Test
+    void shouldReadTheSameResults() throws Exception {
+        for (String kind : TrafficTiming.choices(ReadTrafficBenchmark.class, "kind")) {
+            ReadTrafficBenchmark benchmark = new ReadTrafficBenchmark();
+            benchmark.prepare(kind);
+            Object[] ours = benchmark.ours();
+            int position = benchmark.position();
+            for (Callable<Object[]> peer : List.<Callable<Object[]>>of(
+                    benchmark::lettuce, benchmark::vertx, benchmark::nettyCodecRedis, benchmark::jedis)) {
+                benchmark.rewind();
+                Object[] results = peer.call();
+                if (kind.equals("value")) {
+                    // Each library has its own untyped form, and Jedis reads ahead.
+                    assertThat(results).doesNotContainNull();
+                    assertThat(benchmark.position()).isGreaterThanOrEqualTo(position);
+                } else {
+                    assertThat(results).as(kind).isEqualTo(ours);
+                }
+            }
+        }
+    }
+
+    @Test
+    void shouldWriteTheSameBytes() throws Exception {
+        for (String kind : TrafficTiming.choices(WriteTrafficBenchmark.class, "kind")) {
+            WriteTrafficBenchmark benchmark = new WriteTrafficBenchmark();
+            benchmark.prepare(kind);
+            String ours = benchmark.ours().toString(ISO_8859_1);
+            for (Callable<ByteBuf> peer : List.<Callable<ByteBuf>>of(
+                    benchmark::jedis, benchmark::lettuce, benchmark::vertx, benchmark::nettyCodecRedis)) {
+                benchmark.rewind();
+                // Vert.x writes the names of commands in lower case.
+                assertThat(peer.call().toString(ISO_8859_1)).as(kind).isEqualToIgnoringCase(ours);
+            }
+            benchmark.release();
+        }
+    }
+}
