@@ -23,36 +23,39 @@ abstract class LineReader {
 
     private final int maxNumber;
 
+    /** Whether the limit of numbers allows every {@link Words#header}. */
+    final boolean hasRoomForHeaders;
+
     /** The number in the last line. */
     long number;
 
     /** Index in the buffer up to which bytes have been consumed. */
     private int consumed;
+    /** The same index if nothing after it has been read and an item starts there; otherwise -1. */
+    int itemStart = -1;
     /** Offset in the stream of index 0 of the buffer. */
     private long origin;
 
     private @Nullable RespException error;
 
     /** Bytes of an incomplete line that do not contain its end. */
-    private int searched;
+    int searched;
 
     LineReader(RespLimits limits) {
         maxNumber = limits.number();
+        hasRoomForHeaders = maxNumber >= 4;
     }
 
     /** Starts over, as for a new connection. Options stay as they are. */
     public void reset() {
         origin = -consumed;
         error = null;
-        searched = 0;
+        restartItem();
     }
 
-    /** Starts over at an index of the current buffer, which keeps its offset in the stream. */
-    final void restartItem(ByteBuf in, int start) {
-        long before = origin;
-        reset();
-        origin = before;
-        consume(in, start);
+    /** Forgets what has been read of the current reply or request. */
+    void restartItem() {
+        searched = 0;
     }
 
     /** {@return bytes consumed since the reader was created or reset} */
@@ -67,6 +70,7 @@ abstract class LineReader {
 
     /** Starts a call with a buffer whose reader index is {@code start}. */
     final void begin(int start) {
+        itemStart = -1;
         if (start != consumed) {
             move(start);
         }
@@ -78,6 +82,11 @@ abstract class LineReader {
         }
         origin += consumed - start;
         consumed = start;
+    }
+
+    /** Counts the bytes before {@code next} as consumed, for a caller that moves the reader index. */
+    final void consumedTo(int next) {
+        consumed = next;
     }
 
     /** Consumes the bytes before {@code next}. */
@@ -107,6 +116,7 @@ abstract class LineReader {
         // Differs from every reader index, so that the next call finds the error.
         origin += consumed + 1;
         consumed = -1;
+        itemStart = -1;
         return failure;
     }
 

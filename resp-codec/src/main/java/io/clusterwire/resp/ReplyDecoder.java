@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,25 +34,33 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplyDecoder<T> {
     /** The bytes of a string, copied once. A number gives its decimal text, and a boolean gives {@code 1} or {@code 0}. */
-    public static final ReplyDecoder<byte[]> BYTES = new ReplyDecoder<>("BYTES", null, null);
+    public static final ReplyDecoder<byte[]> BYTES = new ReplyDecoder<>("BYTES");
 
     /** The same as {@link #BYTES}, as UTF-8 text. Invalid UTF-8 is replaced. */
-    public static final ReplyDecoder<String> STRING = new ReplyDecoder<>("STRING", null, null);
+    public static final ReplyDecoder<String> STRING = new ReplyDecoder<>("STRING");
 
     /** An integer, a boolean as 1 or 0, or a string that contains a signed 64-bit integer, such as a counter that GET returns. */
-    public static final ReplyDecoder<Long> LONG = new ReplyDecoder<>("LONG", null, null);
+    public static final ReplyDecoder<Long> LONG = new ReplyDecoder<>("LONG");
 
     /** A double, an integer, or a string that contains one of these, such as a score under RESP2. */
-    public static final ReplyDecoder<Double> DOUBLE = new ReplyDecoder<>("DOUBLE", null, null);
+    public static final ReplyDecoder<Double> DOUBLE = new ReplyDecoder<>("DOUBLE");
 
     /** A boolean, 1 or 0 as an integer or a string, or the status {@code OK}, which gives true. */
-    public static final ReplyDecoder<Boolean> BOOLEAN = new ReplyDecoder<>("BOOLEAN", null, null);
+    public static final ReplyDecoder<Boolean> BOOLEAN = new ReplyDecoder<>("BOOLEAN");
 
     /**
      * Any reply as it was sent, with its attributes. Nulls and errors are values too, so this decoder never gives null and never throws for an error
-     * reply. Use it for elements of different types, as in {@code listOf(VALUE)} for EXEC.
+     * reply. Use it for elements of unknown types, as in {@code listOf(VALUE)} for EXEC.
      */
-    public static final ReplyDecoder<RespValue> VALUE = new ReplyDecoder<>("VALUE", null, null);
+    public static final ReplyDecoder<RespValue> VALUE = new ReplyDecoder<>("VALUE");
+
+    /** As {@link #VALUE}, but doubles keep their text for the decoders that are applied later. */
+    static final ReplyDecoder<RespValue> SPELLED_VALUE = new ReplyDecoder<>("VALUE");
+
+    /** Checks a reply, and gives null. */
+    static final ReplyDecoder<Void> NOTHING = new ReplyDecoder<>("NOTHING");
+
+    private static final ReplyDecoder<Elements> ARRAY = new ReplyDecoder<>("an array");
 
     private final String name;
 
@@ -61,10 +70,40 @@ public final class ReplyDecoder<T> {
     /** The decoder of the values of a map. */
     final @Nullable ReplyDecoder<?> values;
 
+    /** The decoder whose result the function gets. */
+    final @Nullable ReplyDecoder<?> source;
+
+    private final @Nullable Function<Object, ? extends @Nullable T> function;
+
+    /**
+     * The decoder that reads the bytes: this one, unless it has functions. They are applied to its result, so they never
+     * see a reply that is incomplete or malformed.
+     */
+    final ReplyDecoder<?> plain;
+
+    private ReplyDecoder(String name) {
+        this(name, null, null);
+    }
+
     private ReplyDecoder(String name, @Nullable ReplyDecoder<?> elements, @Nullable ReplyDecoder<?> values) {
         this.name = name;
         this.elements = elements;
         this.values = values;
+        source = null;
+        function = null;
+        boolean isPlain =
+                (elements == null || elements.plain == elements) && (values == null || values.plain == values);
+        plain = isPlain ? this : SPELLED_VALUE;
+    }
+
+    @SuppressWarnings("unchecked") // The function gets only the results of the source.
+    private <S> ReplyDecoder(ReplyDecoder<S> source, Function<? super S, ? extends @Nullable T> function) {
+        name = source == ARRAY ? "arrayOf(...)" : source + ".map(...)";
+        elements = null;
+        values = null;
+        this.source = source;
+        this.function = (Function<Object, ? extends @Nullable T>) Objects.requireNonNull(function, "function");
+        plain = source == ARRAY ? SPELLED_VALUE : source.plain;
     }
 
     /**
@@ -93,6 +132,38 @@ public final class ReplyDecoder<T> {
     }
 
     /**
+     * {@return a decoder of an array whose elements have different types} It also accepts a set, and a map as its alternating keys and values.
+     *
+     * <pre>{@code
+     * record Page(String cursor, List<String> keys) {}
+     * ReplyDecoder<Page> scan = arrayOf(array -> new Page(array.get(0, STRING), array.get(1, listOf(STRING))));
+     * }</pre>
+     *
+     * <p>{@code listOf(arrayOf(...))} also reads a map, or an array of alternating keys and values: each key and its value are then one array. So one
+     * decoder reads XREAD, or {@code ZRANGE … WITHSCORES}, under both protocols. The reply is first built as a {@link RespValue}, which costs an allocation
+     * for each element.
+     *
+     * @param <T> the type of the result
+     * @param function builds the result; the rules of {@link #map} apply
+     */
+    public static <T> ReplyDecoder<T> arrayOf(Function<? super Elements, ? extends @Nullable T> function) {
+        return ARRAY.map(function);
+    }
+
+    /**
+     * {@return a decoder that applies a function to the result of this one} A null result stays null, without a call of the function.
+     *
+     * <p>The function is called once for each result, after the whole reply has been consumed. If it throws, the caller gets that exception and can read
+     * the next reply.
+     *
+     * @param <R> the type of the new result
+     * @param function must be thread-safe if the decoder is used by several threads
+     */
+    public <R> ReplyDecoder<R> map(Function<? super T, ? extends @Nullable R> function) {
+        return new ReplyDecoder<>(this, function);
+    }
+
+    /**
      * {@return the result for the bytes of one reply; null for a null reply} The default limits apply.
      *
      * @param reply exactly one reply; {@link #VALUE} also accepts a push
@@ -102,7 +173,7 @@ public final class ReplyDecoder<T> {
      * @throws RespException if the bytes are not RESP
      */
     public @Nullable T decode(byte[] reply) {
-        return decodeAll(Unpooled.wrappedBuffer(reply));
+        return decode(reply, 0, reply.length);
     }
 
     /**
@@ -111,19 +182,30 @@ public final class ReplyDecoder<T> {
      * @param reply exactly one reply; the position of the buffer stays
      */
     public @Nullable T decode(ByteBuffer reply) {
-        return decodeAll(Unpooled.wrappedBuffer(reply.duplicate()));
+        return reply.hasArray()
+                ? decode(reply.array(), reply.arrayOffset() + reply.position(), reply.remaining())
+                : decodeAll(Unpooled.wrappedBuffer(reply.duplicate()));
     }
 
     /**
-     * {@return the result for a reply that has already been read as a value} See {@link #decode(byte[])}. The value is encoded again, so decoding its
-     * bytes in the first place is faster.
+     * {@return the result for a reply that has already been read as a value} See {@link #decode(byte[])}.
      *
      * @param reply any reply
      */
+    @SuppressWarnings("unchecked") // This decoder determines the type.
     public @Nullable T decode(RespValue reply) {
-        ByteBuf bytes = Unpooled.buffer();
-        new RespWriter().wrap(bytes).protocol(3).value(reply);
-        return decodeAll(bytes);
+        if (reply.type() == RespType.ATTRIBUTE || (reply.type() == RespType.PUSH && this != VALUE)) {
+            throw new IllegalArgumentException(reply.type() + " (expected: a reply)");
+        }
+        return (T) ValueConverter.convert(reply, this, false);
+    }
+
+    @SuppressWarnings("unchecked") // This decoder determines the type.
+    private @Nullable T decode(byte[] bytes, int from, int length) {
+        Object result = WholeReader.readOnly(bytes, from, length, plain);
+        return result == Conversions.UNREAD
+                ? decodeAll(Unpooled.wrappedBuffer(bytes, from, length))
+                : (T) finish(result);
     }
 
     @SuppressWarnings("unchecked") // T is RespValue where a push is returned.
@@ -131,7 +213,7 @@ public final class ReplyDecoder<T> {
         List<RespValue> pushes = new ArrayList<>();
         RespReader reader = new RespReader().pushes(pushes::add);
         Object result = reader.decode(in, this);
-        if (result == ReplyConverter.NEED_MORE) {
+        if (result == ItemReader.NEED_MORE) {
             if (this == VALUE && pushes.size() == 1 && !in.isReadable()) {
                 return (T) pushes.get(0);
             }
@@ -144,9 +226,80 @@ public final class ReplyDecoder<T> {
         return (T) result;
     }
 
+    /** {@return the result of this decoder for a result of {@link #plain}} */
+    @Nullable
+    Object finish(@Nullable Object read) {
+        return plain == this ? read : applyFunctions(read);
+    }
+
+    private @Nullable Object applyFunctions(@Nullable Object read) {
+        if (plain == SPELLED_VALUE) {
+            return ValueConverter.convert((RespValue) Objects.requireNonNull(read), this, true);
+        }
+        return apply(Objects.requireNonNull(source).finish(read));
+    }
+
+    /** {@return the result of this decoder for a result of {@link #source}} */
+    @Nullable
+    Object apply(@Nullable Object result) {
+        return result == null ? null : Objects.requireNonNull(function).apply(result);
+    }
+
+    boolean givesValue() {
+        return this == VALUE || this == SPELLED_VALUE;
+    }
+
+    /** {@return whether the result for a string contains its bytes} */
+    boolean keepsBytes() {
+        return this == BYTES || givesValue();
+    }
+
+    /** {@return whether it reads only strings and numbers} */
+    boolean isScalar() {
+        return source == null ? elements == null && !givesValue() && this != ARRAY : source.isScalar();
+    }
+
+    /** {@return whether it is made with {@link #arrayOf}} */
+    boolean isArray() {
+        return source == null ? this == ARRAY : source.isArray();
+    }
+
     /** {@return the expression that gives this decoder, such as {@code listOf(STRING)}} */
     @Override
     public String toString() {
         return elements == null ? name : name + "(" + elements + (values == null ? "" : ", " + values) + ")";
+    }
+
+    /** The elements of an array, for the function of {@link ReplyDecoder#arrayOf}. Immutable. */
+    public static final class Elements {
+        private final List<RespValue> elements;
+
+        Elements(List<RespValue> elements) {
+            this.elements = elements;
+        }
+
+        /** {@return the number of elements} */
+        public int size() {
+            return elements.size();
+        }
+
+        /**
+         * {@return the result of a decoder for one element; null for a null element}
+         *
+         * @param <E> the type of the result
+         * @param index the position of the element, from 0
+         * @param decoder the decoder of the element
+         * @throws ErrorReplyException if the element is an error
+         * @throws IllegalStateException if the array is too short, or the element does not fit the decoder
+         * @throws IndexOutOfBoundsException if the index is negative
+         */
+        @SuppressWarnings("unchecked") // The decoder determines the type.
+        public <E> @Nullable E get(int index, ReplyDecoder<E> decoder) {
+            if (index >= size()) {
+                throw new IllegalStateException("The reply has an array of " + size()
+                        + " elements where the decoder expects at least " + (index + 1L) + ".");
+            }
+            return (E) ValueConverter.convert(elements.get(index), decoder, false);
+        }
     }
 }

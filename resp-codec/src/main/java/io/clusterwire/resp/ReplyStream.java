@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>This class reads ahead, so use one instance for all replies of a connection. It never closes the stream. No byte is lost if the stream throws, so a
  * read can be retried after a {@code SocketTimeoutException}. Not thread-safe.
+ *
+ * <p>A long string is collected in the array that becomes its result. That array is allocated when a sixteenth of the string has arrived, so an announced
+ * length alone allocates nothing.
  */
 public final class ReplyStream {
     private static final int CAPACITY = 16 << 10;
@@ -47,7 +50,7 @@ public final class ReplyStream {
      */
     public ReplyStream(InputStream source, RespLimits limits, Consumer<? super RespValue> pushes) {
         this.source = Objects.requireNonNull(source, "source");
-        reader = new RespReader(limits).pushes(pushes);
+        reader = new RespReader(limits).pushes(pushes).payloadsInParts(true);
     }
 
     /**
@@ -77,30 +80,56 @@ public final class ReplyStream {
     @SuppressWarnings("unchecked") // The decoder determines the type.
     public <T> @Nullable T read(ReplyDecoder<T> decoder) throws IOException {
         Object result = reader.decode(buffer, decoder);
-        while (result == ReplyConverter.NEED_MORE) {
-            fill();
-            result = reader.decode(buffer, decoder);
+        while (result == ItemReader.NEED_MORE) {
+            if (buffer.readableBytes() >= CAPACITY) {
+                result = reader.items.decode(buffer, decoder, true);
+            }
+            if (result == ItemReader.NEED_MORE) {
+                fill();
+                result = reader.decode(buffer, decoder);
+            }
         }
         return (T) result;
     }
 
+    /**
+     * Waits for the next push or reply, whichever is complete first. A subscriber needs this method under RESP3, where SUBSCRIBE is confirmed by pushes
+     * and {@code read} would wait forever. {@link Push#ofSubscriber} interprets the result under both protocols. The listener does not get a push that
+     * is returned here.
+     *
+     * @return a push, or a reply, such as the error of a SUBSCRIBE that was refused
+     * @throws EOFException if the stream ends first
+     * @throws IOException if the stream throws it
+     * @throws RespException if the bytes are not RESP or exceed a limit; close the connection
+     */
+    public RespValue readPushOrReply() throws IOException {
+        RespValue item = reader.items.nextValue(buffer);
+        while (item == null) {
+            fill();
+            item = reader.items.nextValue(buffer);
+        }
+        return item;
+    }
+
     private void fill() throws IOException {
         int waiting = buffer.readableBytes();
-        if (waiting == 0 && buffer.capacity() == CAPACITY) {
-            buffer.clear();
-        } else if (waiting == 0 || !buffer.isWritable()) {
+        if (waiting == buffer.capacity()) {
+            // Only a line is never consumed in parts. Doubling keeps the copying linear.
             if (waiting == MAX_CAPACITY) {
                 throw reader.fail(RespException.Kind.LIMIT_REPLY, buffer, 0, "at most " + MAX_CAPACITY + " bytes");
             }
-            // Doubling keeps the copying linear. The memory of a long reply is dropped after it.
-            buffer = allocate((int) Math.max(CAPACITY, Math.min(2L * waiting, MAX_CAPACITY)))
-                    .writeBytes(buffer);
+            buffer = allocate((int) Math.min(2L * waiting, MAX_CAPACITY)).writeBytes(buffer);
+        } else if (waiting < CAPACITY && buffer.capacity() > CAPACITY) {
+            buffer = allocate(CAPACITY).writeBytes(buffer);
+        } else if (waiting == 0 || !buffer.isWritable()) {
+            buffer.discardReadBytes();
         }
         if (buffer.writeBytes(source, buffer.writableBytes()) < 0) {
+            long received = waiting + reader.items.keptBytes();
             throw new EOFException(
-                    waiting == 0
+                    received == 0
                             ? "The stream ended before the reply."
-                            : "The stream ended after " + waiting + " bytes of the reply.");
+                            : "The stream ended after " + received + " bytes of the reply.");
         }
     }
 

@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Java types.</b> {@link #read} and {@link #tryRead} convert a whole reply with a {@link ReplyDecoder}, and allocate only the result.
  *
+ * <p><b>Order of calls.</b> An incomplete reply that {@link #tryRead} or {@link #itemLength} has seen is not consumed, so any
+ * method can continue with it. A call that cannot be served throws {@link IllegalStateException} and changes nothing.
+ *
  * <p><b>Ownership.</b> Buffers are neither kept nor released. Accessors describe the last token, until the next call; those that do not match its type
  * return an unspecified value.
  *
@@ -40,14 +43,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Not thread-safe. Source: RESP3 specification 1.6, and replies of servers from Redis 3.0 to Valkey 9.1.
  */
-public final class RespReader extends TokenReader {
+public final class RespReader extends ReplyReader {
     /** Depth at the start of the last token. */
     private int depth;
-    /** Bytes after the reader index that {@link #itemLength} has passed. */
-    private int measured;
 
-    private @Nullable ReplyConverter converter;
-    private @Nullable Consumer<? super RespValue> pushes;
+    final ItemReader items = new ItemReader(this);
 
     /** Creates a reader of RESP3, which includes RESP2, with the default limits. */
     public RespReader() {
@@ -95,17 +95,14 @@ public final class RespReader extends TokenReader {
      * @return this reader
      */
     public RespReader pushes(Consumer<? super RespValue> listener) {
-        pushes = Objects.requireNonNull(listener, "listener");
+        items.pushes = Objects.requireNonNull(listener, "listener");
         return this;
     }
 
     @Override
     public void reset() {
         super.reset();
-        measured = 0;
-        if (converter != null) {
-            converter.waiting = false;
-        }
+        items.reset();
     }
 
     /**
@@ -123,7 +120,9 @@ public final class RespReader extends TokenReader {
     @SuppressWarnings("unchecked") // The decoder determines the type.
     public <T> @Nullable T read(ByteBuf in, ReplyDecoder<T> decoder) {
         Object result = decode(in, decoder);
-        if (result == ReplyConverter.NEED_MORE) {
+        if (result == ItemReader.NEED_MORE) {
+            items.rewind();
+            restartItem();
             throw incomplete(in);
         }
         return (T) result;
@@ -142,78 +141,18 @@ public final class RespReader extends TokenReader {
     @SuppressWarnings("unchecked") // The decoder determines the type.
     public <T> boolean tryRead(ByteBuf in, ReplyDecoder<T> decoder, Consumer<? super @Nullable T> action) {
         Object result = decode(in, decoder);
-        if (result == ReplyConverter.NEED_MORE) {
+        if (result == ItemReader.NEED_MORE) {
             return false;
         }
         action.accept((T) result);
         return true;
     }
 
-    /** {@return the result for the next reply, or {@link ReplyConverter#NEED_MORE}} */
+    /** {@return the result for the next reply, or {@link ItemReader#NEED_MORE}} */
     @Nullable
     Object decode(ByteBuf in, ReplyDecoder<?> decoder) {
-        ReplyConverter existing = converter;
-        if (existing == null || !existing.waiting) {
-            int start = Words.readerIndex(in);
-            begin(start);
-            if (!endsItem()) {
-                throw new IllegalStateException("Tokens of this reply have been read. Read or skip the rest first.");
-            }
-            if (decoder == ReplyDecoder.BYTES) {
-                // The most common reply needs no state. For any other, the converter starts again.
-                byte[] bytes = in.hasArray() ? heapBytes(in, start) : directBytes(in, start);
-                if (bytes != null) {
-                    return bytes;
-                }
-            }
-        }
-        return convert(in, decoder);
-    }
-
-    /** This and {@link #directBytes} are separate, so that HotSpot compiles each for its kind of buffer, and small enough to inline. */
-    private byte @Nullable [] heapBytes(ByteBuf in, int start) {
-        byte[] array = in.array();
-        int offset = in.arrayOffset();
-        int total = shortBulkLength(in, array, offset, start);
-        if (total < 0) {
-            return anyBytes(in, array, offset, start);
-        }
-        consume(in, array, start + total);
-        int header = shortHeaderLength(total);
-        return copy(in, array, offset, start + header, total - header - 2);
-    }
-
-    private byte @Nullable [] directBytes(ByteBuf in, int start) {
-        int total = shortBulkLength(in, null, 0, start);
-        if (total < 0) {
-            return anyBytes(in, null, 0, start);
-        }
-        consume(in, null, start + total);
-        int header = shortHeaderLength(total);
-        return copy(in, null, 0, start + header, total - header - 2);
-    }
-
-    /** A bulk string whose length has one digit takes at most 15 bytes. */
-    private static int shortHeaderLength(int total) {
-        return total <= 15 ? 4 : 5;
-    }
-
-    /** Returns the next reply if it is a whole bulk string, otherwise null. */
-    private byte @Nullable [] anyBytes(ByteBuf in, byte @Nullable [] array, int offset, int start) {
-        int next = read(in, array, offset, start, Words.writerIndex(in));
-        if (next < 0 || type != '$' || !endsItem()) {
-            return null;
-        }
-        consume(in, array, next);
-        checkLength(in, start, next);
-        return bulkBytes(in, array, offset);
-    }
-
-    private @Nullable Object convert(ByteBuf in, ReplyDecoder<?> decoder) {
-        if (converter == null) {
-            converter = new ReplyConverter(this);
-        }
-        return converter.next(in, Objects.requireNonNull(decoder, "decoder"), pushes);
+        Object result = readWhole(in, decoder.plain);
+        return result == Conversions.UNREAD ? items.decode(in, decoder, false) : decoder.finish(result);
     }
 
     static IllegalArgumentException incomplete(ByteBuf in) {
@@ -226,11 +165,14 @@ public final class RespReader extends TokenReader {
      *
      * @param in the bytes; its reader index moves to the end of the token, or stays
      * @return the type of the token, or {@link RespType#NEED_MORE}
+     * @throws IllegalStateException if {@link #skip} has stopped inside a string and payloads are not returned in parts, or if {@link #itemLength} was
+     *     called inside a reply and has not found its end
      * @throws RespException if the bytes are not RESP or exceed a limit
      */
     public RespType next(ByteBuf in) {
         int start = Words.readerIndex(in);
         begin(start);
+        items.beforeToken();
         byte[] array = Words.array(in);
         int offset = Words.offset(in, array);
         depth = nesting.depth();
@@ -250,28 +192,7 @@ public final class RespReader extends TokenReader {
      * @throws RespException if the bytes are not RESP or exceed a limit
      */
     public boolean skip(ByteBuf in) {
-        boolean before = inParts;
-        int at = Words.readerIndex(in);
-        int end = Words.writerIndex(in);
-        boolean ended = false;
-        begin(at);
-        byte[] array = Words.array(in);
-        int offset = Words.offset(in, array);
-        inParts = true;
-        try {
-            while (!ended) {
-                int next = read(in, array, offset, at, end);
-                if (next < 0) {
-                    break;
-                }
-                at = next;
-                ended = endsItem();
-            }
-        } finally {
-            inParts = before;
-        }
-        consume(in, array, at);
-        return ended;
+        return items.skip(in);
     }
 
     /**
@@ -283,15 +204,7 @@ public final class RespReader extends TokenReader {
      * @throws RespException if the bytes are not RESP or exceed a limit
      */
     public int itemLength(ByteBuf in) {
-        int start = Words.readerIndex(in);
-        try {
-            boolean ended = skip(in.readerIndex(start + measured));
-            int length = in.readerIndex() - start;
-            measured = ended ? 0 : length;
-            return ended ? length : -1;
-        } finally {
-            in.readerIndex(start);
-        }
+        return items.length(in);
     }
 
     /** {@return the value of an integer} */

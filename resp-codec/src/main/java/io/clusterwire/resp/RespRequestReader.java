@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An incomplete request is not consumed, and what has been read of it is not read again: call {@link #next} when more bytes have arrived, with the
  * same buffer or with another one that continues the stream at its reader index. Memory grows with the arguments received, not with their announced
- * number.
+ * number. While such a request is incomplete, the methods that count or return the arguments throw {@link IllegalStateException}.
  *
  * <p>The reader is stricter than servers in two ways: it checks the LF of header lines and the CR LF after arguments, and it rejects a NUL in an inline
  * request, after which servers wait forever. {@link RespException#serverText()} is the error that a server sends before it closes the connection.
@@ -101,6 +101,9 @@ public final class RespRequestReader extends LineReader {
     public void reset() {
         super.reset();
         read = 0;
+        if (count < announced) {
+            startRequest(0);
+        }
     }
 
     /**
@@ -134,6 +137,7 @@ public final class RespRequestReader extends LineReader {
 
     /** {@return the number of arguments of the last request, the command's name included} */
     public int argumentCount() {
+        requireWhole();
         return count;
     }
 
@@ -162,6 +166,7 @@ public final class RespRequestReader extends LineReader {
      * @param in the buffer that was given to {@link #next}
      */
     public ByteBuf arguments(ByteBuf in) {
+        requireWhole();
         return isInline ? words.buffer() : in;
     }
 
@@ -188,13 +193,19 @@ public final class RespRequestReader extends LineReader {
      * @param in the buffer that was given to {@link #next}
      */
     public boolean isHttp(ByteBuf in) {
-        int length = count == 0 ? 0 : argumentLength(0);
+        int length = argumentCount() == 0 ? 0 : argumentLength(0);
         if (length != 4 && length != 5) {
             return false;
         }
         ByteBuf source = arguments(in);
         int letters = source.getIntLE(argumentIndex(0)) | LOWER_CASE;
         return length == 4 ? letters == POST : letters == HOST && source.getByte(argumentIndex(0) + 4) == ':';
+    }
+
+    private void requireWhole() {
+        if (count < announced) {
+            throw new IllegalStateException("The next request has started, but is incomplete. Call next first.");
+        }
     }
 
     private int multibulk(ByteBuf in, int start, int end) {
@@ -232,15 +243,13 @@ public final class RespRequestReader extends LineReader {
         return at;
     }
 
-    /** Fast path: reads a header whose number has one or two digits. Returns the index after it, or {@link #INCOMPLETE} for every other line. */
+    /** Fast path: reads a header whose number has up to four digits. Returns the index after it, or {@link #INCOMPLETE} for every other line. */
     private int smallHeader(ByteBuf in, byte @Nullable [] array, int offset, int at, int end, char type) {
-        if (end - at < Long.BYTES || limits.number() < 2) {
-            return INCOMPLETE;
-        }
-        long word = Words.eight(in, array, offset, at);
-        int small = Words.smallCount(word);
-        number = small;
-        return (byte) word == type && small >= 0 ? at + Words.smallHeaderLength(word) : INCOMPLETE;
+        long word = Words.upToEight(in, array, offset, at, end - at);
+        int header = Words.header(word);
+        int next = at + Words.headerLength(header);
+        number = Words.headerNumber(header);
+        return (byte) word == type && header >= 0 && next <= end && hasRoomForHeaders ? next : INCOMPLETE;
     }
 
     private int anyHeader(ByteBuf in, int at, int end) {

@@ -1,5 +1,8 @@
 package io.clusterwire.resp;
 
+import io.clusterwire.resp.internal.DoublePrinter;
+import io.clusterwire.resp.internal.IntegerPrinter;
+import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -20,11 +23,13 @@ public final class RespScalar implements RespValue {
     /** {@code #f}. */
     public static final RespScalar FALSE = new RespScalar(RespType.BOOLEAN, 0);
 
-    private final RespType type;
+    /** The type, or for a double that a decoder will get, the {@code byte[]} of its text. */
+    private final Object form;
+
     private final long bits;
 
-    private RespScalar(RespType type, long bits) {
-        this.type = type;
+    private RespScalar(Object form, long bits) {
+        this.form = form;
         this.bits = bits;
     }
 
@@ -55,9 +60,23 @@ public final class RespScalar implements RespValue {
         return value ? TRUE : FALSE;
     }
 
+    /** {@return a double that keeps its text} Servers before 7.2 print other digits than we do, and a decoder of strings gives theirs. */
+    static RespScalar spelled(double value, byte[] text) {
+        return new RespScalar(text, Double.doubleToLongBits(value));
+    }
+
+    /** {@return the text of a double, which must not be changed} */
+    byte[] spelling() {
+        if (form instanceof byte[] text) {
+            return text;
+        }
+        byte[] text = new byte[DoublePrinter.MAX_LENGTH + IntegerPrinter.MAX_HEADER_LENGTH];
+        return Arrays.copyOf(text, DoublePrinter.print(doubleValue(), text, 0));
+    }
+
     @Override
     public RespType type() {
-        return type;
+        return form instanceof RespType type ? type : RespType.DOUBLE;
     }
 
     @Override
@@ -87,19 +106,19 @@ public final class RespScalar implements RespValue {
     }
 
     private void check(RespType expected) {
-        if (type != expected) {
-            throw new IllegalStateException("is " + type + " (expected: " + expected + ")");
+        if (type() != expected) {
+            throw new IllegalStateException("is " + type() + " (expected: " + expected + ")");
         }
     }
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof RespScalar that && type == that.type && bits == that.bits;
+        return other instanceof RespScalar that && type() == that.type() && bits == that.bits;
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(type.wireByte(), bits);
+        return Objects.hash(type().wireByte(), bits);
     }
 
     @Override

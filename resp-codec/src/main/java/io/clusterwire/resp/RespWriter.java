@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.clusterwire.resp.internal.BufferCopy;
 import io.clusterwire.resp.internal.OutputWindow;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -234,7 +233,7 @@ public final class RespWriter extends CommandWriter {
         if (protocol == 2) {
             return bulkString(text);
         }
-        ValueWriter.verbatimHeader(format, ByteBufUtil.utf8Bytes(OutputWindow.wellFormed(text)), start());
+        ValueWriter.verbatimHeader(format, window.textLength(text), start());
         window.text(text);
         window.crlf();
         return end();
@@ -261,8 +260,8 @@ public final class RespWriter extends CommandWriter {
         return end();
     }
 
-    private static void requireFormat(CharSequence format) {
-        if (format.length() != 3 || ByteBufUtil.utf8Bytes(OutputWindow.wellFormed(format)) != 3) {
+    private void requireFormat(CharSequence format) {
+        if (format.length() != 3 || window.textLength(format) != 3) {
             throw new IllegalArgumentException("verbatim format: " + format + " (expected: three ASCII characters)");
         }
     }

@@ -1,10 +1,10 @@
 package io.clusterwire.resp;
 
 import io.clusterwire.resp.RespException.Kind;
+import io.clusterwire.resp.internal.BufferCopy;
 import io.clusterwire.resp.internal.DoubleParser;
 import io.clusterwire.resp.internal.Words;
 import io.netty.buffer.ByteBuf;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +27,8 @@ abstract class ScalarReader extends LineReader {
     private static final int NONE = -1;
 
     final RespLimits limits;
-    final DoubleParser doubles = new DoubleParser();
+    /** A copy of the text of the last double. */
+    private byte[] doubleText = {};
 
     /** The type byte of the last token, {@link #NULL_STRING} or {@link #NULL_ARRAY}. */
     int type;
@@ -47,14 +48,14 @@ abstract class ScalarReader extends LineReader {
     }
 
     @Override
-    public void reset() {
-        super.reset();
+    void restartItem() {
+        super.restartItem();
         missing = NONE;
     }
 
     /** {@return the value of the last double} */
     double doubleValue() {
-        return doubles.value();
+        return Double.longBitsToDouble(number);
     }
 
     // :<integer>\r\n
@@ -82,7 +83,7 @@ abstract class ScalarReader extends LineReader {
         if (cr < 0) {
             return INCOMPLETE;
         }
-        if (head == ',' && !doubles.parse(in, start + 1, cr)) {
+        if (head == ',' && !parseDouble(in, start + 1, cr - start - 1)) {
             throw fail(Kind.DOUBLE, in, start, "a 64-bit double");
         }
         if (head == '(' && !isBigNumber(in, start + 1, cr)) {
@@ -92,6 +93,16 @@ abstract class ScalarReader extends LineReader {
         index = start + 1;
         length = cr - index;
         return cr + 2;
+    }
+
+    /** Puts the bits of a double into {@link #number}. Returns false if the text is none. */
+    private boolean parseDouble(ByteBuf in, int from, int count) {
+        if (doubleText.length < count) {
+            doubleText = new byte[Math.max(count, 2 * doubleText.length)];
+        }
+        BufferCopy.read(in, from, doubleText, count);
+        number = DoubleParser.parse(doubleText, 0, count);
+        return number != DoubleParser.INVALID;
     }
 
     private static boolean isBigNumber(ByteBuf in, int from, int end) {
@@ -164,58 +175,16 @@ abstract class ScalarReader extends LineReader {
         return missing == NONE;
     }
 
+    /** {@return the bytes of the same payload that follow the last token} */
+    final int missingBytes() {
+        return Math.max(0, missing);
+    }
+
     /** Checks the length of a reply or push that starts at an index, which is negative if it started in an earlier buffer. */
     final void checkLength(ByteBuf in, long itemStart, int end) {
         long limit = limits.reply();
         if (end - itemStart > limit) {
             throw fail(Kind.LIMIT_REPLY, in, (int) (itemStart + limit), "at most " + limit + " bytes");
         }
-    }
-
-    /** {@return a copy of the payload of the last token} Faster than {@link #bytes} for the usual lengths of bulk strings. */
-    final byte[] bulkBytes(ByteBuf in, byte @Nullable [] array, int offset) {
-        return copy(in, array, offset, index, length);
-    }
-
-    /** {@return a copy of a payload} */
-    static byte[] copy(ByteBuf in, byte @Nullable [] array, int offset, int from, int length) {
-        int last = length - Long.BYTES;
-        if (last < 0 || last > 3 * Long.BYTES) {
-            return copyAny(in, array, offset, from, length);
-        }
-        // Up to four words, which may overlap, cost less than a loop or a copying routine of the JVM.
-        byte[] bytes = new byte[length];
-        Words.set(bytes, 0, Words.eight(in, array, offset, from));
-        if (last > Long.BYTES) {
-            Words.set(bytes, Long.BYTES, Words.eight(in, array, offset, from + Long.BYTES));
-            Words.set(bytes, last - Long.BYTES, Words.eight(in, array, offset, from + last - Long.BYTES));
-        }
-        Words.set(bytes, last, Words.eight(in, array, offset, from + last));
-        return bytes;
-    }
-
-    /** {@return a copy of the text or payload of the last token} */
-    final byte[] bytes(ByteBuf in, byte @Nullable [] array, int offset) {
-        return copyAny(in, array, offset, index, length);
-    }
-
-    private static byte[] copyAny(ByteBuf in, byte @Nullable [] array, int offset, int index, int length) {
-        if (array != null) {
-            // Faster than getBytes, since an array that is copied at once is not cleared first.
-            int from = offset + index;
-            return Arrays.copyOfRange(array, from, from + length);
-        }
-        byte[] bytes = new byte[length];
-        if (length < Long.BYTES || length > 64) {
-            in.getBytes(index, bytes);
-            return bytes;
-        }
-        // Faster than getBytes, which has to call a routine of the JVM.
-        int last = length - Long.BYTES;
-        for (int i = 0; i < last; i += Long.BYTES) {
-            Words.set(bytes, i, in.getLongLE(index + i));
-        }
-        Words.set(bytes, last, in.getLongLE(index + last));
-        return bytes;
     }
 }

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads replies token by token: the state machine under {@link RespReader} and {@link RespValueReader}.
+ * It accepts every form in any pieces, and reports all errors.
  *
  * <pre>
  * ":" integer CRLF                                        INTEGER
@@ -26,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class TokenReader extends ScalarReader {
     private static final int NULL = -1;
-    /** {@code $99}, the payload, and CR LF after each. */
-    private static final int LONGEST_SHORT_BULK = 106;
 
     // What the next token continues, see {@link #state}.
     private static final int PAYLOAD = 1;
@@ -35,8 +34,6 @@ abstract class TokenReader extends ScalarReader {
     private static final int ATTRIBUTE = 3;
 
     final Nesting nesting = new Nesting();
-    /** Bytes that must have arrived for the fast path. */
-    private final int fastPathBytes;
 
     private boolean resp3 = true;
 
@@ -47,12 +44,9 @@ abstract class TokenReader extends ScalarReader {
 
     TokenReader(RespLimits limits) {
         super(limits);
-        // The fast paths do not check lengths and counts of two digits.
-        boolean isTight = Math.min(limits.bulk(), limits.elements()) < 99 || limits.reply() < LONGEST_SHORT_BULK;
-        fastPathBytes = isTight ? Integer.MAX_VALUE : Long.BYTES;
     }
 
-    final void setProtocol(int version) {
+    void setProtocol(int version) {
         if (version != 2 && version != 3) {
             throw new IllegalArgumentException("protocol: " + version + " (expected: 2 or 3)");
         }
@@ -60,8 +54,8 @@ abstract class TokenReader extends ScalarReader {
     }
 
     @Override
-    public void reset() {
-        super.reset();
+    void restartItem() {
+        super.restartItem();
         nesting.reset();
         state = 0;
         streamedLength = 0;
@@ -87,55 +81,36 @@ abstract class TokenReader extends ScalarReader {
         return next;
     }
 
-    /** {@return the length of the whole bulk string of at most 99 bytes that is at {@code start}, with its header and CR LF; -1 for anything else} */
-    final int shortBulkLength(ByteBuf in, byte @Nullable [] array, int offset, int start) {
-        int available = Words.writerIndex(in) - start;
-        if (available < fastPathBytes) {
-            return -1;
-        }
-        long word = Words.eight(in, array, offset, start);
-        int count = Words.smallCount(word);
-        int total = Words.smallHeaderLength(word) + count + 2;
-        boolean isWhole = (byte) word == '$' && count >= 0 && total <= available;
-        return isWhole && Words.isCrLf(in, array, offset, start + total - 2) ? total : -1;
-    }
-
     private int readToken(ByteBuf in, byte @Nullable [] array, int offset, int start, int end) {
-        if (end - start < fastPathBytes) {
-            return readAny(in, start, end);
-        }
-        // Fast path for most tokens: integers, and strings and arrays whose length or count has one or two digits.
-        long word = Words.eight(in, array, offset, start);
+        // Fast path for most tokens: integers, and strings and arrays whose length or count has up to four digits.
+        long word = Words.upToEight(in, array, offset, start, end - start);
         int head = (byte) word;
-        if (head == ':') {
+        if (head == ':' && start < end) {
             return integer(in, array, offset, start, end);
         }
-        int count = Words.smallCount(word);
-        if (count < 0) {
+        int header = Words.header(word);
+        int count = Words.headerNumber(header);
+        int next = start + Words.headerLength(header);
+        if (header < 0 || next > end || !hasRoomForHeaders) {
             return readAny(in, start, end);
         }
-        int next = start + Words.smallHeaderLength(word);
-        if (head == '$') {
-            int cr = next + count;
-            if (cr > end - 2 && !inParts) {
-                return INCOMPLETE;
-            }
-            if (cr > end - 2 || !Words.isCrLf(in, array, offset, cr)) {
-                return readAny(in, start, end);
-            }
+        if (head == '$'
+                && count <= limits.bulk()
+                && count <= end - next - 2
+                && Words.isCrLf(in, array, offset, next + count)) {
             type = '$';
             index = next;
             length = count;
-            return cr + 2;
+            return next + count + 2;
         }
-        if (head != '*' || count == 0 || nesting.depth() >= limits.depth()) {
-            return readAny(in, start, end);
-        }
-        return openArray(count, next);
+        return head == '*' ? openArray(in, start, end, count, next) : readAny(in, start, end);
     }
 
     /** Keeps {@link #readToken} below the 325 bytes of code that HotSpot inlines. */
-    private int openArray(int count, int next) {
+    private int openArray(ByteBuf in, int start, int end, int count, int next) {
+        if (count == 0 || count > limits.elements() || nesting.depth() >= limits.depth()) {
+            return readAny(in, start, end);
+        }
         type = '*';
         length = count;
         nesting.open('*', count);

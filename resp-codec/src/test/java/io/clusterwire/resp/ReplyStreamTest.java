@@ -50,6 +50,41 @@ class ReplyStreamTest {
                 .withMessage("The stream ended after 8 bytes of the reply.");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 7, 1 << 20})
+    void shouldWaitForTheNextPushOrReply(int piece) throws IOException {
+        String bytes = ">1\r\n+subscribe\r\n-MOVED 1 h:1\r\n*2\r\n:1\r\n>1\r\n+message\r\n:2\r\n";
+        List<RespValue> seen = new ArrayList<>();
+        ReplyStream replies = new ReplyStream(timingOut(bytes, piece), RespLimits.DEFAULT, seen::add);
+        List<String> items = new ArrayList<>();
+        while (items.size() < 3) {
+            try {
+                items.add(replies.readPushOrReply().toString());
+            } catch (SocketTimeoutException expected) {
+                // The next read continues.
+            }
+        }
+        assertThat(items).containsExactly(">[+\"subscribe\"]", "-\"MOVED 1 h:1\"", ">[+\"message\"]");
+        assertThat(retry(replies, ReplyDecoder.listOf(ReplyDecoder.LONG))).containsExactly(1L, 2L);
+        assertThat(seen).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {7, 5000, 1 << 20})
+    void shouldReadEachFormOfALongReply(int piece) throws IOException {
+        String large = "0123456789".repeat(5000);
+        String reply = "*5\r\n+" + large + "\r\n=50004\r\ntxt:" + large + "\r\n$?\r\n;50000\r\n" + large
+                + "\r\n;0\r\n,1.10\r\n$50000\r\n" + large + "\r\n";
+        ReplyStream replies = new ReplyStream(timingOut(reply + reply + "+" + large + "\r\n?", piece));
+        assertThat(retry(replies, ReplyDecoder.listOf(ReplyDecoder.STRING)))
+                .containsExactly(large, large, large, "1.10", large);
+        assertThat(retry(replies, ReplyDecoder.VALUE)).isEqualTo(ReplyDecoder.VALUE.decode(reply.getBytes(UTF_8)));
+        assertThat(retry(replies, ReplyDecoder.STRING)).isEqualTo(large);
+        assertThatExceptionOfType(RespException.class)
+                .isThrownBy(() -> retry(replies, ReplyDecoder.STRING))
+                .matches(e -> e.offset() == 2L * reply.length() + large.length() + 3);
+    }
+
     @Test
     void shouldWriteAndFlushCommands() throws IOException {
         ByteArrayOutputStream sent = new ByteArrayOutputStream();

@@ -23,6 +23,8 @@ class RespWriterAllocationTest {
     private static final byte[] SMALL = "0123456789abcdef".getBytes(UTF_8);
     private static final byte[] BIG = "0123456789abcdef".repeat(64).getBytes(UTF_8);
 
+    private static final String LONG_TEXT = "a".repeat(4500) + "北".repeat(100);
+
     /** A buffer watched for leaks allocates with every access. */
     private static final ResourceLeakDetector.Level LEVEL = ResourceLeakDetector.getLevel();
 
@@ -63,7 +65,8 @@ class RespWriterAllocationTest {
     void commands(ByteBuf out) {
         RespWriter writer = new RespWriter();
         assertThat(Allocation.bytesPerCall(() -> writer.wrap(out.clear())
-                        .command(6)
+                        .command(7)
+                        .argument(LONG_TEXT)
                         .argument("SET")
                         .argument(SMALL)
                         .argument(BIG)

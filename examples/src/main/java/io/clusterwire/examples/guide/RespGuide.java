@@ -41,6 +41,13 @@ final class RespGuide {
         return byMember;
     }
 
+    record Page(@Nullable String cursor, @Nullable List<@Nullable String> keys) {}
+
+    static ReplyDecoder<Page> scan() {
+        ReplyDecoder<List<@Nullable String>> keys = ReplyDecoder.listOf(ReplyDecoder.STRING);
+        return ReplyDecoder.arrayOf(array -> new Page(array.get(0, ReplyDecoder.STRING), array.get(1, keys)));
+    }
+
     static int values(RespReader reader, ByteBuf in, List<byte @Nullable []> values) {
         int count = 0;
         while (reader.tryRead(in, ReplyDecoder.BYTES, values::add)) {

@@ -49,6 +49,8 @@ class RespGuideTest {
 
     @Test
     void shouldDecodeJavaTypes() {
+        assertThat(RespGuide.scan().decode("*2\r\n+17\r\n*1\r\n+a\r\n".getBytes(UTF_8)))
+                .isEqualTo(new RespGuide.Page("17", List.of("a")));
         assertThat(RespGuide.scores("*2\r\n+a\r\n+1.5\r\n".getBytes(UTF_8))).isEqualTo(Map.of("a", 1.5));
         List<byte[]> values = new ArrayList<>();
         assertThat(RespGuide.values(new RespReader(), bytes("$1\r\na\r\n_\r\n$1\r\n"), values))

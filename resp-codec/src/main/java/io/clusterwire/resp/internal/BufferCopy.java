@@ -3,6 +3,7 @@ package io.clusterwire.resp.internal;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledUnsafeHeapByteBuf;
+import java.nio.ByteBuffer;
 
 /** Copies between buffers without allocating, unlike {@code writeBytes} of some direct and composite buffers. */
 public final class BufferCopy {
@@ -13,6 +14,21 @@ public final class BufferCopy {
     private static final int MAX_BY_WORDS = 1024;
 
     private BufferCopy() {}
+
+    /**
+     * Copies {@code count} bytes of {@code source}, a valid range, to the start of an array. No other thread may use the
+     * buffer, because this may move the NIO view that the buffer keeps for itself.
+     */
+    public static void read(ByteBuf source, int index, byte[] target, int count) {
+        if (UNSAFE) {
+            source.getBytes(index, target, 0, count);
+        } else if (source.isDirect() && source.unwrap() == null && source.isContiguous()) {
+            ByteBuffer view = source.internalNioBuffer(index, count);
+            view.get(view.position(), target, 0, count);
+        } else {
+            get(source, index, target, 0, count);
+        }
+    }
 
     /** Copies {@code count} bytes of {@code source}, a valid range, into an array. */
     static void get(ByteBuf source, int index, byte[] target, int at, int count) {
@@ -44,6 +60,35 @@ public final class BufferCopy {
                 get(source, i, scratch, 0, part);
                 out.writeBytes(scratch, 0, part);
             }
+        }
+    }
+
+    /** Appends the first bytes of an array of at least 16. Up to 15 bytes after them are overwritten too. */
+    static void append(byte[] source, int count, ByteBuf out) {
+        int at = Words.writerIndex(out);
+        if (out.capacity() - at < Math.max(count, 2 * Long.BYTES)) {
+            out.writeBytes(source, 0, count);
+            return;
+        }
+        if (count > 2 * Long.BYTES) {
+            out.setBytes(at, source, 0, count);
+        } else {
+            // A short reply costs less as words than through the copying routine of the JVM.
+            out.setLongLE(at, Words.eight(source, 0));
+            out.setLongLE(at + Long.BYTES, Words.eight(source, Long.BYTES));
+        }
+        out.writerIndex(at + count);
+    }
+
+    /** Moves the bytes from an index up to the writer index, and that index, forward; {@code scratch} is overwritten. */
+    static void shift(ByteBuf buffer, int from, int distance, byte[] scratch) {
+        int end = buffer.writerIndex();
+        buffer.writeZero(distance);
+        while (distance > 0 && end > from) {
+            int part = Math.min(scratch.length, end - from);
+            end -= part;
+            get(buffer, end, scratch, 0, part);
+            buffer.setBytes(end + distance, scratch, 0, part);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.clusterwire.resp.internal;
 
-import io.netty.buffer.ByteBuf;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 
@@ -22,89 +21,64 @@ public final class DoubleParser {
     private static final int MIN_POWER = -342;
     private static final int MAX_POWER = 308;
 
-    private double value;
-    private long digits;
-    private int digitCount;
-    private int exponent;
-    private boolean cut;
+    /** Returned for a text that is not a double, or too large for one. No double that is parsed has these bits. */
+    public static final long INVALID = -1;
 
-    /** Parses a text. Returns false if it is not a double, or too large for one. */
-    public boolean parse(ByteBuf in, int index, int end) {
-        byte sign = index < end ? in.getByte(index) : 0;
+    private static final int NO_EXPONENT = Integer.MIN_VALUE;
+
+    private DoubleParser() {}
+
+    /** {@return the bits of the double in a part of an array, or {@link #INVALID}} */
+    public static long parse(byte[] in, int index, int end) {
+        byte sign = index < end ? in[index] : 0;
         int start = sign == '-' || sign == '+' ? index + 1 : index;
         if (start == end) {
-            return false;
+            return INVALID;
         }
-        if (!isDigit(in.getByte(start))) {
+        if (!isDigit(in[start])) {
             return word(in, start, end, sign == '-');
         }
-        digits = 0;
-        digitCount = 0;
-        exponent = 0;
-        cut = false;
-        if (!number(in, start, end)) {
-            return false;
-        }
-        value = nearest(digits, exponent);
-        if (cut && value != nearest(digits + 1, exponent)) {
-            value = Double.parseDouble(in.toString(start, end - start, StandardCharsets.US_ASCII));
-        }
-        value = sign == '-' ? -value : value;
-        return !Double.isInfinite(value);
+        double value = number(in, start, end);
+        return Double.isFinite(value) ? Double.doubleToRawLongBits(sign == '-' ? -value : value) : INVALID;
     }
 
-    /** {@return the value of the text that was read last} */
-    public double value() {
-        return value;
-    }
-
-    private boolean word(ByteBuf in, int start, int end, boolean negative) {
+    private static long word(byte[] in, int start, int end, boolean negative) {
         if (is("inf", in, start, end, 0) && end - start == 3) {
-            value = negative ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY;
-            return true;
+            return Double.doubleToLongBits(negative ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY);
         }
-        value = Double.NaN;
-        return is("nan", in, start, end, ' ')
-                && (end - start == 3
-                        || (end - start >= 5 && in.getByte(start + 3) == '(' && in.getByte(end - 1) == ')'));
+        boolean isNan = is("nan", in, start, end, ' ')
+                && (end - start == 3 || (end - start >= 5 && in[start + 3] == '(' && in[end - 1] == ')'));
+        return isNan ? Double.doubleToLongBits(Double.NaN) : INVALID;
     }
 
-    private static boolean is(String word, ByteBuf in, int start, int end, int ignoredCase) {
+    private static boolean is(String word, byte[] in, int start, int end, int ignoredCase) {
         if (end - start < word.length()) {
             return false;
         }
         for (int i = 0; i < word.length(); i++) {
-            if ((in.getByte(start + i) | ignoredCase) != word.charAt(i)) {
+            if ((in[start + i] | ignoredCase) != word.charAt(i)) {
                 return false;
             }
         }
         return true;
     }
 
-    private boolean number(ByteBuf in, int start, int end) {
-        int i = digits(in, start, end, 0);
-        if (i < end && in.getByte(i) == '.') {
-            int fraction = i + 1;
-            i = digits(in, fraction, end, 1);
-            if (i == fraction) {
-                return false;
-            }
-        }
-        if (i < end && (in.getByte(i) | ' ') == 'e') {
-            i = exponent(in, i + 1, end);
-        }
-        return i == end;
-    }
-
-    /** Adds digits to the number and returns the index after them. Each digit reduces the decimal exponent by {@code shift}. */
-    private int digits(ByteBuf in, int start, int end, int shift) {
+    /** {@return the value of a text that starts with a digit; NaN if it is malformed} */
+    private static double number(byte[] in, int start, int end) {
+        long digits = 0;
+        int digitCount = 0;
+        int exponent = 0;
+        boolean cut = false;
+        int shift = 0; // by which each digit reduces the decimal exponent: 1 after the point
         int i = start;
         for (; i < end; i++) {
-            int digit = in.getByte(i) - '0';
-            if (digit < 0 || digit > 9) {
-                break;
-            }
-            if (digitCount < MAX_DIGITS) {
+            int digit = in[i] - '0';
+            if (!isDigit(in[i])) {
+                if (in[i] != '.' || shift == 1 || i + 1 == end || !isDigit(in[i + 1])) {
+                    break;
+                }
+                shift = 1;
+            } else if (digitCount < MAX_DIGITS) {
                 digits = digits * 10 + digit;
                 digitCount += digits == 0 ? 0 : 1;
                 exponent -= shift;
@@ -113,19 +87,28 @@ public final class DoubleParser {
                 exponent += 1 - shift;
             }
         }
-        return i;
+        int written = i == end ? 0 : exponent(in, i, end);
+        if (written == NO_EXPONENT) {
+            return Double.NaN;
+        }
+        double value = nearest(digits, exponent + written);
+        if (cut && value != nearest(digits + 1, exponent + written)) {
+            return Double.parseDouble(new String(in, start, end - start, StandardCharsets.US_ASCII));
+        }
+        return value;
     }
 
-    private int exponent(ByteBuf in, int start, int end) {
-        byte sign = start < end ? in.getByte(start) : 0;
-        int first = sign == '-' || sign == '+' ? start + 1 : start;
+    /** {@return the exponent in a text that starts with its letter, or {@link #NO_EXPONENT}} */
+    private static int exponent(byte[] in, int start, int end) {
+        byte sign = start + 1 < end ? in[start + 1] : 0;
+        int first = sign == '-' || sign == '+' ? start + 2 : start + 1;
         int written = 0;
         int i = first;
-        for (; i < end && isDigit(in.getByte(i)); i++) {
-            written = (int) Math.min(EXPONENT_CAP, written * 10L + in.getByte(i) - '0');
+        for (; i < end && isDigit(in[i]); i++) {
+            written = (int) Math.min(EXPONENT_CAP, written * 10L + in[i] - '0');
         }
-        exponent += sign == '-' ? -written : written;
-        return i == first ? -1 : i;
+        boolean isValid = (in[start] | ' ') == 'e' && i > first && i == end;
+        return isValid ? (sign == '-' ? -written : written) : NO_EXPONENT;
     }
 
     private static boolean isDigit(byte b) {

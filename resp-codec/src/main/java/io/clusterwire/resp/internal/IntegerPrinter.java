@@ -41,16 +41,16 @@ public final class IntegerPrinter {
     private IntegerPrinter() {}
 
     /** {@return whether {@link #smallHeader} supports the number} */
-    public static boolean isSmall(long number) {
+    private static boolean isSmall(long number) {
         return number >= 0 && number < SMALL_HEADERS.length;
     }
 
     /** {@return a header line, its first byte in the lowest bits} */
-    public static long smallHeader(char type, long number) {
+    private static long smallHeader(char type, long number) {
         return SMALL_HEADERS[(int) number] | type;
     }
 
-    public static int smallHeaderLength(long header) {
+    private static int smallHeaderLength(long header) {
         return (int) (header >>> 56);
     }
 
@@ -71,8 +71,7 @@ public final class IntegerPrinter {
     }
 
     /** Writes a payload and CR LF, and returns the index after them. Short payloads avoid the cost of a bulk copy. */
-    public static int payload(byte[] from, byte[] to, int at) {
-        int count = from.length;
+    public static int payload(byte[] from, int count, byte[] to, int at) {
         if (count > 2 * Long.BYTES) {
             System.arraycopy(from, 0, to, at, count);
         } else if (count >= Long.BYTES) {
@@ -80,19 +79,18 @@ public final class IntegerPrinter {
             LONG.set(to, at, word(from, 0));
             LONG.set(to, at + count - Long.BYTES, word(from, count - Long.BYTES));
         } else {
-            LONG.set(to, at, shortWord(from));
+            LONG.set(to, at, shortWord(from, count));
         }
         return crlf(to, at + count);
     }
 
     /** {@return eight bytes of an array, the first one in the lowest bits} */
-    public static long word(byte[] bytes, int index) {
+    private static long word(byte[] bytes, int index) {
         return (long) LONG.get(bytes, index);
     }
 
-    /** {@return the bytes of an array with 0 to 7 of them, the first one in the lowest bits; the bits above them are unspecified} */
-    public static long shortWord(byte[] bytes) {
-        int count = bytes.length;
+    /** {@return the first 0 to 7 bytes of an array, the first one in the lowest bits; the bits above them are unspecified} */
+    private static long shortWord(byte[] bytes, int count) {
         int last = (count - 1) * Byte.SIZE;
         if (count >= Integer.BYTES) {
             long lastFour = (int) INT.get(bytes, count - Integer.BYTES);

@@ -1,18 +1,13 @@
 package io.clusterwire.resp.internal;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.util.AsciiString;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes small pieces into a buffer with few calls of the buffer, because each call checks bounds and reference count.
  *
  * <p>Pieces go into the array of the destination if it has one, otherwise into an array of this class that is appended when it is full or on
- * {@link #commit()}. Small headers and byte arrays are written directly into memory outside the heap, which makes a short reply three times as fast
- * ({@code WriteReplyBenchmark}). Pieces that do not fit are appended at once.
+ * {@link #commit()}. Pieces that do not fit are appended at once.
  *
  * <p>The destination must not be used otherwise between {@link #open()} and {@link #commit()}.
  */
@@ -20,14 +15,11 @@ public final class OutputWindow {
     /** Length of the array for destinations without one (in bytes). */
     private static final int STAGE = 512;
 
-    /** Little-endian, because the methods of a buffer without LE depend on its byte order. */
-    private static final int CR_LF = 0x0a0d;
-
     /** Free bytes that every piece needs besides its payload: for a header and CR LF, or for a number with both. */
     private static final int MARGIN = IntegerPrinter.MAX_HEADER_LENGTH + DoublePrinter.MAX_LENGTH + 2;
 
-    /** The value of {@link #bytes} for memory outside the heap. */
-    private static final byte[] MEMORY = {};
+    /** For fewer characters, a loop is faster than the {@link TextEncoder}. */
+    private static final int SHORT_TEXT = 32;
 
     private final byte[] stage = new byte[STAGE];
     private byte[] bytes = stage;
@@ -35,12 +27,11 @@ public final class OutputWindow {
     private int at;
     /** Index after the last free byte. */
     private int end = STAGE;
-    /** The same for memory outside the heap, for which {@link #end} is 0. */
-    private int memoryEnd;
-    /** Index in {@link #bytes} of the first byte of the destination. */
+    /** Index in {@link #bytes} of the first byte of the destination; for {@link #stage}, its writer index. */
     private int offset;
 
     private @Nullable ByteBuf out;
+    private @Nullable TextEncoder encoder;
 
     public void destination(ByteBuf destination) {
         out = destination;
@@ -66,18 +57,13 @@ public final class OutputWindow {
             offset = destination.arrayOffset();
             at = offset + destination.writerIndex();
             end = offset + destination.capacity();
-        } else if (destination.hasMemoryAddress()) {
-            bytes = MEMORY;
-            offset = 0;
-            at = destination.writerIndex();
-            end = 0;
-            memoryEnd = destination.capacity();
         } else {
-            openStage();
+            openStage(destination);
         }
     }
 
-    private void openStage() {
+    private void openStage(ByteBuf destination) {
+        offset = Words.writerIndex(destination);
         if (bytes != stage) {
             bytes = stage;
         }
@@ -87,15 +73,16 @@ public final class OutputWindow {
 
     /** Moves the writer index of the destination after all pieces. */
     public void commit() {
+        ByteBuf destination = destination();
+        if (bytes != stage ? destination.array() != bytes : Words.writerIndex(destination) != offset) {
+            throw new IllegalStateException("the buffer was changed while a command was half-built"
+                    + " (expected: no other use until the command is complete)");
+        }
         if (bytes != stage) {
-            ByteBuf destination = destination();
-            if (bytes == MEMORY ? destination.capacity() != memoryEnd : destination.array() != bytes) {
-                throw new IllegalStateException("the buffer was changed while a command was half-built"
-                        + " (expected: no other use until the command is complete)");
-            }
             destination.writerIndex(at - offset);
         } else if (at > 0) {
-            destination().writeBytes(stage, 0, at);
+            BufferCopy.append(stage, at, destination);
+            offset += at;
             at = 0;
         }
     }
@@ -106,7 +93,7 @@ public final class OutputWindow {
             commit();
             open();
             if (!fits(0)) {
-                openStage();
+                openStage(destination());
             }
         }
         return at;
@@ -117,16 +104,7 @@ public final class OutputWindow {
         return (long) end - at - MARGIN >= payload;
     }
 
-    /** {@return whether a header and a payload can be written directly outside the heap} */
-    private boolean fitsMemory(long number, int payload) {
-        return bytes == MEMORY && memoryEnd - at - MARGIN >= payload && IntegerPrinter.isSmall(number);
-    }
-
     public void header(char type, long number) {
-        if (fitsMemory(number, 0)) {
-            memoryHeader(type, number, destination());
-            return;
-        }
         int start = reserve();
         at = IntegerPrinter.header(type, number, bytes, start);
     }
@@ -183,41 +161,18 @@ public final class OutputWindow {
 
     /** Writes a header with the length, the payload and CR LF. */
     public void lengthPrefixed(char type, byte[] source) {
-        int count = source.length;
+        lengthPrefixed(type, source, source.length);
+    }
+
+    private void lengthPrefixed(char type, byte[] source, int count) {
         if (fits(count)) {
             int start = IntegerPrinter.header(type, count, bytes, at);
-            at = IntegerPrinter.payload(source, bytes, start);
-        } else if (fitsMemory(count, count)) {
-            ByteBuf destination = destination();
-            memoryHeader(type, count, destination);
-            memoryPayload(source, destination);
+            at = IntegerPrinter.payload(source, count, bytes, start);
         } else {
             header(type, count);
-            commit();
-            destination().writeBytes(source).writeShortLE(CR_LF);
-            open();
+            payload(source, count);
+            crlf();
         }
-    }
-
-    private void memoryHeader(char type, long number, ByteBuf destination) {
-        long line = IntegerPrinter.smallHeader(type, number);
-        destination.setLongLE(at, line);
-        at += IntegerPrinter.smallHeaderLength(line);
-    }
-
-    /** The same as {@link IntegerPrinter#payload}, outside the heap. */
-    private void memoryPayload(byte[] source, ByteBuf destination) {
-        int count = source.length;
-        if (count > 2 * Long.BYTES) {
-            destination.setBytes(at, source);
-        } else if (count >= Long.BYTES) {
-            destination.setLongLE(at, IntegerPrinter.word(source, 0));
-            destination.setLongLE(at + count - Long.BYTES, IntegerPrinter.word(source, count - Long.BYTES));
-        } else {
-            destination.setLongLE(at, IntegerPrinter.shortWord(source));
-        }
-        destination.setShortLE(at + count, CR_LF);
-        at += count + 2;
     }
 
     /** Writes a header with the length, the payload and CR LF. The range must be valid. */
@@ -228,13 +183,16 @@ public final class OutputWindow {
     }
 
     public void payload(byte[] source) {
-        int count = source.length;
+        payload(source, source.length);
+    }
+
+    private void payload(byte[] source, int count) {
         if (fits(count)) {
             System.arraycopy(source, 0, bytes, at, count);
             at += count;
         } else {
             commit();
-            destination().writeBytes(source);
+            destination().writeBytes(source, 0, count);
             open();
         }
     }
@@ -253,65 +211,97 @@ public final class OutputWindow {
     /** Writes a header with the length, text as UTF-8 and CR LF. */
     public void lengthPrefixed(char type, CharSequence text) {
         int chars = text.length();
-        if (fits(chars)) {
+        if (chars < SHORT_TEXT && fits(chars)) {
             int start = IntegerPrinter.header(type, chars, bytes, at);
             if (ascii(text, chars, start)) {
                 at = IntegerPrinter.crlf(bytes, start + chars);
                 return;
             }
         }
-        CharSequence valid = wellFormed(text);
-        int count = ByteBufUtil.utf8Bytes(valid);
-        header(type, count);
-        utf8(valid, count);
+        encoded(type, text, chars);
+    }
+
+    private void encoded(char type, CharSequence text, int chars) {
+        TextEncoder chunks = encoder(chars);
+        int first = chunks.chunkEnd(text, 0);
+        int count = chunks.encode(text, 0, first);
+        if (first == chars) {
+            lengthPrefixed(type, chunks.bytes, count);
+        } else {
+            longText(type, text, chunks, first, count);
+        }
+    }
+
+    /** Continues after the first chunk. The header has the least possible length, and is corrected at the end. */
+    private void longText(char type, CharSequence text, TextEncoder chunks, int from, int encoded) {
+        long least = (long) encoded + text.length() - from;
+        header(type, least);
+        commit();
+        ByteBuf destination = destination();
+        int start = destination.writerIndex();
+        destination.ensureWritable(Math.toIntExact(least + 2));
+        destination.writeBytes(chunks.bytes, 0, encoded);
+        for (int next = from; next < text.length(); ) {
+            int last = chunks.chunkEnd(text, next);
+            destination.writeBytes(chunks.bytes, 0, chunks.encode(text, next, last));
+            next = last;
+        }
+        int count = destination.writerIndex() - start;
+        if (count != least) {
+            int before = IntegerPrinter.printedLength(least);
+            int digits = IntegerPrinter.printedLength(count);
+            BufferCopy.shift(destination, start, digits - before, stage);
+            IntegerPrinter.header(type, count, stage, 0);
+            destination.setBytes(start - before - 3, stage, 0, digits + 3);
+        }
+        open();
         crlf();
     }
 
     /** Writes text as UTF-8. */
     public void text(CharSequence text) {
         int chars = text.length();
-        if (fits(chars) && ascii(text, chars, at)) {
+        if (chars < SHORT_TEXT && fits(chars) && ascii(text, chars, at)) {
             at += chars;
-        } else {
-            CharSequence valid = wellFormed(text);
-            utf8(valid, ByteBufUtil.utf8Bytes(valid));
+            return;
+        }
+        TextEncoder chunks = encoder(chars);
+        for (int next = 0; next < chars; ) {
+            int last = chunks.chunkEnd(text, next);
+            payload(chunks.bytes, chunks.encode(text, next, last));
+            next = last;
         }
     }
 
-    /**
-     * Returns a text that Netty encodes as {@code String.getBytes} does, because the slot of a key is that of these bytes. After an unpaired high
-     * surrogate, Netty writes only the low byte of the next character. It writes the characters of an {@code AsciiString} as Latin-1.
-     */
-    public static CharSequence wellFormed(CharSequence text) {
-        if (text instanceof AsciiString) {
-            for (int i = 0; i < text.length(); i++) {
-                if (text.charAt(i) >= 0x80) {
-                    return text.toString();
-                }
-            }
+    /** {@return the bytes that {@link #text} writes} */
+    public int textLength(CharSequence text) {
+        TextEncoder chunks = encoder(text.length());
+        int count = 0;
+        for (int next = 0; next < text.length(); ) {
+            int last = chunks.chunkEnd(text, next);
+            count = Math.addExact(count, chunks.encode(text, next, last));
+            next = last;
         }
-        for (int i = 1; i < text.length(); i++) {
-            if (Character.isHighSurrogate(text.charAt(i - 1)) && !Character.isLowSurrogate(text.charAt(i))) {
-                return new String(text.toString().getBytes(UTF_8), UTF_8);
-            }
+        return count;
+    }
+
+    /** {@return the encoder} It grows with the texts, so that a writer of short texts stays small. */
+    private TextEncoder encoder(int chars) {
+        int chunk = Math.min(TextEncoder.MAX_CHUNK, chars);
+        if (encoder == null || encoder.chunk() < chunk) {
+            encoder = new TextEncoder(Integer.highestOneBit(Math.max(SHORT_TEXT, chunk - 1)) * 2);
         }
-        return text;
+        return encoder;
     }
 
     private boolean ascii(CharSequence text, int chars, int start) {
+        byte[] target = bytes;
+        int all = 0;
         for (int i = 0; i < chars; i++) {
             char c = text.charAt(i);
-            if (c >= 0x80) {
-                return false;
-            }
-            bytes[start + i] = (byte) c;
+            all |= c;
+            target[start + i] = (byte) c;
         }
-        return true;
-    }
-
-    private void utf8(CharSequence text, int count) {
-        commit();
-        ByteBufUtil.reserveAndWriteUtf8(destination(), text, count);
-        open();
+        return all < 0x80;
     }
 }

@@ -21,6 +21,8 @@ public final class Words {
     private static final long HIGH_NIBBLES = 0xf0f0f0f0f0f0f0f0L;
     public static final short CR_LF_AS_DIGITS = CR_LF ^ 0x3030;
 
+    private static final long[] POWERS = {1, 10, 100, 1000, 10_000, 100_000, 1_000_000, 10_000_000, 100_000_000};
+
     private Words() {}
 
     /**
@@ -54,6 +56,27 @@ public final class Words {
         return (long) LONG.get(in, index);
     }
 
+    /** {@return the next eight bytes} If fewer are available, the other bits are unspecified. */
+    public static long upToEight(ByteBuf in, byte @Nullable [] array, int offset, int index, int available) {
+        if (array != null) {
+            return Lines.word(array, offset + index);
+        }
+        return available >= Long.BYTES ? in.getLongLE(index) : fewBytes(in, index, available);
+    }
+
+    /** {@return 0 to 7 bytes of a buffer, the first in the lowest bits} */
+    private static long fewBytes(ByteBuf in, int index, int count) {
+        if (count >= Integer.BYTES) {
+            int last = count - Integer.BYTES;
+            return in.getUnsignedIntLE(index) | in.getUnsignedIntLE(index + last) << (last * Byte.SIZE);
+        }
+        long word = 0;
+        for (int i = count - 1; i >= 0; i--) {
+            word = word << Byte.SIZE | in.getUnsignedByte(index + i);
+        }
+        return word;
+    }
+
     public static void set(byte[] out, int index, long eight) {
         LONG.set(out, index, eight);
     }
@@ -67,24 +90,39 @@ public final class Words {
         return array == null ? in.getShortLE(index) == CR_LF : isCrLf(array, offset + index);
     }
 
+    /** {@return whether CR LF is {@code distance} bytes after an index, at which {@code word} was read} */
+    public static boolean isCrLf(ByteBuf in, long word, int index, int distance) {
+        return (distance < Long.BYTES - 1 ? (short) (word >>> (distance * Byte.SIZE)) : in.getShortLE(index + distance))
+                == CR_LF;
+    }
+
     public static boolean isCrLf(byte[] in, int index) {
         return (short) SHORT.get(in, index) == CR_LF;
     }
 
-    /** {@return the length or count of one or two digits in the header that a word starts with; -1 for every other line} */
-    public static int smallCount(long word) {
-        int first = (int) (word >>> 8 & 0xff) - '0';
-        if ((short) (word >>> 16) == CR_LF) {
-            return first >= 0 && first <= 9 ? first : -1;
-        }
-        int second = (int) (word >>> 16 & 0xff) - '0';
-        boolean isValid = (short) (word >>> 24) == CR_LF && first >= 1 && first <= 9 && second >= 0 && second <= 9;
-        return isValid ? first * 10 + second : -1;
+    /**
+     * Parses a line of a type byte, one to four digits without a leading zero, and CR LF.
+     *
+     * @return {@link #headerNumber} and {@link #headerLength} in one number; -1 for every other line
+     */
+    public static int header(long word) {
+        int digits = (int) (word >>> Byte.SIZE) ^ (int) ZEROS;
+        int bits = Integer.numberOfTrailingZeros(((digits + (int) SIXES) | digits) & (int) HIGH_NIBBLES) & -Byte.SIZE;
+        int pairs = (((digits << -bits) * (1 + (10 << 8))) >>> 8) & 0x00ff00ff;
+        int number = (pairs * (1 + (100 << 16))) >>> 16;
+        boolean isValid =
+                (short) (word >>> (Byte.SIZE + bits)) == CR_LF && bits > 0 && ((byte) digits != 0 || bits == Byte.SIZE);
+        return isValid ? number << Byte.SIZE | (bits / Byte.SIZE + 3) : -1;
     }
 
-    /** {@return the bytes in a header that has a {@link #smallCount}} */
-    public static int smallHeaderLength(long word) {
-        return (short) (word >>> 16) == CR_LF ? 4 : 5;
+    /** {@return the length or count in a {@link #header}} */
+    public static int headerNumber(int header) {
+        return header >> Byte.SIZE;
+    }
+
+    /** {@return the bytes of the line of a {@link #header}} */
+    public static int headerLength(int header) {
+        return header & 0xff;
     }
 
     /** {@return eight characters with the value of each digit in place of its character} */
@@ -102,8 +140,13 @@ public final class Words {
     /** {@return the number that the first {@code count} digits represent; unspecified for 0} */
     public static long number(long digits, int count) {
         long pairs = digits << (Long.SIZE - count * Byte.SIZE);
-        pairs = (pairs * 10 + (pairs >>> 8)) & 0x00ff00ff00ff00ffL;
-        pairs = (pairs * 100 + (pairs >>> 16)) & 0x0000ffff0000ffffL;
-        return (pairs * 10000 + (pairs >>> 32)) & 0xffffffffL;
+        pairs = ((pairs * (1 + (10 << 8))) >>> 8) & 0x00ff00ff00ff00ffL;
+        pairs = ((pairs * (1 + (100 << 16))) >>> 16) & 0x0000ffff0000ffffL;
+        return (pairs * (1 + (10_000L << 32))) >>> 32;
+    }
+
+    /** {@return a number with {@code count} more digits, 0 to 8} */
+    public static long append(long number, long digits, int count) {
+        return count == 0 ? number : number * POWERS[count] + number(digits, count);
     }
 }

@@ -2,8 +2,6 @@ package io.clusterwire.resp.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.nio.charset.StandardCharsets;
@@ -71,22 +69,18 @@ class DoubleParserProperties {
         }
         for (String text :
                 new String[] {"1e309", "1.7976931348623159e308", "-1e400", "17976931348623159" + "0".repeat(292)}) {
-            ByteBuf in = Unpooled.copiedBuffer(text, StandardCharsets.US_ASCII);
-            assertThat(new DoubleParser().parse(in, 0, in.readableBytes()))
-                    .as(text)
-                    .isFalse();
+            assertThat(parse(text)).as(text).isEqualTo(DoubleParser.INVALID);
         }
     }
 
+    private static long parse(String text) {
+        return DoubleParser.parse(("1" + text + "1").getBytes(StandardCharsets.US_ASCII), 1, 1 + text.length());
+    }
+
     private static void assertNearest(String text) {
-        ByteBuf in = Unpooled.copiedBuffer(text, StandardCharsets.US_ASCII);
-        DoubleParser parser = new DoubleParser();
         double expected = Double.parseDouble(text);
-        assertThat(parser.parse(in, 0, in.readableBytes())).as(text).isEqualTo(Double.isFinite(expected));
-        if (Double.isFinite(expected)) {
-            assertThat(Double.doubleToRawLongBits(parser.value()))
-                    .as(text)
-                    .isEqualTo(Double.doubleToRawLongBits(expected));
-        }
+        assertThat(parse(text))
+                .as(text)
+                .isEqualTo(Double.isFinite(expected) ? Double.doubleToRawLongBits(expected) : DoubleParser.INVALID);
     }
 }

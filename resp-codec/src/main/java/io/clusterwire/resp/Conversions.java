@@ -1,0 +1,116 @@
+package io.clusterwire.resp;
+
+import static io.clusterwire.resp.ReplyDecoder.BOOLEAN;
+import static io.clusterwire.resp.ReplyDecoder.BYTES;
+import static io.clusterwire.resp.ReplyDecoder.DOUBLE;
+import static io.clusterwire.resp.ReplyDecoder.LONG;
+import static io.clusterwire.resp.ReplyDecoder.NOTHING;
+import static io.clusterwire.resp.ReplyDecoder.STRING;
+import static io.clusterwire.resp.ReplyDecoder.VALUE;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.clusterwire.resp.internal.DoubleParser;
+import io.clusterwire.resp.internal.Lines;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** What each decoder gives for each kind of scalar. Every method returns {@link #UNREAD} if the scalar does not fit. */
+final class Conversions {
+    /** Stands for a result that could not be built. */
+    static final Object UNREAD = new Object();
+
+    /** Characters of the smallest integer. */
+    static final int LONGEST_INTEGER = 20;
+
+    private Conversions() {}
+
+    static @Nullable Object ofNull(RespScalar value, ReplyDecoder<?> decoder) {
+        return decoder.givesValue() ? value : null;
+    }
+
+    static @Nullable Object ofInteger(long number, ReplyDecoder<?> decoder) {
+        if (decoder == LONG) {
+            return number;
+        }
+        return decoder.givesValue() ? RespScalar.of(number) : ofOtherNumber(number, decoder);
+    }
+
+    static @Nullable Object ofBoolean(boolean value, ReplyDecoder<?> decoder) {
+        return decoder.givesValue() ? RespScalar.of(value) : ofInteger(value ? 1 : 0, decoder);
+    }
+
+    private static @Nullable Object ofOtherNumber(long number, ReplyDecoder<?> decoder) {
+        if (decoder == BOOLEAN) {
+            return number == 0 || number == 1 ? (Object) (number == 1) : UNREAD;
+        }
+        if (decoder == DOUBLE) {
+            return (double) number;
+        }
+        if (decoder == STRING || decoder == BYTES) {
+            String digits = Long.toString(number);
+            return decoder == STRING ? digits : digits.getBytes(ISO_8859_1);
+        }
+        return decoder == NOTHING ? null : UNREAD;
+    }
+
+    /** Converts a double, which was sent as the given text. */
+    static @Nullable Object ofDouble(double value, byte[] bytes, int from, int length, ReplyDecoder<?> decoder) {
+        if (decoder == DOUBLE) {
+            return value;
+        }
+        if (decoder == VALUE) {
+            return RespScalar.of(value);
+        }
+        return decoder.givesValue()
+                ? RespScalar.spelled(value, Arrays.copyOfRange(bytes, from, from + length))
+                : ofText(RespType.DOUBLE, bytes, from, length, decoder);
+    }
+
+    static @Nullable Object ofStatus(byte[] bytes, int from, int length, ReplyDecoder<?> decoder) {
+        if (decoder == BOOLEAN && length == 2 && bytes[from] == 'O' && bytes[from + 1] == 'K') {
+            return true;
+        }
+        return ofText(RespType.SIMPLE_STRING, bytes, from, length, decoder);
+    }
+
+    /** Converts a part of an array, which is copied. The type matters only for a {@link RespValue}. */
+    static @Nullable Object ofText(RespType type, byte[] bytes, int from, int length, ReplyDecoder<?> decoder) {
+        if (decoder == STRING) {
+            return new String(bytes, from, length, UTF_8);
+        }
+        if (decoder.keepsBytes()) {
+            byte[] copy = new byte[length];
+            System.arraycopy(bytes, from, copy, 0, length);
+            return decoder == BYTES ? copy : RespText.owning(type, copy);
+        }
+        return decoder == NOTHING ? null : ofNumeral(bytes, from, length, decoder);
+    }
+
+    private static @Nullable Object ofNumeral(byte[] bytes, int from, int length, ReplyDecoder<?> decoder) {
+        if (decoder == DOUBLE) {
+            long bits = DoubleParser.parse(bytes, from, from + length);
+            return bits == DoubleParser.INVALID ? UNREAD : (Object) Double.longBitsToDouble(bits);
+        }
+        long number = Lines.integer(bytes, from, length);
+        return number != Lines.NO_INTEGER || isSmallestInteger(bytes, from, length)
+                ? ofInteger(number, decoder)
+                : UNREAD;
+    }
+
+    private static boolean isSmallestInteger(byte[] bytes, int from, int length) {
+        return length > 0
+                && bytes[from] == '-'
+                && new String(bytes, from, length, ISO_8859_1).matches("-0*+9223372036854775808");
+    }
+
+    /** {@return an empty map with room for so many entries} */
+    static Map<@Nullable Object, @Nullable Object> newMap(ReplyDecoder<?> keys, int size) {
+        return keys == BYTES
+                ? new TreeMap<>((a, b) -> Arrays.compareUnsigned((byte[]) a, (byte[]) b))
+                : new LinkedHashMap<>(size + (size + 2) / 3);
+    }
+}

@@ -1,0 +1,182 @@
+package io.clusterwire.resp;
+
+import static io.clusterwire.resp.Conversions.UNREAD;
+
+import io.clusterwire.resp.internal.Lines;
+import io.clusterwire.resp.internal.Words;
+import io.netty.buffer.ByteBuf;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The first attempt at each reply, for {@link RespReader} and {@link RespValueReader}: reads it in one step if it is
+ * complete and has a usual form, and otherwise leaves it to the tokens.
+ *
+ * <p>A reply that is one integer, string or status is read here, from the first word of its buffer. Setting up
+ * {@link WholeReader} would double the time of an integer ({@code ReadTrafficBenchmark}). Heap and direct buffers have
+ * methods of their own, because HotSpot inlines a call for at most two classes, and only into small methods.
+ */
+abstract class ReplyReader extends TokenReader {
+    private final WholeReader whole;
+    private final int safeLength;
+
+    ReplyReader(RespLimits limits) {
+        super(limits);
+        whole = new WholeReader(limits);
+        safeLength = WholeReader.safeLength(limits);
+    }
+
+    @Override
+    final void setProtocol(int version) {
+        super.setProtocol(version);
+        whole.resp3 = version == 3;
+    }
+
+    /**
+     * Starts a call, and consumes the next reply unless the result is {@link Conversions#UNREAD}.
+     *
+     * @param decoder a decoder without functions
+     */
+    final @Nullable Object readWhole(ByteBuf in, ReplyDecoder<?> decoder) {
+        return decoder == ReplyDecoder.LONG ? readLong(in) : readOther(in, decoder);
+    }
+
+    private @Nullable Object readLong(ByteBuf in) {
+        int start = Words.readerIndex(in);
+        if (!beginItem(start)) {
+            return UNREAD;
+        }
+        return in.hasArray() ? heapInteger(in, start, ReplyDecoder.LONG) : directInteger(in, start, ReplyDecoder.LONG);
+    }
+
+    private @Nullable Object readOther(ByteBuf in, ReplyDecoder<?> decoder) {
+        int start = Words.readerIndex(in);
+        if (!beginItem(start)) {
+            return UNREAD;
+        }
+        if (decoder.elements != null) {
+            return readAny(in, start, available(in, start), decoder);
+        }
+        return in.hasArray() ? heapString(in, start, decoder) : directString(in, start, decoder);
+    }
+
+    /** Starts a call. Returns false if the tokens have seen a part of the next reply. */
+    private boolean beginItem(int start) {
+        if (start == itemStart) {
+            return true;
+        }
+        begin(start);
+        return endsItem() && searched == 0;
+    }
+
+    private int available(ByteBuf in, int start) {
+        return Math.min(Words.writerIndex(in) - start, safeLength);
+    }
+
+    /** Consumes the bytes before {@code next}, unless the result is {@link Conversions#UNREAD}. Returns the result. */
+    private @Nullable Object consumed(ByteBuf in, byte @Nullable [] array, int next, @Nullable Object result) {
+        if (result != UNREAD) {
+            consume(in, array, next);
+            itemStart = next;
+        }
+        return result;
+    }
+
+    // :<1 to 7 digits>\r\n
+    private @Nullable Object heapInteger(ByteBuf in, int start, ReplyDecoder<?> decoder) {
+        int available = available(in, start);
+        byte[] array = in.array();
+        int from = in.arrayOffset() + start;
+        long word = Lines.word(array, from);
+        long digits = Words.digits(word >>> Byte.SIZE);
+        int count = Words.digitCount(digits);
+        if ((byte) word == ':' && count > 0 && count + 3 <= available && Words.isCrLf(array, from + 1 + count)) {
+            return consumed(in, array, start + count + 3, Conversions.ofInteger(Words.number(digits, count), decoder));
+        }
+        return longInteger(in, array, start, word, decoder);
+    }
+
+    private @Nullable Object directInteger(ByteBuf in, int start, ReplyDecoder<?> decoder) {
+        int available = available(in, start);
+        long word = Words.upToEight(in, null, 0, start, available);
+        long digits = Words.digits(word >>> Byte.SIZE);
+        int count = Words.digitCount(digits);
+        if ((byte) word == ':' && count > 0 && count + 3 <= available && Words.isCrLf(in, word, start, 1 + count)) {
+            return consumed(in, null, start + count + 3, Conversions.ofInteger(Words.number(digits, count), decoder));
+        }
+        return longInteger(in, null, start, word, decoder);
+    }
+
+    // :[-]<1 to 15 digits>\r\n
+    private @Nullable Object longInteger(
+            ByteBuf in, byte @Nullable [] array, int start, long word, ReplyDecoder<?> decoder) {
+        int available = available(in, start);
+        int offset = Words.offset(in, array);
+        int sign = (short) word == (':' | '-' << Byte.SIZE) ? 1 : 0;
+        int length = 1 + sign;
+        long digits = Words.digits(word >>> (length * Byte.SIZE));
+        int count = Words.digitCount(digits);
+        length += count;
+        if ((byte) word == ':' && count > 0 && length < available) {
+            long moreDigits = Words.digits(Words.upToEight(in, array, offset, start + length, available - length));
+            int more = Words.digitCount(moreDigits);
+            length += more + 2;
+            if (length <= available && Words.isCrLf(in, array, offset, start + length - 2)) {
+                long number = Words.append(Words.number(digits, count), moreDigits, more);
+                return consumed(
+                        in, array, start + length, Conversions.ofInteger(sign == 0 ? number : -number, decoder));
+            }
+        }
+        return readAny(in, start, available, decoder);
+    }
+
+    // $<1 to 4 digits>\r\n<payload>\r\n
+    private @Nullable Object heapString(ByteBuf in, int start, ReplyDecoder<?> decoder) {
+        byte[] array = in.array();
+        int from = in.arrayOffset() + start;
+        long word = Lines.word(array, from);
+        int header = (byte) word == '$' ? Words.header(word) : -1;
+        int length = Words.headerNumber(header);
+        int cr = Words.headerLength(header) + length;
+        if (header < 0 || cr + 2 > available(in, start) || !Words.isCrLf(array, from + cr)) {
+            return otherThanString(in, array, start, word, decoder);
+        }
+        Object result = Conversions.ofText(RespType.BULK_STRING, array, from + cr - length, length, decoder);
+        return consumed(in, array, start + cr + 2, result);
+    }
+
+    private @Nullable Object directString(ByteBuf in, int start, ReplyDecoder<?> decoder) {
+        int available = available(in, start);
+        long word = Words.upToEight(in, null, 0, start, available);
+        int header = (byte) word == '$' ? Words.header(word) : -1;
+        int length = Words.headerNumber(header);
+        int line = Words.headerLength(header);
+        if (header < 0 || line + length + 2 > available) {
+            return otherThanString(in, null, start, word, decoder);
+        }
+        Object result = whole.copyString(in, start + line, length, available - line, decoder);
+        return consumed(in, null, start + line + length + 2, result);
+    }
+
+    private @Nullable Object otherThanString(
+            ByteBuf in, byte @Nullable [] array, int start, long word, ReplyDecoder<?> decoder) {
+        int available = available(in, start);
+        int status = (byte) word == '+' ? Statuses.find(word) : -1;
+        if (status >= 0) {
+            int length = Statuses.length(status);
+            return length <= available && Words.isCrLf(in, word, start, length - 2)
+                    ? consumed(in, array, start + length, Statuses.result(status, decoder))
+                    : UNREAD;
+        }
+        if ((byte) word == ':') {
+            return array == null ? directInteger(in, start, decoder) : heapInteger(in, start, decoder);
+        }
+        return readAny(in, start, available, decoder);
+    }
+
+    /** Does the same as {@link #readWhole} with {@link WholeReader}, for a reply of at most {@code length} bytes. */
+    final @Nullable Object readAny(ByteBuf in, int start, int length, ReplyDecoder<?> decoder) {
+        byte[] array = Words.array(in);
+        Object result = whole.read(in, array, start, length, decoder);
+        return consumed(in, array, whole.index(), result);
+    }
+}

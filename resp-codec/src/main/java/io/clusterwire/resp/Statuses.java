@@ -1,0 +1,48 @@
+package io.clusterwire.resp;
+
+import io.clusterwire.resp.internal.Lines;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** The short statuses that servers send. Their results are constants, so reading them allocates nothing. */
+final class Statuses {
+    /** By frequency. Each fits into a word with its type byte and CR. */
+    private static final String[] TEXTS = {
+        "OK", "QUEUED", "PONG", "string", "hash", "list", "set", "zset", "stream", "none"
+    };
+
+    private static final RespText[] VALUES =
+            Arrays.stream(TEXTS).map(RespText::simple).toArray(RespText[]::new);
+
+    private static final long[] WORDS = Arrays.stream(TEXTS)
+            .mapToLong(text -> Lines.word(RespText.simple("+" + text + "\r").bytes(), 0))
+            .toArray();
+
+    private Statuses() {}
+
+    /** {@return the number of the status that a word starts with, up to its CR; -1 if it is none of them} */
+    static int find(long word) {
+        long line = Lines.upToControl(word);
+        int status = 0;
+        while (WORDS[status] != line) {
+            if (++status == WORDS.length) {
+                return -1;
+            }
+        }
+        return status;
+    }
+
+    /** {@return the bytes of a status, with its type byte and CR LF} */
+    static int length(int status) {
+        return TEXTS[status].length() + 3;
+    }
+
+    /** {@return the result of a decoder for a status, or {@link Conversions#UNREAD}} */
+    static @Nullable Object result(int status, ReplyDecoder<?> decoder) {
+        if (decoder == ReplyDecoder.STRING) {
+            return TEXTS[status];
+        }
+        byte[] text = VALUES[status].bytes();
+        return decoder.givesValue() ? VALUES[status] : Conversions.ofStatus(text, 0, text.length, decoder);
+    }
+}

@@ -1,0 +1,98 @@
+package io.clusterwire.resp.internal;
+
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetEncoder;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Encodes text as UTF-8 in chunks, without allocating. The bytes are those of {@code String.getBytes}, which decide the
+ * slot of a key: an unpaired surrogate becomes {@code ?}.
+ *
+ * <p>The JDK's vectorized routines copy the characters and encode them as long as they are ASCII. The rest is encoded
+ * here, because the JDK's UTF-8 encoder is not vectorized for it, and takes a third longer than this loop.
+ */
+final class TextEncoder {
+    /** Characters in the longest chunk. */
+    static final int MAX_CHUNK = 4096;
+
+    /** The bytes of the last chunk. */
+    final byte[] bytes;
+
+    private final char[] chars;
+    private final CharBuffer in;
+    private final ByteBuffer out;
+    private final CharsetEncoder ascii = StandardCharsets.US_ASCII.newEncoder();
+
+    /** Creates an encoder for chunks of so many characters, 2 or more. */
+    TextEncoder(int chunk) {
+        chars = new char[chunk];
+        bytes = new byte[3 * chunk + Long.BYTES];
+        in = CharBuffer.wrap(chars);
+        out = ByteBuffer.wrap(bytes);
+    }
+
+    int chunk() {
+        return chars.length;
+    }
+
+    /** {@return the end of the chunk that starts at an index} It does not divide a surrogate pair. */
+    int chunkEnd(CharSequence text, int from) {
+        if (text.length() - from <= chars.length) {
+            return text.length();
+        }
+        int end = from + chars.length;
+        return Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end;
+    }
+
+    /** Encodes a chunk into {@link #bytes}, and returns their number. */
+    int encode(CharSequence text, int from, int end) {
+        if (text instanceof String string) {
+            string.getChars(from, end, chars, 0);
+        } else if (text instanceof StringBuilder builder) {
+            builder.getChars(from, end, chars, 0);
+        } else {
+            for (int i = from; i < end; i++) {
+                chars[i - from] = text.charAt(i);
+            }
+        }
+        int count = end - from;
+        // Stops before the first other character.
+        ascii.encode(in.clear().limit(count), out.clear(), false);
+        int done = out.position();
+        return done == count ? done : encodeRest(chars, done, count, bytes);
+    }
+
+    private static int encodeRest(char[] chars, int from, int end, byte[] bytes) {
+        int at = from;
+        for (int i = from; i < end; i++) {
+            char c = chars[i];
+            if (c < 0x80) {
+                bytes[at++] = (byte) c;
+            } else if (c < 0x800) {
+                Words.set(bytes, at, 0x80c0 | c >>> 6 | (c & 0x3f) << 8);
+                at += 2;
+            } else if (!Character.isSurrogate(c)) {
+                Words.set(bytes, at, 0x8080e0 | c >>> 12 | (c << 2 & 0x3f00) | (c & 0x3f) << 16);
+                at += 3;
+            } else {
+                at = surrogate(chars, i, end, bytes, at);
+            }
+        }
+        return at;
+    }
+
+    /** Writes a pair at its first half, and nothing at its second. Returns the index after the bytes. */
+    private static int surrogate(char[] chars, int i, int end, byte[] bytes, int at) {
+        if (i + 1 < end && Character.isSurrogatePair(chars[i], chars[i + 1])) {
+            int c = Character.toCodePoint(chars[i], chars[i + 1]);
+            Words.set(bytes, at, 0x808080f0 | c >>> 18 | (c >>> 4 & 0x3f00) | (c << 10 & 0x3f0000) | (c & 0x3f) << 24);
+            return at + 4;
+        }
+        if (i > 0 && Character.isSurrogatePair(chars[i - 1], chars[i])) {
+            return at;
+        }
+        bytes[at] = '?';
+        return at + 1;
+    }
+}

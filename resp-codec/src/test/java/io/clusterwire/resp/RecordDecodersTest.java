@@ -1,0 +1,131 @@
+package io.clusterwire.resp;
+
+import static io.clusterwire.resp.ReplyDecoder.BYTES;
+import static io.clusterwire.resp.ReplyDecoder.DOUBLE;
+import static io.clusterwire.resp.ReplyDecoder.LONG;
+import static io.clusterwire.resp.ReplyDecoder.STRING;
+import static io.clusterwire.resp.ReplyDecoder.arrayOf;
+import static io.clusterwire.resp.ReplyDecoder.listOf;
+import static io.clusterwire.resp.ReplyDecoder.mapOf;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Decoders with functions read replies into records, alike under RESP2 and RESP3. */
+class RecordDecodersTest {
+    record Entry(String id, Map<String, String> fields) {}
+
+    record Stream(String key, List<Entry> entries) {}
+
+    record Claimed(String cursor, List<Entry> entries, List<String> deleted) {}
+
+    record Scored(String member, double score) {}
+
+    record Role(String name, long offset, List<Long> replicaPorts) {}
+
+    private static final ReplyDecoder<Entry> ENTRY =
+            arrayOf(array -> new Entry(array.get(0, STRING), array.get(1, mapOf(STRING, STRING))));
+    private static final String ONE_ENTRY = "*1 *2 $3 1-0 *2 $1 f $1 v";
+    private static final List<Entry> ENTRIES = List.of(new Entry("1-0", Map.of("f", "v")));
+
+    @Test
+    void shouldDecodeXread() {
+        ReplyDecoder<List<Stream>> streams =
+                listOf(arrayOf(array -> new Stream(array.get(0, STRING), array.get(1, listOf(ENTRY)))));
+        for (String reply : List.of("*1 *2 $1 s " + ONE_ENTRY, "%1 $1 s " + ONE_ENTRY)) {
+            assertThat(streams.decode(wire(reply))).containsExactly(new Stream("s", ENTRIES));
+            assertThat(mapOf(STRING, listOf(ENTRY)).decode(wire(reply))).isEqualTo(Map.of("s", ENTRIES));
+        }
+        assertThat(streams.decode(wire("*-1"))).isNull();
+        assertThat(streams.decode(wire("_"))).isNull();
+    }
+
+    @Test
+    void shouldDecodeXautoclaimOfEachRelease() {
+        ReplyDecoder<Claimed> claimed = arrayOf(array -> new Claimed(
+                array.get(0, STRING),
+                array.get(1, listOf(ENTRY)),
+                array.size() > 2 ? array.get(2, listOf(STRING)) : List.of()));
+        assertThat(claimed.decode(wire("*3 $3 0-0 " + ONE_ENTRY + " *1 $3 2-0")))
+                .isEqualTo(new Claimed("0-0", ENTRIES, List.of("2-0")));
+        assertThat(claimed.decode(wire("*2 $3 0-0 *2 *-1 *2 $3 1-0 _")).entries())
+                .containsExactly(null, new Entry("1-0", null));
+    }
+
+    @Test
+    void shouldDecodeEachRole() {
+        ReplyDecoder<Role> role = arrayOf(array -> array.get(0, STRING).equals("master")
+                ? new Role("master", array.get(1, LONG), array.get(2, listOf(arrayOf(each -> each.get(1, LONG)))))
+                : new Role("slave", array.get(4, LONG), List.of()));
+        assertThat(role.decode(wire("*3 $6 master :9 *1 *3 $1 h $4 7001 $1 8")))
+                .isEqualTo(new Role("master", 9, List.of(7001L)));
+        assertThat(role.decode(wire("*5 $5 slave $1 h :7000 $9 connected :8")))
+                .isEqualTo(new Role("slave", 8, List.of()));
+    }
+
+    @Test
+    void shouldDecodeScoresAndKeepTheirDigits() {
+        ReplyDecoder<List<Scored>> scores =
+                listOf(arrayOf(array -> new Scored(array.get(0, STRING), array.get(1, DOUBLE))));
+        for (String reply : List.of("*2 $1 a $4 1.50", "*1 *2 $1 a ,1.50", "|1 +k +v *1 *2 $1 a ,1.50")) {
+            assertThat(scores.decode(wire(reply))).containsExactly(new Scored("a", 1.5));
+            assertThat(listOf(STRING.map(text -> text + "!")).decode(wire(reply)))
+                    .containsExactly("a!", "1.50!");
+        }
+        assertThatIllegalStateException().isThrownBy(() -> scores.decode(wire("*3 $1 a :1 $1 b")));
+    }
+
+    @Test
+    void shouldCallAFunctionOnceAndOnlyForAWholeReply() {
+        List<Long> seen = new ArrayList<>();
+        ReplyDecoder<List<Boolean>> decoder = listOf(LONG.map(seen::add));
+        ByteBuf in = Unpooled.wrappedBuffer(wire("*3 :1 _ :2"));
+        RespReader reader = new RespReader();
+        for (int end = 0; end < in.capacity(); end++) {
+            assertThat(reader.tryRead(in.writerIndex(end), decoder, list -> {})).isFalse();
+        }
+        assertThat(seen).isEmpty();
+        assertThat(reader.read(in.writerIndex(in.capacity()), decoder)).containsExactly(true, null, true);
+        assertThat(seen).containsExactly(1L, 2L);
+    }
+
+    @Test
+    void shouldStayInStepAfterEachFailure() {
+        ByteBuf in = Unpooled.wrappedBuffer(wire("$1 x *1 +id :1 -OOM *2 -OOM *0 $2 42"));
+        RespReader reader = new RespReader();
+        ReplyDecoder<Integer> number = STRING.map(Integer::valueOf).map(value -> value + 1);
+        assertThatExceptionOfType(NumberFormatException.class).isThrownBy(() -> reader.read(in, number));
+        assertThatIllegalStateException()
+                .isThrownBy(() -> reader.read(in, ENTRY))
+                .withMessage("The reply has an array of 1 elements where the decoder expects at least 2.");
+        assertThatIllegalStateException()
+                .isThrownBy(() -> reader.read(in, ENTRY))
+                .withMessage("The reply has INTEGER where the decoder expects an array.");
+        assertThatExceptionOfType(ErrorReplyException.class).isThrownBy(() -> reader.read(in, ENTRY));
+        assertThatExceptionOfType(ErrorReplyException.class).isThrownBy(() -> reader.read(in, ENTRY));
+        assertThat(reader.read(in, number)).isEqualTo(43);
+    }
+
+    @Test
+    void shouldShareNoArrayWithAValueOrAnotherResult() {
+        ReplyDecoder<List<byte[]>> decoder = listOf(BYTES.map(bytes -> bytes));
+        Arrays.fill(decoder.decode(wire("*1 +OK")).get(0), (byte) 0);
+        assertThat(decoder.decode(wire("*1 +OK")).get(0)).asString(UTF_8).isEqualTo("OK");
+        RespText value = RespText.bulk("a");
+        Arrays.fill(BYTES.decode(value), (byte) 0);
+        assertThat(value.text()).isEqualTo("a");
+    }
+
+    private static byte[] wire(String reply) {
+        return (reply + " ").replace(" ", "\r\n").getBytes(UTF_8);
+    }
+}
