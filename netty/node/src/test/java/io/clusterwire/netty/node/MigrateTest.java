@@ -115,6 +115,42 @@ class MigrateTest extends NodeFixture {
     }
 
     @Test
+    void shouldStartAPauseOnlyWhenNoKeyIsLeaving() throws Exception {
+        CompletableFuture<Void> stalled = new CompletableFuture<>();
+        target.pauseWrites(stalled);
+        client.write(PlainClient.request(migrate + " b 0 60000"));
+        PlainClient other = connect(source);
+        PlainClient.await(() -> other.call("CLIENT LIST").contains("cmd=migrate"));
+        PlainClient operator = connect(source);
+        operator.write("PING\r\nCLIENT PAUSE 600000 WRITE\r\nDBSIZE\r\n");
+        assertThat(operator.read()).isEqualTo("+PONG");
+        assertThat(source.isPaused()).isFalse();
+        PlainClient writer = connect(source);
+        writer.write("PING\r\nSET a 1\r\n");
+        assertThat(writer.read()).isEqualTo("+PONG");
+        stalled.complete(null);
+        assertThat(client.read() + operator.read() + operator.read()).isEqualTo("+OK+OK:0");
+        assertThat(source.isPaused()).isTrue();
+        assertThat(other.call("GET a")).isEmpty();
+        operator.call("CLIENT UNPAUSE");
+        assertThat(writer.read()).isEqualTo("+OK");
+    }
+
+    @Test
+    void shouldStartAPauseAfterAMigrateThatFails() throws Exception {
+        target.pauseWrites(new CompletableFuture<>());
+        client.write(PlainClient.request(migrate + " b 0 60000"));
+        PlainClient operator = connect(source);
+        PlainClient.await(() -> operator.call("CLIENT LIST").contains("cmd=migrate"));
+        operator.write("PING\r\nCLIENT PAUSE 600000 WRITE\r\n");
+        assertThat(operator.read()).isEqualTo("+PONG");
+        target.kill();
+        assertThat(client.read()).startsWith("-IOERR");
+        assertThat(operator.read() + operator.call("GET b")).isEqualTo("+OK1");
+        assertThat(source.isPaused()).isTrue();
+    }
+
+    @Test
     void shouldKeepTheKeyIfTheTargetIsSilentOrGone() throws Exception {
         target.pauseWrites(new CompletableFuture<>());
         assertThat(client.call(migrate + " b 0 50")).startsWith("-IOERR");

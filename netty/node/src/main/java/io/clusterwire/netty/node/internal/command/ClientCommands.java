@@ -20,6 +20,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -94,8 +96,25 @@ final class ClientCommands {
         long millis = request.integer(2, "ERR timeout is not an integer or out of range");
         require(millis >= 0, "ERR timeout is negative");
         require(millis <= Long.MAX_VALUE - Member.now(), "ERR timeout is out of range");
-        pauses.pauseClients(mode.equals("all") ? Pauses.Mode.ALL : Pauses.Mode.WRITE, millis);
-        request.replyOk();
+        afterTransfers(request, () -> {
+            pauses.pauseClients(mode.equals("all") ? Pauses.Mode.ALL : Pauses.Mode.WRITE, millis);
+            request.replyOk();
+        });
+    }
+
+    /** Servers end a MIGRATE before they read the next command, so it deletes no key during a pause. A transaction cannot wait. */
+    private void afterTransfers(Call request, Runnable pause) {
+        CompletionStage<Boolean> ended = pauses.endOfTransfers();
+        if (ended == null || request.client().transaction().isRunning()) {
+            pause.run();
+            return;
+        }
+        CompletableFuture<Boolean> paused = new CompletableFuture<>();
+        pauses.hold(Pauses.ALL_SLOTS, paused); // No further MIGRATE starts.
+        request.client().await(request, ended, done -> {
+            paused.complete(true);
+            pause.run();
+        });
     }
 
     private static void set(Call request, Session session) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +37,8 @@ public final class Pauses {
     private final Set<Waiter> waiting = new LinkedHashSet<>();
     /** The slots whose writes wait, once for each reason. */
     private final List<Hold> held = new ArrayList<>();
+    /** The ends of the MIGRATE commands that are running. */
+    private final List<CompletableFuture<?>> transfers = new ArrayList<>();
 
     private boolean isFailingOver;
     private Mode mode = Mode.NONE;
@@ -60,6 +63,21 @@ public final class Pauses {
             held.remove(hold);
             resume();
         }));
+    }
+
+    /** A {@link #hold} for a MIGRATE, which deletes keys until it ends. */
+    public void transfer(int slot, CompletableFuture<?> until) {
+        transfers.add(until);
+        until.whenComplete((result, failure) -> later.execute(() -> transfers.remove(until)));
+        hold(slot, until);
+    }
+
+    /** Returns a stage that completes normally when the present {@link #transfer}s have ended, null if there are none. */
+    public @Nullable CompletionStage<Boolean> endOfTransfers() {
+        return transfers.isEmpty()
+                ? null
+                : CompletableFuture.allOf(transfers.toArray(CompletableFuture<?>[]::new))
+                        .handle((result, failure) -> true);
     }
 
     /** Returns the end of a {@link #hold} of exactly this slot, null if there is none. */

@@ -86,7 +86,7 @@ final class Transfer implements TargetLink.User {
     }
 
     CompletionStage<RespValue> start(int slot) {
-        member.pauses().hold(slot, result);
+        member.pauses().transfer(slot, result);
         progressed();
         member.keys().whenSettled(slot, request.keys(), this::hasElements, () -> step(this::connect));
         return result;
