@@ -86,6 +86,12 @@ public final class CommandParser {
         return info == null || (info.isProvisional() && known.get().serversDescribe());
     }
 
+    /** {@return whether the last command iterates over a hash table, whose order is different at each node} */
+    public boolean scansKey() {
+        CommandCursor command = command();
+        return command.isWord(0, "hscan") || command.isWord(0, "sscan") || command.isWord(0, "zscan");
+    }
+
     public CommandRouting routing() {
         return routing;
     }

@@ -277,6 +277,11 @@ public final class Requests {
         call.traits().withKeys(parser.command().keyCount());
         call.allowReplica(
                 read && call.node() == null && (call.slot() == Call.NO_SLOT || options.readRule() != ReadRule.PRIMARY));
+        if (call.mayUseReplica() && parser.scansKey()) {
+            // Reads leave a replica that is slow, far or loading, and the next node would misread the cursor.
+            call.allowReplica(options.readRule() == ReadRule.REPLICA_ONLY);
+            call.traits().withCursor();
+        }
         call.keepOrder(options.isOrdered() && call.slot() != Call.NO_SLOT);
         if (call.traits().isScript()) {
             call.traits().withScripts(scripts.usedBy(parser.command()), false);

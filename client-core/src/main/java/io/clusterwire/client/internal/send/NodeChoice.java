@@ -10,6 +10,7 @@ import io.clusterwire.client.internal.state.Shard;
 import io.clusterwire.client.internal.state.Timers;
 import io.clusterwire.slot.SlotHash;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.random.RandomGenerator;
@@ -66,7 +67,10 @@ public final class NodeChoice {
         if (owner == null) {
             return null;
         }
-        return call.mayUseReplica() ? forRead(owner, call.slot()) : owner.primary();
+        if (!call.mayUseReplica()) {
+            return owner.primary();
+        }
+        return call.traits().hasCursor() ? forCursor(owner, call.slot()) : forRead(owner, call.slot());
     }
 
     /** Only a member: a subscription at a seed would have to move as soon as the topology is known. */
@@ -135,6 +139,20 @@ public final class NodeChoice {
             Arrays.fill(reads, 0);
         }
         return slot + offset + reads[slot]++ / READS_PER_TURN;
+    }
+
+    /** The same replica while it is usable, whatever the load, its zone and the order in which nodes list it. */
+    private Node forCursor(Shard shard, int slot) {
+        List<Node> replicas = shard.replicas().stream()
+                .sorted(Comparator.comparing(replica -> replica.address().toString()))
+                .toList();
+        for (int i = 0; i < replicas.size(); i++) {
+            Node replica = replicas.get((slot + i) % replicas.size());
+            if (rank(replica, false) < UNUSABLE) {
+                return replica;
+            }
+        }
+        return forRead(shard, slot);
     }
 
     private Node forRead(Shard shard, int slot) {

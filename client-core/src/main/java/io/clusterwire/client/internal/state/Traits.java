@@ -14,6 +14,7 @@ public final class Traits {
     private boolean blocking;
     private boolean internal;
     private boolean publish;
+    private boolean cursor;
     private boolean interrupts;
     private boolean loadsScripts;
     private List<Scripts.Script> scripts = List.of();
@@ -31,6 +32,7 @@ public final class Traits {
         blocking = false;
         internal = false;
         publish = false;
+        cursor = false;
         interrupts = false;
         loadsScripts = false;
         scripts = List.of();
@@ -80,6 +82,10 @@ public final class Traits {
     public void withScripts(List<Scripts.Script> used, boolean loads) {
         scripts = used;
         loadsScripts = loads;
+    }
+
+    public void withCursor() {
+        cursor = true;
     }
 
     public void asPublish() {
@@ -165,6 +171,11 @@ public final class Traits {
     /** {@return whether it is PUBLISH: its slot is that of its channel, but every node accepts it} */
     public boolean isPublish() {
         return publish;
+    }
+
+    /** {@return whether it is HSCAN or the like, whose cursor is valid only at the node that has returned it} */
+    public boolean hasCursor() {
+        return cursor;
     }
 
     /** {@return what may be sent again after a lost connection} */

@@ -94,17 +94,38 @@ class NodeChoiceTest {
                         .collect(toSet()));
     }
 
+    @Test
+    void keepsACursorAtOneReplicaWhileThatIsUsable() {
+        Shard shard = threeReplicas();
+        Supplier<String> scan = reader(shard, ReadRule.REPLICA_ONLY, new SplittableRandom(1), true);
+        assertEquals(Set.of("T"), Stream.generate(scan).limit(200).collect(toSet()));
+
+        List<Node> reordered = List.of(node("T", "far"), node("S", "near"), node("R", "near"));
+        cluster.owners().reassign(SLOT, new Shard(shard.primary(), reordered));
+        assertEquals("T", scan.get());
+
+        node("T", "down");
+        assertEquals("R", scan.get());
+    }
+
     private Shard threeReplicas() {
         return new Shard(node("P", "near"), List.of(node("R", "near"), node("S", "near"), node("T", "near")));
     }
 
     /** Returns the host of the node for each next read. */
     private Supplier<String> reader(Shard shard, ReadRule rule, RandomGenerator random) {
+        return reader(shard, rule, random, false);
+    }
+
+    private Supplier<String> reader(Shard shard, ReadRule rule, RandomGenerator random, boolean hasCursor) {
         cluster.owners().reassign(SLOT, shard);
         ClientOptions options = ClientOptions.DEFAULT.withReadRule(rule).withZone("near");
         Call call = new Calls(options, timers).internal(Unpooled.EMPTY_BUFFER, null, Timers.NEVER);
         call.address(SLOT, null);
         call.allowReplica(true);
+        if (hasCursor) {
+            call.traits().withCursor();
+        }
         NodeChoice choice = new NodeChoice(options, timers, random, cluster);
         return () -> choice.choose(call).address().getHostString();
     }
