@@ -68,7 +68,7 @@ public final class Pauses {
     /** A {@link #hold} for a MIGRATE, which deletes keys until it ends. */
     public void transfer(int slot, CompletableFuture<?> until) {
         transfers.add(until);
-        until.whenComplete((result, failure) -> later.execute(() -> transfers.remove(until)));
+        until.whenComplete((result, failure) -> later.execute(() -> transfers.removeIf(CompletableFuture::isDone)));
         hold(slot, until);
     }
 
