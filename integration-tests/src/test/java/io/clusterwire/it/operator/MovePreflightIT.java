@@ -110,6 +110,47 @@ class MovePreflightIT {
 
     @Test
     @Tag("long")
+    @Tag("valkey-only")
+    void aPlanNeedsNoRightsOfTheReplicationUser() throws Exception {
+        start(false);
+        List<String> keys = incidents.fill(0, 2);
+        source.text("CONFIG", "SET", "masteruser", "copier", "masterauth", "secret");
+        target.text("ACL", "SETUSER", "copier", "on", ">secret", "+psync", "+replconf", "+ping");
+        handbook.check();
+
+        assertThat(handbook.move(source, target, 1).all()).contains("NOPERM", "  done");
+
+        // The source still lists the first failure, which is no refusal of the listing.
+        target.text("ACL", "SETUSER", "copier", "+cluster|syncslots");
+        handbook.check();
+        Result moved = handbook.move(source, target, 1);
+
+        assertThat(moved.status()).as(moved.all()).isZero();
+        assertThat(moved.out()).contains("atomic slot migration", "permits SELECT and all writes");
+        assertThat(incidents.unreadable(keys)).isEmpty();
+    }
+
+    @Test
+    @Tag("long")
+    void aKeyAboveTheBulkLimitOfTheTargetMovesWithThePrintedAdvice() throws Exception {
+        start(false);
+        handbook.variables.put("KEY_BY_KEY", "1");
+        List<String> keys = incidents.write(0, 0, 1, 0);
+        source.text("CONFIG", "SET", "rdbcompression", "no");
+        source.text("SETRANGE", keys.get(0), "20000000", "x");
+        target.text("CONFIG", "SET", "proto-max-bulk-len", "1mb");
+        handbook.check();
+
+        assertThat(handbook.move(source, target, 1).err()).contains("IOERR", "proto-max-bulk-len");
+
+        target.text("CONFIG", "SET", "proto-max-bulk-len", "512mb");
+
+        assertThat(handbook.move(source, target, 1).status()).isZero();
+        assertThat(incidents.unreadable(keys)).isEmpty();
+    }
+
+    @Test
+    @Tag("long")
     void aPrimaryWithStrandedKeysIsNotDrainedUntilTheyAreGathered() throws Exception {
         start(true);
         List<String> keys = strand(incidents.databases - 1, 2, 0, incidents.slot(2, 0));

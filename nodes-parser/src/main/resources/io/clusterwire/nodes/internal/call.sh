@@ -73,9 +73,10 @@ call_unless_hung() {
     call "$@"
 }
 
-# is_refused: whether $reply says that the command is not permitted, or is disabled or renamed.
+# is_refused: whether $reply says that the command is not permitted, or is disabled or renamed. Only its first line
+# counts: a list of migrations repeats the errors of earlier ones.
 is_refused() {
-    case $reply in
+    case $(say "$reply" | sed -n 1p) in
         *NOPERM* | *'nknown command'* | *'nknown subcommand'*) reply=${reply%%, with args beginning*} ;;
         *) return 1 ;;
     esac

@@ -91,7 +91,8 @@ require_route() {
     esac
     case $reply in
         *'error: MOVED'* | *'error: CLUSTERDOWN'*) ports=${ports%% *} ;;
-        *IOERR*) obstacle "${1#*@} does not reach $destination: $(first_error). Check the firewall, and tls-cluster at the source" ;;
+        *IOERR*) obstacle "${1#*@} does not reach $destination: $(first_error). Check the firewall, and tls-cluster at the source." \
+            "The key that was tried must also fit into proto-max-bulk-len and client-query-buffer-limit of the target" ;;
         *'replied with error'*) obstacle "MIGRATE from ${1#*@} to $destination fails: $(first_error)." \
             "It logs in with MIGRATE_USER and REDISCLI_AUTH of this script" ;;
         *) not_checked "whether ${1#*@} reaches $destination: $reply" ;;
@@ -107,9 +108,12 @@ rehearse_migration() {
     rehearse "$1" 'CLUSTER SETSLOT'
     require_acknowledgements "$1"
     require_acknowledgements "$2"
+    target_release="$server ${version%.*}"
     inspect "$1"
     average=$((data / (keys + 1)))
     [ "$keys" != 0 ] || return 0
+    [ "$server ${version%.*}" = "$target_release" ] \
+        || not_checked "whether ${2#*@} ($target_release) reads keys of $server ${version%.*}. Try DUMP and RESTORE with one key"
     require_databases "$1" "$counts"
     require_writable "$1"
     require_writable "$2"
@@ -155,11 +159,14 @@ move_keys() {
                     resolve_duplicates "$1" "$2" "$database" "$4" "$(say "$failed" | tr ' ' '\n')"
                     ;;
                 *OOM*) stop "$failure. Raise maxmemory at $destination, and run the script again" ;;
+                *'DUMP payload'*) stop "$failure. All keys can be read, and the slots stay open. Let $destination run" \
+                    "the server release and the modules of ${1#*@}, and run the script again" ;;
                 *CLUSTERDOWN*) stop "$failure. Collect and check again" ;;
                 *IOERR*)
                     previous=''
                     has_other_port || stop "$failure. A large key or a slow target needs a greater REPLY_SECONDS (now" \
-                        "$reply_limit). Otherwise check that ${1#*@} reaches $destination. Then run the script again"
+                        "$reply_limit). A key must also fit into proto-max-bulk-len and client-query-buffer-limit of the target." \
+                        "Otherwise check that ${1#*@} reaches $destination. Then run the script again"
                     ;;
                 *) stop "MIGRATE from ${1#*@} to $destination failed: $failure" ;;
             esac

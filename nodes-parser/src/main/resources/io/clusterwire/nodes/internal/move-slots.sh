@@ -83,7 +83,14 @@ move_rest() {
     require_no_obstacle
 }
 
-# move_atomically SLOTS: after inspecting the target, moves whole slots; fails if the source cannot log in for that.
+# count_denials NODE: sets $denials to the number of commands that its ACL rules have refused.
+count_denials() {
+    ask "$1" INFO stats
+    denials=$(say "$reply" | awk -F : '/^acl_access_denied_/ { n += $2 } END { printf "%.0f", n }')
+}
+
+# move_atomically SLOTS: after inspecting the target, moves whole slots; fails if the source cannot log in for that, or
+# if its user may not write the keys.
 move_atomically() {
     moving=$1
     set --
@@ -91,6 +98,8 @@ move_atomically() {
         set -- "$@" "${range%-*}" "${range#*-}"
     done
     if [ "$server" = Valkey ]; then
+        count_denials "$target"
+        denials_before=$denials
         offer "$source" CLUSTER MIGRATESLOTS SLOTSRANGE "$@" NODE "${target%%@*}"
     else
         offer "$target" CLUSTER MIGRATION IMPORT "$@"
@@ -113,6 +122,13 @@ move_atomically() {
             case $reason in
                 *AUTH* | *NOPERM*) why="atomic migration failed, check masterauth at ${source#*@}: $reason"; return 1 ;;
             esac
+            # If the target refuses a command of the transfer, the source only reports a lost connection.
+            count_denials "$target"
+            if [ "$denials" -gt "${denials_before:-$denials}" ]; then
+                await "the target has dropped its copies" is_idle "$target" "$target"
+                why="atomic migration failed, check that ${target#*@} permits SELECT and all writes to the masteruser of ${source#*@}"
+                return 1
+            fi
             ;;
     esac
     stop "the migration failed: ${reason%.}. KEY_BY_KEY=1 moves the slots with MIGRATE instead"
