@@ -107,7 +107,7 @@ public final class ClusterBuilder {
      * Adds a line to the configuration of real servers, after those of the kit.
      *
      * <p>A command that {@code rename-command} disables is unknown to clients, as at a cloud provider. The kit still uses the command under another
-     * name.
+     * name. A file that {@code include} names does not change the node's ports, folder, log or nodes.conf, and does not make it a daemon.
      *
      * @param name such as {@code maxmemory} or {@code user}; not one for ports or files, or one that has a method here
      * @param value as it is written in {@code redis.conf}, on one line

@@ -38,6 +38,27 @@ class ServerLifetimeIT {
     }
 
     @Test
+    void anIncludedFileDoesNotChoosePortsFilesOrDaemonMode(@TempDir Path folder) throws IOException {
+        Path data = Files.createDirectory(folder.resolve("data"));
+        Path file = Files.writeString(folder.resolve("production.conf"), """
+                daemonize yes
+                pidfile '%1$s/server.pid'
+                logfile '%1$s/server.log'
+                dir '%2$s'
+                port 0
+                cluster-enabled no
+                cluster-config-file other.conf
+                maxmemory-policy allkeys-lru
+                """.formatted(folder, data));
+        ClusterBuilder builder = servers().unformed(1).setting("include", "'" + file + "'");
+        try (TestCluster cluster = builder.start()) {
+            assertThat(cluster.node(0).info("maxmemory_policy")).isEqualTo("allkeys-lru");
+            assertThat(data).isEmptyDirectory();
+            assertThat(folder.resolve("server.log")).isEmptyFile();
+        }
+    }
+
+    @Test
     void anotherServerAtThePortIsNotTakenForTheNode() {
         try (TestCluster cluster = servers().start()) {
             cluster.node(0).kill();

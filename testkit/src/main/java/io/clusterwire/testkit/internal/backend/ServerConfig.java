@@ -3,6 +3,7 @@ package io.clusterwire.testkit.internal.backend;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -25,18 +26,26 @@ final class ServerConfig {
             enable-debug-command local
             """;
 
+    /** A daemon would outlive the kit, which knows only the process that it has started. */
+    private static final String AFTER_INCLUDES = """
+            daemonize no
+            logfile ""
+            cluster-enabled yes
+            cluster-port 0
+            cluster-config-file nodes.conf
+            """;
+
     private ServerConfig() {}
 
     /** Returns the file for the next run of a node. */
-    static String of(Node node) throws IOException {
+    static String of(Node node, Path folder) throws IOException {
         Setup setup = node.backend.setup;
         List<String> lines = new ArrayList<>(DEFAULTS.lines().toList());
         lines.add("bind " + Node.HOST);
-        lines.add("port " + (setup.tls() ? 0 : node.port()));
         lines.add("cluster-node-timeout " + setup.nodeTimeout().toMillis());
         if (setup.tls()) {
             Tls tls = node.backend.tls();
-            lines.addAll(List.of("tls-port " + node.port(), "tls-cluster yes", "tls-replication yes"));
+            lines.addAll(List.of("tls-cluster yes", "tls-replication yes"));
             lines.add("tls-auth-clients no");
             lines.add("tls-cert-file " + quoted(tls.certificate));
             lines.add("tls-ca-cert-file " + quoted(tls.certificate));
@@ -54,6 +63,12 @@ final class ServerConfig {
             lines.addAll(List.of("masteruser " + loginOf(node), "masterauth " + quoted(secret)));
         }
         lines.addAll(setup.lines());
+        // The last line counts, so an included file cannot change these settings.
+        lines.addAll(setup.tls() ? List.of("port 0", "tls-port " + node.port()) : List.of("port " + node.port()));
+        if (setup.value("include").isPresent()) {
+            lines.addAll(AFTER_INCLUDES.lines().toList());
+            lines.add("dir " + quoted(folder));
+        }
         return String.join("\n", lines) + "\n";
     }
 

@@ -80,7 +80,7 @@ public final class ServerProcess extends Node {
         requireDown();
         kill(); // Cleans up after a server that has ended by itself.
         updateRoute(true);
-        Path file = Files.writeString(folder.resolve("redis.conf"), ServerConfig.of(this));
+        Path file = Files.writeString(folder.resolve("redis.conf"), ServerConfig.of(this, folder));
         Process started = backend.workspace()
                 .start(new ProcessBuilder(program.toString(), file.toString())
                         .directory(folder.toFile())
