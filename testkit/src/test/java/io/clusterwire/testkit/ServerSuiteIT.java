@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,6 +44,21 @@ class ServerSuiteIT extends SuiteContract {
             cluster.node(1).isolate();
             write(cluster);
             assertThat(cluster.node(1).text("DBSIZE")).isEqualTo("0");
+        }
+    }
+
+    @Test
+    void aResetDeletesAFunctionThatWaitedForTheEndOfAPause() throws Exception {
+        try (TestCluster cluster = builder().primaries(1).replicas(0).start()) {
+            TestNode node = cluster.node(0);
+            node.text("CLIENT", "PAUSE", "600000", "WRITE");
+            String library = "#!lua name=late\nredis.register_function('late', function() return 1 end)";
+            FutureTask<String> load = new FutureTask<>(() -> node.text("FUNCTION", "LOAD", library));
+            new Thread(load).start();
+            cluster.await("the load to wait", () -> node.info("blocked_clients").equals("1"));
+            cluster.reset();
+            assertThat(load.get()).isEqualTo("late");
+            assertThatThrownBy(() -> node.text("FCALL", "late", "0")).hasMessageContaining("Function not found");
         }
     }
 

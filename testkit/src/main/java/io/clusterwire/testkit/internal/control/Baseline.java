@@ -19,7 +19,7 @@ public final class Baseline {
 
     /** A node that lacks one of the commands in these lists has nothing to undo. */
     private static final List<List<String>> CLEAR_CODE =
-            List.of(UNPAUSE, List.of("SCRIPT", "FLUSH"), List.of("FUNCTION", "FLUSH"));
+            List.of(List.of("SCRIPT", "FLUSH"), List.of("FUNCTION", "FLUSH"));
 
     /** RESETSTAT is last, so that it also clears the errors of the others. */
     private static final List<List<String>> CLEAR_STATISTICS = List.of(
@@ -170,6 +170,8 @@ public final class Baseline {
     private boolean flush() {
         try (Control control = new Control(cluster, QUICK_LIMIT)) {
             for (Node node : formation.founders) {
+                // Sent alone: the commands that the pause has held back run only after this client's pipeline.
+                control.sendOptional(node, List.of(UNPAUSE));
                 control.sendOptional(node, CLEAR_CODE);
             }
             for (Node node : formation.founders.subList(0, formation.primaries)) {
