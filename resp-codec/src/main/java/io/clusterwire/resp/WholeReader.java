@@ -9,6 +9,7 @@ import io.clusterwire.resp.internal.Words;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +30,6 @@ final class WholeReader extends InputWindow {
     private static final int USUAL_CHILD = 32;
     /** Bytes that are copied first for a value of unknown length. */
     private static final int FIRST_COPY = 64;
-
-    /** Short strings are copied in multiples of so many bytes. */
-    private static final int BLOCK = 64;
 
     /** A string of so many bytes is copied from direct memory into its result, not through the window. */
     private static final int LONG_STRING = 256;
@@ -220,19 +218,21 @@ final class WholeReader extends InputWindow {
      */
     @Nullable
     Object copyString(ByteBuf in, int index, int length, int available, ReplyDecoder<?> decoder) {
-        if (length >= LONG_STRING || decoder == ReplyDecoder.NOTHING) {
-            return copyLongString(in, index, length, decoder);
-        }
-        // Whole blocks are copied without the mispredicted branches for the last bytes.
-        byte[] copy = scratch(SIZE);
-        BufferCopy.read(in, index, copy, Math.min(available, (length + 2 + BLOCK - 1) & -BLOCK));
-        return Words.isCrLf(copy, length) ? Conversions.ofText(RespType.BULK_STRING, copy, 0, length, decoder) : UNREAD;
-    }
-
-    private @Nullable Object copyLongString(ByteBuf in, int index, int length, ReplyDecoder<?> decoder) {
         if (in.getShortLE(index + length) != Words.CR_LF) {
             return UNREAD;
         }
+        if (length >= LONG_STRING || decoder == ReplyDecoder.NOTHING) {
+            return copyLongString(in, index, length, decoder);
+        }
+        byte[] copy = scratch(SIZE);
+        BufferCopy.read(in, index, copy, Math.min(available, Words.inBlocks(length)));
+        // HotSpot neither clears the result of copyOf first, nor copies it byte by byte at its end.
+        return decoder == ReplyDecoder.BYTES
+                ? Arrays.copyOf(copy, length)
+                : Conversions.ofText(RespType.BULK_STRING, copy, 0, length, decoder);
+    }
+
+    private @Nullable Object copyLongString(ByteBuf in, int index, int length, ReplyDecoder<?> decoder) {
         if (decoder == ReplyDecoder.NOTHING) {
             return null;
         }

@@ -63,15 +63,15 @@ public final class BufferCopy {
         }
     }
 
-    /** Appends the first bytes of an array of at least 16. Up to 15 bytes after them are overwritten too. */
+    /** Appends the first bytes of an array of whole {@link Words#inBlocks blocks}. The rest of the last block is copied too. */
     static void append(byte[] source, int count, ByteBuf out) {
         int at = Words.writerIndex(out);
-        if (out.capacity() - at < Math.max(count, 2 * Long.BYTES)) {
+        if (out.capacity() - at < Words.inBlocks(count)) {
             out.writeBytes(source, 0, count);
             return;
         }
         if (count > 2 * Long.BYTES) {
-            out.setBytes(at, source, 0, count);
+            out.setBytes(at, source, 0, Words.inBlocks(count));
         } else {
             // A short reply costs less as words than through the copying routine of the JVM.
             out.setLongLE(at, Words.eight(source, 0));

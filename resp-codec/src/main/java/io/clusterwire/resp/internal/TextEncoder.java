@@ -57,42 +57,37 @@ final class TextEncoder {
             }
         }
         int count = end - from;
-        // Stops before the first other character.
-        ascii.encode(in.clear().limit(count), out.clear(), false);
+        // Stops before the first other character. What it makes of older characters in the last block is ignored.
+        ascii.encode(in.clear().limit(Math.min(chars.length, Words.inBlocks(count))), out.clear(), false);
         int done = out.position();
-        return done == count ? done : encodeRest(chars, done, count, bytes);
+        return done >= count ? count : encodeRest(chars, done, count, bytes);
     }
 
     private static int encodeRest(char[] chars, int from, int end, byte[] bytes) {
         int at = from;
         for (int i = from; i < end; i++) {
-            char c = chars[i];
+            int c = chars[i];
             if (c < 0x80) {
                 bytes[at++] = (byte) c;
             } else if (c < 0x800) {
-                Words.set(bytes, at, 0x80c0 | c >>> 6 | (c & 0x3f) << 8);
+                bytes[at] = (byte) (0xc0 | c >>> 6);
+                bytes[at + 1] = (byte) (0x80 | (c & 0x3f));
                 at += 2;
-            } else if (!Character.isSurrogate(c)) {
+            } else if ((c & 0xf800) != Character.MIN_SURROGATE) {
                 Words.set(bytes, at, 0x8080e0 | c >>> 12 | (c << 2 & 0x3f00) | (c & 0x3f) << 16);
                 at += 3;
-            } else {
-                at = surrogate(chars, i, end, bytes, at);
+            } else if (i + 1 < end && Character.isSurrogatePair(chars[i], chars[i + 1])) {
+                int point = Character.toCodePoint(chars[i], chars[i + 1]);
+                bytes[at] = (byte) (0xf0 | point >>> 18);
+                bytes[at + 1] = (byte) (0x80 | (point >>> 12 & 0x3f));
+                bytes[at + 2] = (byte) (0x80 | (point >>> 6 & 0x3f));
+                bytes[at + 3] = (byte) (0x80 | (point & 0x3f));
+                at += 4;
+            } else if (i == from || !Character.isSurrogatePair(chars[i - 1], chars[i])) {
+                // The second half of a pair was written with the first, so this surrogate is unpaired.
+                bytes[at++] = '?';
             }
         }
         return at;
-    }
-
-    /** Writes a pair at its first half, and nothing at its second. Returns the index after the bytes. */
-    private static int surrogate(char[] chars, int i, int end, byte[] bytes, int at) {
-        if (i + 1 < end && Character.isSurrogatePair(chars[i], chars[i + 1])) {
-            int c = Character.toCodePoint(chars[i], chars[i + 1]);
-            Words.set(bytes, at, 0x808080f0 | c >>> 18 | (c >>> 4 & 0x3f00) | (c << 10 & 0x3f0000) | (c & 0x3f) << 24);
-            return at + 4;
-        }
-        if (i > 0 && Character.isSurrogatePair(chars[i - 1], chars[i])) {
-            return at;
-        }
-        bytes[at] = '?';
-        return at + 1;
     }
 }

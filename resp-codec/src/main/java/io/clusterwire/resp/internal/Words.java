@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Words {
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final VarHandle SHORT = MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.LITTLE_ENDIAN);
     public static final short CR_LF = 0x0a0d;
+
+    private static final int BLOCK = 64;
 
     private static final long ZEROS = 0x3030303030303030L;
     private static final long SIXES = 0x0606060606060606L;
@@ -77,6 +78,11 @@ public final class Words {
         return word;
     }
 
+    /** {@return a count, rounded up to whole blocks} The JVM's bulk routines mispredict the branches for other counts. */
+    public static int inBlocks(int count) {
+        return (count + BLOCK - 1) & -BLOCK;
+    }
+
     public static void set(byte[] out, int index, long eight) {
         LONG.set(out, index, eight);
     }
@@ -97,7 +103,7 @@ public final class Words {
     }
 
     public static boolean isCrLf(byte[] in, int index) {
-        return (short) SHORT.get(in, index) == CR_LF;
+        return in[index] == '\r' && in[index + 1] == '\n';
     }
 
     /**
