@@ -25,8 +25,10 @@ class TextEncodingProperties {
     void textGivesTheBytesOfTheJdk(@ForAll Random random) {
         char[] chars = new char[LENGTHS[random.nextInt(LENGTHS.length)] + random.nextInt(10)];
         int rarity = new int[] {1, 10, 5000, Integer.MAX_VALUE}[random.nextInt(4)];
+        // After a first chunk of ASCII, the header that was written first can be too short.
+        int ascii = random.nextBoolean() ? 0 : chars.length / 2;
         for (int i = 0; i < chars.length; i++) {
-            chars[i] = random.nextInt(rarity) == 0
+            chars[i] = i >= ascii && random.nextInt(rarity) == 0
                     ? CHARACTERS.charAt(random.nextInt(CHARACTERS.length()))
                     : (char) ('a' + i % 26);
         }
