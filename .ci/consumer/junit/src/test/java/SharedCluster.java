@@ -7,7 +7,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Like a cached application context, the classes of a JVM ask for the cluster only once. Each method leaves a fault. */
+/**
+ * Like a cached application context, the classes of a JVM ask for the cluster only once. Each method leaves a fault.
+ */
 abstract class SharedCluster {
     @RegisterExtension
     static final ClusterExtension REDIS = new ClusterExtension(TestCluster.builder().primaries(1).replicas(0));

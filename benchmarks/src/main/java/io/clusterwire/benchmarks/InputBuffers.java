@@ -8,7 +8,8 @@ import java.io.InputStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The input of a benchmark in a {@code heap} buffer, a {@code direct} one as sockets deliver it, or {@code mixed}: four classes of buffers in rotation. The compiler inlines
+ * The input of a benchmark in a {@code heap} buffer, a {@code direct} one as sockets deliver it, or {@code mixed}: four
+ * classes of buffers in rotation. The compiler inlines
  * calls of at most two classes, and a real application has more.
  */
 @NullMarked

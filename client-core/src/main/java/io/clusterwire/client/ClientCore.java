@@ -41,10 +41,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>If a node is silent or gives only errors for 1 second, commands without keys go to other nodes. So do reads that replicas may serve. Such a
- *       read is retried once if it was already sent, except for a script or under {@link ResendRule#NEVER}. A read that stays at a replica fails as overtaken
- *       if other commands for its slot wait for it. To prevent that for a slow script, name its node with {@link CallOptions#withNode}.
+ *       read is retried once if it was already sent, except for a script or under {@link ResendRule#NEVER}. A read that
+ *       stays at a replica fails as overtaken if other commands for its slot wait for it. To prevent that for a slow
+ *       script, name its node with {@link CallOptions#withNode}.
  *   <li>If a node is silent for 2 seconds, the core asks other nodes for the topology. It leaves the node if the node has lost its slots.
- *   <li>While commands wait for a primary that is down, the core asks for the topology every second, plus 40 ms for each primary, and at least every 5 seconds.
+ *   <li>While commands wait for a primary that is down, the core asks for the topology every second, plus 40 ms for
+ *       each primary, and at least every 5 seconds.
  *   <li>A slow write keeps its connection until its timeout, unless a read waits behind it.
  *   <li>If a read has no reply for 10 seconds and the node answers on another connection, the core replaces the connection and retries the read once.
  *   <li>While a command blocks, the core sends PING to its node every 5 seconds, to notice a failover.
@@ -57,7 +59,8 @@ import org.jspecify.annotations.Nullable;
  * submitted command. A cluster that was rebuilt behind a seed is adopted: at once if all old members refuse connections or have left, and after 10
  * seconds if some are silent.
  *
- * <p>A command follows at most 16 redirections in a row. The core knows at most 20,000 nodes, and 256 that only redirections have named.
+ * <p>A command follows at most 16 redirections in a row. The core knows at most 20,000 nodes, and 256 that only
+ * redirections have named.
  *
  * <h2>Commands for all nodes</h2>
  *

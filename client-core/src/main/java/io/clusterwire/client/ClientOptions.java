@@ -281,11 +281,12 @@ public final class ClientOptions {
     }
 
     /**
-     * {@return these options with or without retries at nodes that refuse CLIENT INFO or CLIENT KILL} By default, a write
-     * whose reply was lost fails there, unless its rule is {@link ResendRule#ALWAYS}.
+     * {@return these options with or without retries at nodes that refuse CLIENT INFO or CLIENT KILL} By default, a
+     * write whose reply was lost fails there, unless its rule is {@link ResendRule#ALWAYS}.
      *
-     * <p>With such retries, the first attempt may still arrive. It then overwrites later writes, also those of this client.
-     * Nodes that can end the connection are still asked to, and the {@link ResendRule} still chooses the commands.
+     * <p>With such retries, the first attempt may still arrive. It then overwrites later writes, also those of this
+     * client. Nodes that can end the connection are still asked to, and the {@link ResendRule} still chooses the
+     * commands.
      *
      * @param newRetriesWithoutKill the default is false
      */

@@ -1,8 +1,8 @@
 package io.clusterwire.client;
 
 /**
- * Which nodes of a shard serve reads, in order of preference. Replicas may return old values. A client reads a slot from one replica, unless
- * it does so more than 32 times in a second: then the replicas of equal preference take turns.
+ * Which nodes of a shard serve reads, in order of preference. Replicas may return old values. A client reads a slot
+ * from one replica, unless it does so more than 32 times in a second: then the replicas of equal preference take turns.
  *
  * <p>The cursor of HSCAN, SSCAN and ZSCAN is valid at one node only. These commands go to the primary, or under
  * {@link #REPLICA_ONLY} to the same replica while it is usable.

@@ -119,7 +119,8 @@ public final class TopologyPolicy<N, T> {
 
     /**
      * Reports that a command waits because its slot has no usable owner. The next query starts within 100 ms, or after
-     * the retry interval. That starts at 0.5 seconds, and doubles up to a second plus 40 ms for each primary, at most 5.
+     * the retry interval. That starts at 0.5 seconds, and doubles up to a second plus 40 ms for each primary, at most
+     * 5.
      *
      * @param now the current time
      */

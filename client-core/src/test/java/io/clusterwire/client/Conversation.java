@@ -91,7 +91,10 @@ final class Conversation {
         return violations;
     }
 
-    /** Submits commands with one to three keys while a slot migrates once, and nothing else happens. Returns the failures. */
+    /**
+     * Submits commands with one to three keys while a slot migrates once, and nothing else happens. Returns the
+     * failures.
+     */
     List<Submitted> runOneMigration() {
         settle(1_000);
         int calm = random.nextInt(10);

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
  * One lasting fault in a cluster that is otherwise calm, while commands are submitted and messages are published.
  *
  * <ul>
- *   <li>A command for healthy shards has its reply after about a second. If only a replica fails, all shards are healthy,
- *       but a script that a silent replica has received stays there.
+ *   <li>A command for healthy shards has its reply after about a second. If only a replica fails, all shards are
+ *       healthy, but a script that a silent replica has received stays there.
  *   <li>A subscription works again 10 seconds after the fault. Without a fault, it misses no message and keeps their order.
  *   <li>A half-open connection delays a read for about 10 seconds at most.
  * </ul>

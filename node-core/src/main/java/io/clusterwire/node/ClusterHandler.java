@@ -116,8 +116,9 @@ public final class ClusterHandler {
     }
 
     /**
-     * {@return whether the release that the node follows replies {@code LOADING} to a request while it loads its data} That is so for every subcommand that
-     * changes the node or looks at keys. It is not so for an unknown subcommand or a wrong number of arguments, which {@link #execute} refuses.
+     * {@return whether the release that the node follows replies {@code LOADING} to a request while it loads its data}
+     * That is so for every subcommand that changes the node or looks at keys. It is not so for an unknown subcommand or
+     * a wrong number of arguments, which {@link #execute} refuses.
      *
      * @param request {@code CLUSTER} and its arguments; not changed, not kept
      */

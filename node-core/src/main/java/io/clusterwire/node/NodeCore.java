@@ -319,12 +319,13 @@ public final class NodeCore {
     }
 
     /**
-     * Reports that the driver begins or ends loading data in the background. Meanwhile every slot counts as {@link #filled}, no {@link Event#DROP} is
-     * caused by a lost slot, and a replica starts no election by itself. {@link NodeState#keptSlots} may include slots that turn out to be empty.
+     * Reports that the driver begins or ends loading data in the background. Meanwhile every slot counts as
+     * {@link #filled}, no {@link Event#DROP} is caused by a lost slot, and a replica starts no election by itself.
+     * {@link NodeState#keptSlots} may include slots that turn out to be empty.
      *
-     * <p>Report the end after {@link #filled} for each slot. The keys of slots that were lost meanwhile are then dropped or kept. A load that belongs to
-     * the start is reported before {@link #loaded(SlotSet, long)}. At its end, a node that knows no other takes the slots with keys that have no owner.
-     * Any other node keeps these keys.
+     * <p>Report the end after {@link #filled} for each slot. The keys of slots that were lost meanwhile are then
+     * dropped or kept. A load that belongs to the start is reported before {@link #loaded(SlotSet, long)}. At its end,
+     * a node that knows no other takes the slots with keys that have no owner. Any other node keeps these keys.
      *
      * @param isLoading whether keys may be missing
      * @param now the time
@@ -341,9 +342,10 @@ public final class NodeCore {
     }
 
     /**
-     * Reports whether another node can copy the data of this one; by default, each can. A node that cannot is treated as if this node did not
-     * {@link NodeOptions#replicates replicate}: as a replica it gets no vote and no manual failover from this node. If it is elected all the same, this
-     * node stays a primary, and its keys are {@link NodeState#keptSlots kept}. The report is not part of the saved state.
+     * Reports whether another node can copy the data of this one; by default, each can. A node that cannot is treated
+     * as if this node did not {@link NodeOptions#replicates replicate}: as a replica it gets no vote and no manual
+     * failover from this node. If it is elected all the same, this node stays a primary, and its keys are
+     * {@link NodeState#keptSlots kept}. The report is not part of the saved state.
      *
      * @param node the other node; an unknown one is ignored
      * @param canCopy false if it does not speak the replication protocol of the driver

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Which reports make a suspected node a failed one. Nodes 0 to 4 are primaries, so three are a majority, and nodes 5 to 9 are their
- * replicas. The core is node 0. It suspects node 1 after the node timeout.
+ * Which reports make a suspected node a failed one. Nodes 0 to 4 are primaries, so three are a majority, and nodes 5 to
+ * 9 are their replicas. The core is node 0. It suspects node 1 after the node timeout.
  */
 class FailureAgreementTest extends TestNode {
     private static final long NODE_TIMEOUT = 3000;

@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nodes that are loading, and replicas that cannot copy their primary. Host 3 is the replica of host 0, which owns slot 7. */
+/**
+ * Nodes that are loading, and replicas that cannot copy their primary. Host 3 is the replica of host 0, which owns slot
+ * 7.
+ */
 class IncompleteDataTest {
     private TestCluster cluster = TestCluster.of(3, 1, TestCluster::fast);
 

@@ -11,7 +11,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What becomes of the keys of a slot that another node takes. The core is primary 0, with keys in the slots 5 and 6. */
+/**
+ * What becomes of the keys of a slot that another node takes. The core is primary 0, with keys in the slots 5 and 6.
+ */
 class LostSlotsTest extends TestNode {
     private static final SlotSet FIVE = SlotSet.of(5);
     private static final SlotSet SIX = SlotSet.of(6);

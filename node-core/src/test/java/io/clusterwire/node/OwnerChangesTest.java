@@ -11,7 +11,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When a slot gets another owner. The core is primary 0, or its replica 3. Slot 5 belongs to node 0, 6000 to node 1, and 16000 to node 2. */
+/**
+ * When a slot gets another owner. The core is primary 0, or its replica 3. Slot 5 belongs to node 0, 6000 to node 1,
+ * and 16000 to node 2.
+ */
 class OwnerChangesTest extends TestNode {
     OwnerChangesTest() {
         super(0);
@@ -171,7 +174,10 @@ class OwnerChangesTest extends TestNode {
         }
     }
 
-    /** A primary with a replica may have been replaced while the cluster was down. Its new epoch would take the shard back. */
+    /**
+     * A primary with a replica may have been replaced while the cluster was down. Its new epoch would take the shard
+     * back.
+     */
     @ParameterizedTest
     @CsvSource({"true, false, true", "true, true, false", "false, true, true"})
     void shouldFinishAnImportUnlessItMayHaveBeenReplaced(boolean hasReplica, boolean isDown, boolean finishes) {

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A new node has taken slot 7 because it started with keys in it. The nodes that it meets have the config epoch 0, as it has. */
+/**
+ * A new node has taken slot 7 because it started with keys in it. The nodes that it meets have the config epoch 0, as
+ * it has.
+ */
 class TentativeSlotsTest extends TestNode {
     private static final SlotSet SEVEN = SlotSet.of(7);
     private static final SlotSet OTHER = SlotSet.of(100);

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Which votes elect a replica. Nodes 0 to 4 are primaries, so three votes are a majority, and nodes 5 to 9 are their replicas. The core is
- * node 6, the replica of node 1. The current epoch is 9.
+ * Which votes elect a replica. Nodes 0 to 4 are primaries, so three votes are a majority, and nodes 5 to 9 are their
+ * replicas. The core is node 6, the replica of node 1. The current epoch is 9.
  */
 class VoteCountTest extends TestNode {
     private static final NodeOptions OPTIONS = options("valkey-9.2.0", 15_000);

@@ -76,8 +76,8 @@ public final class ReplyDecoder<T> {
     private final @Nullable Function<Object, ? extends @Nullable T> function;
 
     /**
-     * The decoder that reads the bytes: this one, unless it has functions. They are applied to its result, so they never
-     * see a reply that is incomplete or malformed.
+     * The decoder that reads the bytes: this one, unless it has functions. They are applied to its result, so they
+     * never see a reply that is incomplete or malformed.
      */
     final ReplyDecoder<?> plain;
 
@@ -132,16 +132,17 @@ public final class ReplyDecoder<T> {
     }
 
     /**
-     * {@return a decoder of an array whose elements have different types} It also accepts a set, and a map as its alternating keys and values.
+     * {@return a decoder of an array whose elements have different types} It also accepts a set, and a map as its
+     * alternating keys and values.
      *
      * <pre>{@code
      * record Page(String cursor, List<String> keys) {}
      * ReplyDecoder<Page> scan = arrayOf(array -> new Page(array.get(0, STRING), array.get(1, listOf(STRING))));
      * }</pre>
      *
-     * <p>{@code listOf(arrayOf(...))} also reads a map, or an array of alternating keys and values: each key and its value are then one array. So one
-     * decoder reads XREAD, or {@code ZRANGE … WITHSCORES}, under both protocols. The reply is first built as a {@link RespValue}, which costs an allocation
-     * for each element.
+     * <p>{@code listOf(arrayOf(...))} also reads a map, or an array of alternating keys and values: each key and its
+     * value are then one array. So one decoder reads XREAD, or {@code ZRANGE … WITHSCORES}, under both protocols. The
+     * reply is first built as a {@link RespValue}, which costs an allocation for each element.
      *
      * @param <T> the type of the result
      * @param function builds the result; the rules of {@link #map} apply
@@ -151,10 +152,11 @@ public final class ReplyDecoder<T> {
     }
 
     /**
-     * {@return a decoder that applies a function to the result of this one} A null result stays null, without a call of the function.
+     * {@return a decoder that applies a function to the result of this one} A null result stays null, without a call of
+     * the function.
      *
-     * <p>The function is called once for each result, after the whole reply has been consumed. If it throws, the caller gets that exception and can read
-     * the next reply.
+     * <p>The function is called once for each result, after the whole reply has been consumed. If it throws, the caller
+     * gets that exception and can read the next reply.
      *
      * @param <R> the type of the new result
      * @param function must be thread-safe if the decoder is used by several threads

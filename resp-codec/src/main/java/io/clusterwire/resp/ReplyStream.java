@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <p>This class reads ahead, so use one instance for all replies of a connection. It never closes the stream. No byte is lost if the stream throws, so a
  * read can be retried after a {@code SocketTimeoutException}. Not thread-safe.
  *
- * <p>A long string is collected in the array that becomes its result. That array is allocated when a sixteenth of the string has arrived, so an announced
- * length alone allocates nothing.
+ * <p>A long string is collected in the array that becomes its result. That array is allocated when a sixteenth of the
+ * string has arrived, so an announced length alone allocates nothing.
  */
 public final class ReplyStream {
     private static final int CAPACITY = 16 << 10;
@@ -93,9 +93,9 @@ public final class ReplyStream {
     }
 
     /**
-     * Waits for the next push or reply, whichever is complete first. A subscriber needs this method under RESP3, where SUBSCRIBE is confirmed by pushes
-     * and {@code read} would wait forever. {@link Push#ofSubscriber} interprets the result under both protocols. The listener does not get a push that
-     * is returned here.
+     * Waits for the next push or reply, whichever is complete first. A subscriber needs this method under RESP3, where
+     * SUBSCRIBE is confirmed by pushes and {@code read} would wait forever. {@link Push#ofSubscriber} interprets the
+     * result under both protocols. The listener does not get a push that is returned here.
      *
      * @return a push, or a reply, such as the error of a SUBSCRIBE that was refused
      * @throws EOFException if the stream ends first

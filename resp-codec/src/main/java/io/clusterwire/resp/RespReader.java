@@ -33,8 +33,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Java types.</b> {@link #read} and {@link #tryRead} convert a whole reply with a {@link ReplyDecoder}, and allocate only the result.
  *
- * <p><b>Order of calls.</b> An incomplete reply that {@link #tryRead} or {@link #itemLength} has seen is not consumed, so any
- * method can continue with it. A call that cannot be served throws {@link IllegalStateException} and changes nothing.
+ * <p><b>Order of calls.</b> An incomplete reply that {@link #tryRead} or {@link #itemLength} has seen is not consumed,
+ * so any method can continue with it. A call that cannot be served throws {@link IllegalStateException} and changes
+ * nothing.
  *
  * <p><b>Ownership.</b> Buffers are neither kept nor released. Accessors describe the last token, until the next call; those that do not match its type
  * return an unspecified value.
@@ -165,8 +166,8 @@ public final class RespReader extends ReplyReader {
      *
      * @param in the bytes; its reader index moves to the end of the token, or stays
      * @return the type of the token, or {@link RespType#NEED_MORE}
-     * @throws IllegalStateException if {@link #skip} has stopped inside a string and payloads are not returned in parts, or if {@link #itemLength} was
-     *     called inside a reply and has not found its end
+     * @throws IllegalStateException if {@link #skip} has stopped inside a string and payloads are not returned in
+     *     parts, or if {@link #itemLength} was called inside a reply and has not found its end
      * @throws RespException if the bytes are not RESP or exceed a limit
      */
     public RespType next(ByteBuf in) {

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An incomplete request is not consumed, and what has been read of it is not read again: call {@link #next} when more bytes have arrived, with the
  * same buffer or with another one that continues the stream at its reader index. Memory grows with the arguments received, not with their announced
- * number. While such a request is incomplete, the methods that count or return the arguments throw {@link IllegalStateException}.
+ * number. While such a request is incomplete, the methods that count or return the arguments throw
+ * {@link IllegalStateException}.
  *
  * <p>The reader is stricter than servers in two ways: it checks the LF of header lines and the CR LF after arguments, and it rejects a NUL in an inline
  * request, after which servers wait forever. {@link RespException#serverText()} is the error that a server sends before it closes the connection.
@@ -243,7 +244,10 @@ public final class RespRequestReader extends LineReader {
         return at;
     }
 
-    /** Fast path: reads a header whose number has up to four digits. Returns the index after it, or {@link #INCOMPLETE} for every other line. */
+    /**
+     * Fast path: reads a header whose number has up to four digits. Returns the index after it, or {@link #INCOMPLETE}
+     * for every other line.
+     */
     private int smallHeader(ByteBuf in, byte @Nullable [] array, int offset, int at, int end, char type) {
         long word = Words.upToEight(in, array, offset, at, end - at);
         int header = Words.header(word);

@@ -60,7 +60,10 @@ public final class RespScalar implements RespValue {
         return value ? TRUE : FALSE;
     }
 
-    /** {@return a double that keeps its text} Servers before 7.2 print other digits than we do, and a decoder of strings gives theirs. */
+    /**
+     * {@return a double that keeps its text} Servers before 7.2 print other digits than we do, and a decoder of strings
+     * gives theirs.
+     */
     static RespScalar spelled(double value, byte[] text) {
         return new RespScalar(text, Double.doubleToLongBits(value));
     }

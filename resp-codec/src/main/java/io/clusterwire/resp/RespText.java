@@ -225,8 +225,8 @@ public final class RespText implements RespValue, Comparable<RespText> {
     }
 
     /**
-     * Orders texts by their unsigned bytes, and then by type. Texts that differ only in their format or chunks compare as equal. The order keeps a hash table
-     * fast when its texts have one hash code.
+     * Orders texts by their unsigned bytes, and then by type. Texts that differ only in their format or chunks compare
+     * as equal. The order keeps a hash table fast when its texts have one hash code.
      */
     @Override
     public int compareTo(RespText other) {

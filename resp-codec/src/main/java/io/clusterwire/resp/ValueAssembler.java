@@ -183,7 +183,10 @@ final class ValueAssembler {
         return completed(ended.toValue(), ended.type);
     }
 
-    /** Adds a complete value to the innermost open one, and closes all that are complete with it. Returns the reply or push that is complete, or null. */
+    /**
+     * Adds a complete value to the innermost open one, and closes all that are complete with it. Returns the reply or
+     * push that is complete, or null.
+     */
     private @Nullable RespValue completed(RespValue value, RespType valueType) {
         RespValue complete = value;
         RespType completeType = valueType;

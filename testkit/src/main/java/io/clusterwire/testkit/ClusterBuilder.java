@@ -92,8 +92,8 @@ public final class ClusterBuilder {
     /**
      * Runs real servers in place of Java nodes: Valkey, or Redis 7.0 or later, on Linux or macOS.
      *
-     * <p>If the path has no such server, the kit runs the Redis 7.0 of {@code org.signal:embedded-redis:0.9.1}, provided that the tests have that dependency.
-     * It logs once which server it runs.
+     * <p>If the path has no such server, the kit runs the Redis 7.0 of {@code org.signal:embedded-redis:0.9.1},
+     * provided that the tests have that dependency. It logs once which server it runs.
      *
      * @param programs their files, used in turn; none for those of {@code clusterwire.testkit.servers}, or else {@code valkey-server} or {@code redis-server} from the path
      * @return this builder
@@ -107,7 +107,8 @@ public final class ClusterBuilder {
      * Adds a line to the configuration of real servers, after those of the kit.
      *
      * <p>A command that {@code rename-command} disables is unknown to clients, as at a cloud provider. The kit still uses the command under another
-     * name. A file that {@code include} names does not change the node's ports, folder, log or nodes.conf, and does not make it a daemon.
+     * name. A file that {@code include} names does not change the node's ports, folder, log or nodes.conf, and does not
+     * make it a daemon.
      *
      * @param name such as {@code maxmemory} or {@code user}; not one for ports or files, or one that has a method here
      * @param value as it is written in {@code redis.conf}, on one line
@@ -201,12 +202,12 @@ public final class ClusterBuilder {
     }
 
     /**
-     * Makes {@link TestCluster#reset} keep keys, scripts and functions, for an application that needs its data all the time, such as the consumer of a stream.
-     * The {@link #seed} runs only after the start.
+     * Makes {@link TestCluster#reset} keep keys, scripts and functions, for an application that needs its data all the
+     * time, such as the consumer of a stream. The {@link #seed} runs only after the start.
      *
-     * <p>A reset still ends all faults, finishes held moves, restores settings and users, and clears statistics. It does that in the running cluster, so roles,
-     * slots, ports and added or removed nodes stay as the last test has left them. A node that has lost its disk becomes a replica, or takes its slots again if
-     * it had no replica.
+     * <p>A reset still ends all faults, finishes held moves, restores settings and users, and clears statistics. It
+     * does that in the running cluster, so roles, slots, ports and added or removed nodes stay as the last test has
+     * left them. A node that has lost its disk becomes a replica, or takes its slots again if it had no replica.
      *
      * @return this builder
      */
@@ -220,7 +221,8 @@ public final class ClusterBuilder {
      *
      * @return the cluster, which the caller closes. All nodes serve, and all replicas follow
      * @throws UncheckedIOException if a node cannot be started, with the end of its log, or a fixed port is in use
-     * @throws IllegalStateException if a server program is missing or older than 7.0, Java nodes were given a setting, the class path mixes Netty 4.1 and 4.2, a node refuses
+     * @throws IllegalStateException if a server program is missing or older than 7.0, Java nodes were given a setting,
+     *     the class path mixes Netty 4.1 and 4.2, a node refuses
      *     the kit's commands, or the cluster does not form in time
      */
     public TestCluster start() {

@@ -30,13 +30,16 @@ import org.opentest4j.TestAbortedException;
  * {@linkplain TestCluster#reset reset} before each, and parallel tests take turns. On a method or an instance field, each test has a cluster of its own,
  * unless tests share their instance.
  *
- * <p>The cluster of a static field that test classes inherit lives until the JVM ends, as does that of {@link #forTestRun}. So a Spring context that is cached
- * across classes keeps valid addresses, also if the build executes the classes one by one. Any other cluster is closed after its class. If the extension is
- * used again, the cluster returns empty at the same ports, if they are free: for a rerun until the end of the class, and for another class for good.
+ * <p>The cluster of a static field that test classes inherit lives until the JVM ends, as does that of
+ * {@link #forTestRun}. So a Spring context that is cached across classes keeps valid addresses, also if the build
+ * executes the classes one by one. Any other cluster is closed after its class. If the extension is used again, the
+ * cluster returns empty at the same ports, if they are free: for a rerun until the end of the class, and for another
+ * class for good.
  *
- * <p>{@code @BeforeAll} and {@code @AfterAll} methods take turns with the tests of parallel classes, and find no fault of a test. Settings and ACL users that
- * these methods change, or an application that starts before the first test of a class, are {@linkplain TestCluster#keepSettings kept} by all later resets.
- * Data is not: use {@link ClusterBuilder#seed} or {@link ClusterBuilder#keepData}.
+ * <p>{@code @BeforeAll} and {@code @AfterAll} methods take turns with the tests of parallel classes, and find no fault
+ * of a test. Settings and ACL users that these methods change, or an application that starts before the first test of a
+ * class, are {@linkplain TestCluster#keepSettings kept} by all later resets. Data is not: use
+ * {@link ClusterBuilder#seed} or {@link ClusterBuilder#keepData}.
  *
  * <p>The failure of a test gets {@link TestCluster#describe} as a suppressed exception. Thread-safe.
  */
@@ -60,7 +63,10 @@ public final class ClusterExtension
     private boolean isShared;
     /** The class or test that last entered while there was no user. */
     private @Nullable String firstUser;
-    /** Whether a test or an {@code @AfterAll} method has run since the last reset. If not, all changes are start-up state. */
+    /**
+     * Whether a test or an {@code @AfterAll} method has run since the last reset. If not, all changes are start-up
+     * state.
+     */
     private volatile boolean isUsed;
     /** The class whose {@code @BeforeAll} method has run since the last reset. */
     private volatile @Nullable String preparedBy;
@@ -80,7 +86,8 @@ public final class ClusterExtension
     }
 
     /**
-     * Creates an extension whose cluster lives until the JVM ends. Keep it in a constant, and register that in each class that needs the cluster.
+     * Creates an extension whose cluster lives until the JVM ends. Keep it in a constant, and register that in each
+     * class that needs the cluster.
      *
      * @param builder used when the cluster starts
      * @return the extension
@@ -259,7 +266,10 @@ public final class ClusterExtension
                                         && Modifier.isStatic(field.getModifiers())));
     }
 
-    /** A shared cluster is left to the end of the JVM: Surefire ends JUnit's execution after each class of a fork, and its session before a rerun. */
+    /**
+     * A shared cluster is left to the end of the JVM: Surefire ends JUnit's execution after each class of a fork, and
+     * its session before a rerun.
+     */
     private synchronized void enter(ExtensionContext context, boolean isInherited) {
         if (users.isEmpty()) {
             isShared |= firstUser != null && !firstUser.equals(context.getUniqueId());

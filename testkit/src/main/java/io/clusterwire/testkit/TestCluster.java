@@ -57,7 +57,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Redis, and Valkey before 9, cannot safely repeat an election at once. From a shard's second {@link TestNode#failOver} on, the kit pauses
  *       writes, waits for the replica and sends CLUSTER FAILOVER TAKEOVER.
  *   <li>After a failover, Redis can keep the old owner of a held slot, or let a replica follow a replica. The kit corrects both while it waits.
- *   <li>Valkey waits for its replicas at each step of a slot migration. If a replica is frozen or paused, the kit closes the replication links of its primary
+ *   <li>Valkey waits for its replicas at each step of a slot migration. If a replica is frozen or paused, the kit
+ *       closes the replication links of its primary
  *       first.
  * </ul>
  */
@@ -247,7 +248,10 @@ public final class TestCluster implements AutoCloseable {
         cluster.run(control -> control.awaitDetection("a stable cluster", new Goals(control)::stable));
     }
 
-    /** Waits until the reachable replicas have all that their reachable primaries have now. Without it, a crash can lose the last writes. Paused replicas are left out. */
+    /**
+     * Waits until the reachable replicas have all that their reachable primaries have now. Without it, a crash can lose
+     * the last writes. Paused replicas are left out.
+     */
     public void awaitReplication() {
         cluster.run(control -> control.await("the replication", new Goals(control)::replicated));
     }
@@ -280,8 +284,10 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Makes the current settings and ACL users of the reachable, unpaused nodes part of the state that {@link #reset} restores. They also survive restarts, except {@link TestNode#restartWithoutSettings}, and
-     * added nodes get those of node 0. {@link ClusterExtension} calls this before the first test of a class, and after {@code @BeforeAll} and {@code @AfterAll} methods.
+     * Makes the current settings and ACL users of the reachable, unpaused nodes part of the state that {@link #reset}
+     * restores. They also survive restarts, except {@link TestNode#restartWithoutSettings}, and added nodes get those
+     * of node 0. {@link ClusterExtension} calls this before the first test of a class, and after {@code @BeforeAll} and
+     * {@code @AfterAll} methods.
      */
     public void keepSettings() {
         baseline.keepSettings();

@@ -178,8 +178,9 @@ public final class TestNode {
     }
 
     /**
-     * Restarts the node as {@link #restart} does, but without the {@linkplain TestCluster#keepSettings kept} settings and ACL users, which only CONFIG SET and
-     * ACL SETUSER gave it. It has the settings of the builder, also after further restarts. The next reset gives the kept ones back.
+     * Restarts the node as {@link #restart} does, but without the {@linkplain TestCluster#keepSettings kept} settings
+     * and ACL users, which only CONFIG SET and ACL SETUSER gave it. It has the settings of the builder, also after
+     * further restarts. The next reset gives the kept ones back.
      *
      * <p>CONFIG REWRITE saves nothing, because the kit writes the configuration file for each start.
      */
@@ -273,10 +274,12 @@ public final class TestNode {
     }
 
     /**
-     * Makes this reachable replica lag: it gets all earlier writes, and no later ones. It stays a healthy member and serves stale reads. WAIT does not count
-     * it, and the kit's waits leave it out. If it is elected, the writes that it lacks are lost. A promotion or a restart ends the pause.
+     * Makes this reachable replica lag: it gets all earlier writes, and no later ones. It stays a healthy member and
+     * serves stale reads. WAIT does not count it, and the kit's waits leave it out. If it is elected, the writes that
+     * it lacks are lost. A promotion or a restart ends the pause.
      *
-     * <p>The link to the primary stays up; if it breaks, it returns only after the pause. At a paused real server, PUBLISH and scripts that may write wait too.
+     * <p>The link to the primary stays up; if it breaks, it returns only after the pause. At a paused real server,
+     * PUBLISH and scripts that may write wait too.
      */
     public void pauseReplication() {
         fault(control -> {
@@ -286,7 +289,10 @@ public final class TestNode {
         });
     }
 
-    /** Ends {@link #pauseReplication}. Returns when the node has caught up with a reachable primary. Not for a frozen or loading node. */
+    /**
+     * Ends {@link #pauseReplication}. Returns when the node has caught up with a reachable primary. Not for a frozen or
+     * loading node.
+     */
     public void resumeReplication() {
         fault(control -> {
             node.pauseReplication(false);

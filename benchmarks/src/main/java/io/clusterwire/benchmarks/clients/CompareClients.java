@@ -18,7 +18,10 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Prints processor time, throughput and latency of each client. The clients take turns, so that a disturbance affects them alike. */
+/**
+ * Prints processor time, throughput and latency of each client. The clients take turns, so that a disturbance affects
+ * them alike.
+ */
 final class CompareClients {
     private static final String USAGE = """
             Usage: clients.sh [--short] [--gets | --mixed] SERVER

@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** Forwards connections to ports on loopback, and delays their requests by 1 ms without limiting their rate. It has one thread. */
+/**
+ * Forwards connections to ports on loopback, and delays their requests by 1 ms without limiting their rate. It has one
+ * thread.
+ */
 @SuppressWarnings({"deprecation", "FutureReturnValueIgnored"}) // Runs on Netty 4.1 too; a failure ends the load.
 final class DelayingRelay implements AutoCloseable {
     private final EventLoopGroup loop = new NioEventLoopGroup(1);

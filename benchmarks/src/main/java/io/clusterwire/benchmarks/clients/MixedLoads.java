@@ -25,7 +25,10 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 
-/** Calls of several kinds from 32 blocking threads, through ClusterClient and through Jedis with a pool of 32. Every reply is checked. */
+/**
+ * Calls of several kinds from 32 blocking threads, through ClusterClient and through Jedis with a pool of 32. Every
+ * reply is checked.
+ */
 final class MixedLoads implements AutoCloseable {
     /** One kind of call, through each client. */
     record Kind(String name, Load clusterwire, Load jedis) {}

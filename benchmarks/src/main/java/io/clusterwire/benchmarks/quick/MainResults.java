@@ -77,7 +77,10 @@ final class MainResults {
                 .toList();
     }
 
-    /** Returns the table of the traffic, and then a table in Markdown: our time, and the time of the fastest other library as a multiple of it. */
+    /**
+     * Returns the table of the traffic, and then a table in Markdown: our time, and the time of the fastest other
+     * library as a multiple of it.
+     */
     String markdown() {
         StringBuilder out = new StringBuilder(traffic.markdown())
                 .append(

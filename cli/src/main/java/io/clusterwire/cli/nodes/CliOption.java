@@ -84,7 +84,9 @@ final class CliOption {
         return String.join(" ", printed);
     }
 
-    /** Whether the words run a program in a container without standard input, which the scripts send commands through. */
+    /**
+     * Whether the words run a program in a container without standard input, which the scripts send commands through.
+     */
     private static boolean lacksInput(List<String> words) {
         return words.stream().anyMatch(word -> word.matches("(.*/)?(kubectl|oc|docker|podman)"))
                 && words.stream().noneMatch(word -> word.matches("-[it]+|--tty|--stdin.*|--interactive.*"));

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Adds to a report what the probes of the collect script show: primaries that refuse writes, and checks that were not made. */
+/**
+ * Adds to a report what the probes of the collect script show: primaries that refuse writes, and checks that were not
+ * made.
+ */
 final class ProbeCheck {
     static final String WRITES_REFUSED = "writes-refused";
     static final String NOT_CHECKED = "not-checked";

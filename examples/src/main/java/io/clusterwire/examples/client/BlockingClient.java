@@ -29,7 +29,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * A cluster client for any number of platform or virtual threads. A platform thread that waits for a reply drives the sockets itself, so a round trip wakes no other
+ * A cluster client for any number of platform or virtual threads. A platform thread that waits for a reply drives the
+ * sockets itself, so a round trip wakes no other
  * thread; {@link Turns} decides which caller does. The sockets never block, so a slow node delays no other node.
  *
  * <p>Commands are written when a caller waits, or otherwise within a few milliseconds. Callbacks run on the thread that drives, and must not block.

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * The future of a command. Its {@code join} and {@code get} take a turn at the sockets. If the user completes it, as {@code cancel} and {@code orTimeout}
- * do, the command is cancelled before the callbacks run.
+ * The future of a command. Its {@code join} and {@code get} take a turn at the sockets. If the user completes it, as
+ * {@code cancel} and {@code orTimeout} do, the command is cancelled before the callbacks run.
  */
 final class Reply extends CompletableFuture<RespValue> {
     private final Turns turns;

@@ -57,7 +57,10 @@ final class Turns {
         }
     }
 
-    /** Drives in its turn until a future is done, the time is over or the thread is interrupted. A virtual thread returns at once. */
+    /**
+     * Drives in its turn until a future is done, the time is over or the thread is interrupted. A virtual thread
+     * returns at once.
+     */
     @SuppressWarnings("FutureReturnValueIgnored") // Waking a thread does not fail.
     void await(CompletableFuture<?> future, long nanos) {
         if (future.isDone()) {

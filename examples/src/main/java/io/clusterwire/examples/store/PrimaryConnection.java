@@ -20,7 +20,10 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The replica's side of a {@link ReplicatedStore}: connects to one primary, again and again if necessary, and applies its messages. */
+/**
+ * The replica's side of a {@link ReplicatedStore}: connects to one primary, again and again if necessary, and applies
+ * its messages.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // A connection that fails is closed, and the next tick opens another.
 final class PrimaryConnection {
     private static final long MAX_SILENCE_MILLIS = 60_000;

@@ -21,7 +21,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Strings in a {@link MapStore}, with replicas and failover. A replica sends {@code COPYMAP} to its primary, and gets these messages as RESP arrays:
+ * Strings in a {@link MapStore}, with replicas and failover. A replica sends {@code COPYMAP} to its primary, and gets
+ * these messages as RESP arrays:
  *
  * <ul>
  *   <li>the full copy: {@code SET key value expiry} for each key, and then {@code SYNCED offset};
@@ -34,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>Persistence. A primary that restarts before a replica has replaced it is empty, and its replicas copy that.
  *   <li>Acknowledgements. A crash loses the writes and the moved keys that have not reached the replica.
- *   <li>Partial resynchronisation. Each connection starts with a full copy, which is built in memory while the event loop waits.
+ *   <li>Partial resynchronisation. Each connection starts with a full copy, which is built in memory while the event
+ *       loop waits.
  *   <li>{@link #sendToReplicas}. After a failover during resharding, the successor does not know which slot was moving.
  * </ul>
  */

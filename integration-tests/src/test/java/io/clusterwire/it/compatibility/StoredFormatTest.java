@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Opens a folder in format 1, which the Java node of commit 4a4c497 wrote, and the folder {@code kept} of a {@link MapStore} of commit 6f4746a. Never write
- * those files again.
+ * Opens a folder in format 1, which the Java node of commit 4a4c497 wrote, and the folder {@code kept} of a
+ * {@link MapStore} of commit 6f4746a. Never write those files again.
  */
 class StoredFormatTest {
     private static final String SELF = "be8ed95c0d15d9f21d020809962faa61562a2929";

@@ -64,7 +64,10 @@ final class Operator implements AutoCloseable {
     private String dump = "";
     private int interruptions;
 
-    /** Starts a cluster in which the scripts have the ACL rule of the handbook; if {@code secure}, with TLS and a password. */
+    /**
+     * Starts a cluster in which the scripts have the ACL rule of the handbook; if {@code secure}, with TLS and a
+     * password.
+     */
     Operator(Path folder, ClusterBuilder builder, boolean secure) throws IOException {
         this.folder = folder;
         this.secure = secure;

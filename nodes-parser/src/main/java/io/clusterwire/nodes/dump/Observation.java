@@ -78,9 +78,9 @@ public final class Observation {
 
     /**
      * Returns the fields of INFO keyspace and INFO memory, such as {@code db0} and {@code used_memory}. The script of {@code clusterwire nodes
-     * collect} adds {@code stranded_keys}: the number of keys in slots that the node neither owns nor imports. It also adds the
-     * fields and settings that make a primary refuse writes, such as {@code rdb_last_bgsave_status}, and {@code not_checked_SUBJECT} with the reason
-     * for each probe that failed.
+     * collect} adds {@code stranded_keys}: the number of keys in slots that the node neither owns nor imports. It also
+     * adds the fields and settings that make a primary refuse writes, such as {@code rdb_last_bgsave_status}, and
+     * {@code not_checked_SUBJECT} with the reason for each probe that failed.
      *
      * @return keys and values as printed; unmodifiable, empty if the input has none of these replies
      */

@@ -165,8 +165,10 @@ public final class SlotPlan {
     }
 
     /**
-     * Returns a POSIX shell script that carries out the plan with redis-cli. Before the first change it checks the commands, permissions, routes and
-     * memory that all moves need; with the argument {@code --dry-run} it ends there. It migrates whole slots where that is known to be safe (from Valkey 9.0 and Redis 8.4 on), and otherwise key by key, whatever bytes the
+     * Returns a POSIX shell script that carries out the plan with redis-cli. Before the first change it checks the
+     * commands, permissions, routes and memory that all moves need; with the argument {@code --dry-run} it ends there.
+     * It migrates whole slots where that is known to be safe (from Valkey 9.0 and Redis 8.4 on), and otherwise key by
+     * key, whatever bytes the
      * keys contain. It refuses keys that do not fit. It stops at the first refusal, names the slot and the reason, and can be interrupted and run again.
      *
      * @param view the view that the plan was made from

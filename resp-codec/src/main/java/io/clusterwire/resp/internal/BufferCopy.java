@@ -16,8 +16,8 @@ public final class BufferCopy {
     private BufferCopy() {}
 
     /**
-     * Copies {@code count} bytes of {@code source}, a valid range, to the start of an array. No other thread may use the
-     * buffer, because this may move the NIO view that the buffer keeps for itself.
+     * Copies {@code count} bytes of {@code source}, a valid range, to the start of an array. No other thread may use
+     * the buffer, because this may move the NIO view that the buffer keeps for itself.
      */
     public static void read(ByteBuf source, int index, byte[] target, int count) {
         if (UNSAFE) {
@@ -63,7 +63,10 @@ public final class BufferCopy {
         }
     }
 
-    /** Appends the first bytes of an array of whole {@link Words#inBlocks blocks}. The rest of the last block is copied too. */
+    /**
+     * Appends the first bytes of an array of whole {@link Words#inBlocks blocks}. The rest of the last block is copied
+     * too.
+     */
     static void append(byte[] source, int count, ByteBuf out) {
         int at = Words.writerIndex(out);
         if (out.capacity() - at < Words.inBlocks(count)) {
@@ -80,7 +83,9 @@ public final class BufferCopy {
         out.writerIndex(at + count);
     }
 
-    /** Moves the bytes from an index up to the writer index, and that index, forward; {@code scratch} is overwritten. */
+    /**
+     * Moves the bytes from an index up to the writer index, and that index, forward; {@code scratch} is overwritten.
+     */
     static void shift(ByteBuf buffer, int from, int distance, byte[] scratch) {
         int end = buffer.writerIndex();
         buffer.writeZero(distance);

@@ -89,7 +89,10 @@ public final class IntegerPrinter {
         return (long) LONG.get(bytes, index);
     }
 
-    /** {@return the first 0 to 7 bytes of an array, the first one in the lowest bits; the bits above them are unspecified} */
+    /**
+     * {@return the first 0 to 7 bytes of an array, the first one in the lowest bits; the bits above them are
+     * unspecified}
+     */
     private static long shortWord(byte[] bytes, int count) {
         int last = (count - 1) * Byte.SIZE;
         if (count >= Integer.BYTES) {

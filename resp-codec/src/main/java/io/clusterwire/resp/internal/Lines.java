@@ -59,7 +59,9 @@ public final class Lines {
         return Long.numberOfTrailingZeros(bits) >>> 3;
     }
 
-    /** {@return the length or count in the line from {@code start} to {@code next}, {@link #NULL} or {@link #NO_COUNT}} */
+    /**
+     * {@return the length or count in the line from {@code start} to {@code next}, {@link #NULL} or {@link #NO_COUNT}}
+     */
     public static int count(byte[] bytes, int start, int next) {
         int digits = next - start - 3;
         long count = integer(bytes, start + 1, digits);

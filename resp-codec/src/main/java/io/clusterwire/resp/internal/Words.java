@@ -78,7 +78,9 @@ public final class Words {
         return word;
     }
 
-    /** {@return a count, rounded up to whole blocks} The JVM's bulk routines mispredict the branches for other counts. */
+    /**
+     * {@return a count, rounded up to whole blocks} The JVM's bulk routines mispredict the branches for other counts.
+     */
     public static int inBlocks(int count) {
         return (count + BLOCK - 1) & -BLOCK;
     }

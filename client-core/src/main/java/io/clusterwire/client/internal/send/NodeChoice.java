@@ -128,7 +128,9 @@ public final class NodeChoice {
         return usable == null ? nodes.get(first % nodes.size()) : usable;
     }
 
-    /** The same replica each time for a slot, so that later reads do not return older values, unless the slot is hot. */
+    /**
+     * The same replica each time for a slot, so that later reads do not return older values, unless the slot is hot.
+     */
     private int firstReplica(int slot) {
         if (reads.length == 0) {
             reads = new int[SlotHash.SLOT_COUNT];

@@ -44,7 +44,9 @@ public final class SlotOrder {
     /** Queues that no slot needs at present. */
     private final ArrayDeque<SlotQueue> spare = new ArrayDeque<>();
 
-    /** Takes the commands that stop waiting. Re-entry is safe: it only marks queues, and {@link #run} reads each anew. */
+    /**
+     * Takes the commands that stop waiting. Re-entry is safe: it only marks queues, and {@link #run} reads each anew.
+     */
     public interface Outlet {
         /** The command has entered now. */
         void send(Call call);

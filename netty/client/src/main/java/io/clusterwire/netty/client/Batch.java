@@ -40,7 +40,8 @@ public final class Batch {
     /**
      * Adds a command with binary or mixed words.
      *
-     * @param words the name and the arguments, copied. Each is a {@code String}, {@code byte[]}, {@code RespText}, {@code Integer}, {@code Long} or {@code Double}
+     * @param words the name and the arguments, copied. Each is a {@code String}, {@code byte[]}, {@code RespText},
+     *     {@code Integer}, {@code Long} or {@code Double}
      * @return this batch
      * @throws IllegalArgumentException if there is no word, or one is null or has another type
      */

@@ -46,8 +46,9 @@ public final class ClientBuilder {
 
     /**
      * Sets timeouts, limits and the other options of the core. Credentials and a database in the addresses replace those given here.
-     * Unless {@link RespLimits#withReply} sets a limit, a reply may have an eighth of the maximum heap. The default limits of
-     * {@link ClientOptions#withLoad} are lowered to an eighth of the heap, and to one command for each 2 KiB of it.
+     * Unless {@link RespLimits#withReply} sets a limit, a reply may have an eighth of the maximum heap. The default
+     * limits of {@link ClientOptions#withLoad} are lowered to an eighth of the heap, and to one command for each 2 KiB
+     * of it.
      *
      * @param newOptions the default is {@link ClientOptions#DEFAULT}
      * @return this builder
@@ -218,7 +219,10 @@ public final class ClientBuilder {
         return new ClusterClient(host, seeds.nodes(), options);
     }
 
-    /** Lowers the default limits, because a full heap would end the client. A reply or command needs up to three times its length. */
+    /**
+     * Lowers the default limits, because a full heap would end the client. A reply or command needs up to three times
+     * its length.
+     */
     static ClientOptions withinHeap(ClientOptions options, long heap) {
         ClientOptions usual = ClientOptions.DEFAULT;
         RespLimits limits = options.limits();

@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The calls that {@link ClusterClient} and {@link Session} have in common. Code that depends on this interface can be tested with a mock. A fake needs only
- * {@link #call(CallOptions, List)} and {@link #transaction(CallOptions, Batch)}: all other methods are built on these two. They pass a
- * cancellation on to the futures of these two, so a wrapper should return the futures that it gets, and not stages that depend on them.
+ * {@link #call(CallOptions, List)} and {@link #transaction(CallOptions, Batch)}: all other methods are built on these
+ * two. They pass a cancellation on to the futures of these two, so a wrapper should return the futures that it gets,
+ * and not stages that depend on them.
  *
  * <p>A call copies its words and never blocks. Its future fails with a {@link ClientException} if there is no reply, also for an invalid command. What an
  * error reply does depends on the method:
@@ -115,7 +116,8 @@ public interface ClusterCommands {
      * Sends a command with binary or mixed words and its own options.
      *
      * @param options what is different for this command
-     * @param words the name and the arguments. Each is a {@code String}, {@code byte[]}, {@link RespText}, {@code Integer}, {@code Long} or {@code Double}
+     * @param words the name and the arguments. Each is a {@code String}, {@code byte[]}, {@link RespText},
+     *     {@code Integer}, {@code Long} or {@code Double}
      * @return the reply, which may be an error
      */
     CompletableFuture<RespValue> call(CallOptions options, List<?> words);
@@ -194,14 +196,16 @@ public interface ClusterCommands {
      * @param <T> the type of the result
      * @param decoder such as {@code listOf(LONG)}
      * @param batch the commands, without MULTI and EXEC
-     * @return the result. If one command has an error, it fails with {@link ErrorReplyException}, although the others have been executed
+     * @return the result. If one command has an error, it fails with {@link ErrorReplyException}, although the others
+     *     have been executed
      */
     default <T> CompletableFuture<@Nullable T> transaction(ReplyDecoder<T> decoder, Batch batch) {
         return transaction(CallOptions.DEFAULT, decoder, batch);
     }
 
     /**
-     * Sends commands for one slot between MULTI and EXEC, with their own options, and decodes the array of their replies.
+     * Sends commands for one slot between MULTI and EXEC, with their own options, and decodes the array of their
+     * replies.
      *
      * @param <T> the type of the result
      * @param options what is different for this transaction

@@ -5,7 +5,9 @@ import io.clusterwire.resp.RespValue;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The decoded result of a future reply. Unlike a stage of {@code thenApply}, it passes a cancellation on to the reply. */
+/**
+ * The decoded result of a future reply. Unlike a stage of {@code thenApply}, it passes a cancellation on to the reply.
+ */
 final class DecodedFuture<T> extends CancellableFuture<@Nullable T> {
     private final CompletableFuture<RespValue> reply;
 

@@ -23,7 +23,8 @@ public interface MigratingStore extends Store {
     StoredValue read(byte[] key);
 
     /**
-     * Creates or replaces a key. The source deletes its copy when this method has returned and {@link #whenDurable} has completed.
+     * Creates or replaces a key. The source deletes its copy when this method has returned and {@link #whenDurable} has
+     * completed.
      *
      * @param key the key; it may be kept
      * @param value the value and its expiry; it may be kept

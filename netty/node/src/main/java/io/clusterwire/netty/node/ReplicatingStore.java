@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  * A store that can hold a copy of another node's data, and so can be elected when that node fails. How the data is copied is up to the store. A node with
  * any other store refuses CLUSTER REPLICATE.
  *
- * <p>A server can copy only a store that executes PSYNC, and calls {@link Request#markReplica} for it. When a server tries to copy any other store, the node
- * logs a warning, and treats it as a replica that {@link io.clusterwire.node.NodeCore#copiedBy cannot copy} the data.
+ * <p>A server can copy only a store that executes PSYNC, and calls {@link Request#markReplica} for it. When a server
+ * tries to copy any other store, the node logs a warning, and treats it as a replica that
+ * {@link io.clusterwire.node.NodeCore#copiedBy cannot copy} the data.
  */
 public interface ReplicatingStore extends Store {
     /**

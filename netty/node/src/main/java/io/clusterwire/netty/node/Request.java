@@ -99,15 +99,20 @@ public final class Request {
      * <p>Until then the request belongs to the slot of its keys:
      *
      * <ul>
-     *   <li>The keys of a write count as existing, so their slot is not handed over. MIGRATE waits for the reads and writes of its keys.
-     *   <li>If the slot has left when the stage completes, or the keys of a read have moved, the client gets a redirection in place of the reply.
-     *   <li>If a replica has taken over without a manual failover, a write gets the error {@code UNBLOCKED}: it may be lost.
+     *   <li>The keys of a write count as existing, so their slot is not handed over. MIGRATE waits for the reads and
+     *       writes of its keys.
+     *   <li>If the slot has left when the stage completes, or the keys of a read have moved, the client gets a
+     *       redirection in place of the reply.
+     *   <li>If a replica has taken over without a manual failover, a write gets the error {@code UNBLOCKED}: it may be
+     *       lost.
      * </ul>
      *
-     * <p>A command with the flag {@code blocking}, such as BLPOP, can wait for ever, and so does not keep its slot. When the slot leaves, the node becomes a
-     * replica or the cluster is down, the client gets MOVED or CLUSTERDOWN at once. Then, and when the client disconnects, the node cancels the stage,
-     * unless another blocked request waits for it too. So pass the {@link java.util.concurrent.CompletableFuture} that you keep, not one derived from it,
-     * and remove an element only if {@code complete} returns true. MIGRATE waits for BLPOP and its relatives only while their key has elements.
+     * <p>A command with the flag {@code blocking}, such as BLPOP, can wait for ever, and so does not keep its slot.
+     * When the slot leaves, the node becomes a replica or the cluster is down, the client gets MOVED or CLUSTERDOWN at
+     * once. Then, and when the client disconnects, the node cancels the stage, unless another blocked request waits for
+     * it too. So pass the {@link java.util.concurrent.CompletableFuture} that you keep, not one derived from it, and
+     * remove an element only if {@code complete} returns true. MIGRATE waits for BLPOP and its relatives only while
+     * their key has elements.
      *
      * @param reply may complete in any thread
      * @throws IllegalStateException inside a transaction, after {@link Store#execute} has returned, or at the second call

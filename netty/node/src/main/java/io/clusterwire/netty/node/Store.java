@@ -55,23 +55,25 @@ public interface Store extends SlotKeys {
 
     /**
      * {@return whether the store is loading its data in the background; false by default} Commands without the flag {@code loading} then get the error
-     * {@code LOADING}, and so do the subcommands of CLUSTER that servers refuse while they load. The node does not {@link #drop} the slots that it
-     * loses until the load has ended, and as a replica it starts no election. Called for each request, and at least every 100 milliseconds.
+     * {@code LOADING}, and so do the subcommands of CLUSTER that servers refuse while they load. The node does not
+     * {@link #drop} the slots that it loses until the load has ended, and as a replica it starts no election. Called
+     * for each request, and at least every 100 milliseconds.
      */
     default boolean isLoading() {
         return false;
     }
 
     /**
-     * Makes all changes so far durable: those of commands, of {@link #drop}, and of {@link MigratingStore#write} and {@link MigratingStore#delete}. Override
-     * it if the store keeps its data through a crash, but saves a change only some time after it was made.
+     * Makes all changes so far durable: those of commands, of {@link #drop}, and of {@link MigratingStore#write} and
+     * {@link MigratingStore#delete}. Override it if the store keeps its data through a crash, but saves a change only
+     * some time after it was made.
      *
-     * <p>The node waits for the result before it confirms RESTORE, before it ends a MIGRATE that has deleted keys, and before it executes a CLUSTER
-     * subcommand that takes or gives up slots, except inside a transaction. One call covers a batch of keys. Other
-     * requests go on meanwhile, so further calls can come before the result is complete.
+     * <p>The node waits for the result before it confirms RESTORE, before it ends a MIGRATE that has deleted keys, and
+     * before it executes a CLUSTER subcommand that takes or gives up slots, except inside a transaction. One call
+     * covers a batch of keys. Other requests go on meanwhile, so further calls can come before the result is complete.
      *
-     * @return completes, in any thread, when a crash can no longer undo these changes; at once by default. If it fails, the command fails. The node waits
-     *     for it without a limit
+     * @return completes, in any thread, when a crash can no longer undo these changes; at once by default. If it fails,
+     *     the command fails. The node waits for it without a limit
      */
     default CompletionStage<?> whenDurable() {
         return CompletableFuture.completedStage(true);

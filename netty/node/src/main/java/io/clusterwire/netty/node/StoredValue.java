@@ -13,8 +13,9 @@ import java.util.Set;
  * <p>A value holds the array or collection that it was created with, not a copy. Those that the node creates are modifiable and belong to the store. The node
  * does not change or keep those of the store.
  *
- * <p>Clients can choose names that all have one hash code, and a {@code HashMap} or {@code HashSet} of such buffers takes quadratic time. The collections
- * of the node do not. For collections of your own, use a {@code TreeMap} or {@code TreeSet}.
+ * <p>Clients can choose names that all have one hash code, and a {@code HashMap} or {@code HashSet} of such buffers
+ * takes quadratic time. The collections of the node do not. For collections of your own, use a {@code TreeMap} or
+ * {@code TreeSet}.
  */
 public final class StoredValue {
     /** The {@link #expiresAt} of a key that does not expire. */

@@ -16,7 +16,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Cost does not depend on names. With quadratic cost, each of these requests takes the event loop half a minute or more. */
+/**
+ * Cost does not depend on names. With quadratic cost, each of these requests takes the event loop half a minute or
+ * more.
+ */
 class CollidingNamesTest extends ShardFixture {
     private static final long LIMIT_SECONDS = 8;
 

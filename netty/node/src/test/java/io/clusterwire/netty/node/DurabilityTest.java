@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A key is deleted at its source only when its copy is durable, and its deletion is durable before the slot is used elsewhere. */
+/**
+ * A key is deleted at its source only when its copy is durable, and its deletion is durable before the slot is used
+ * elsewhere.
+ */
 class DurabilityTest extends ShardFixture {
     @Test
     void aKeyStaysAtItsSourceUntilOneCommitHasCoveredTheBatch() throws Exception {

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Only a node that can copy the store counts as its replica. The test sends the handshake of a server in the name of the replica. */
+/**
+ * Only a node that can copy the store counts as its replica. The test sends the handshake of a server in the name of
+ * the replica.
+ */
 class ForeignReplicaTest extends ShardFixture {
     @TempDir
     Path folder;

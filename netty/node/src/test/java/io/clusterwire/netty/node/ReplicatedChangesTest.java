@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Replicas learn of a SETSLOT before it takes effect, and a replica without a usable copy does not stand in for its primary. */
+/**
+ * Replicas learn of a SETSLOT before it takes effect, and a replica without a usable copy does not stand in for its
+ * primary.
+ */
 class ReplicatedChangesTest extends NodeFixture {
     private static final String SELF = "a".repeat(40);
     private static final String OTHER = "b".repeat(40);

@@ -18,7 +18,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The store of {@link StoreSearchTest}. It executes, commits and loads after random delays. A crash loses what was not committed. */
+/**
+ * The store of {@link StoreSearchTest}. It executes, commits and loads after random delays. A crash loses what was not
+ * committed.
+ */
 @SuppressWarnings({"FutureReturnValueIgnored", "NonAtomicVolatileUpdate"}) // All tasks run on the event loop.
 final class SearchStore extends ScriptedStore {
     /** What a shard has committed. It survives a crash, and is the copy of the replica. */

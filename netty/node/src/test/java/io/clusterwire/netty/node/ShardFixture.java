@@ -10,7 +10,10 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 
-/** A source with all slots, its replica, and a target without slots. The keys b and {b}… are in slot 3300, and a is in slot 15495. */
+/**
+ * A source with all slots, its replica, and a target without slots. The keys b and {b}… are in slot 3300, and a is in
+ * slot 15495.
+ */
 abstract class ShardFixture extends NodeFixture {
     static final String SOURCE = "a".repeat(40);
     static final String REPLICA = "b".repeat(40);

@@ -22,10 +22,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Moves a slot back and forth between two shards of {@link SearchStore}s, under reads and writes, with crashes and failovers between and during the steps.
- * No read may miss a confirmed write, a blocked client gets one error, and after each move a census finds each key exactly once.
+ * Moves a slot back and forth between two shards of {@link SearchStore}s, under reads and writes, with crashes and
+ * failovers between and during the steps. No read may miss a confirmed write, a blocked client gets one error, and
+ * after each move a census finds each key exactly once.
  *
- * <p>The seed decides the faults and the delays; the threads add timing of their own. {@code -Dsearch.seeds=N} runs N seeds.
+ * <p>The seed decides the faults and the delays; the threads add timing of their own. {@code -Dsearch.seeds=N} runs N
+ * seeds.
  */
 class StoreSearchTest extends NodeFixture {
     private static final int SLOT = 3300;

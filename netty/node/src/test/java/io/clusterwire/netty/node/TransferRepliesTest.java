@@ -24,7 +24,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** MIGRATE deletes a key only after its target has confirmed that key. The test plays the target. The keys b and {b}… are in slot 3300. */
+/**
+ * MIGRATE deletes a key only after its target has confirmed that key. The test plays the target. The keys b and {b}…
+ * are in slot 3300.
+ */
 class TransferRepliesTest extends NodeFixture {
     private static final int LIMIT_MILLIS = 60_000;
 
@@ -160,7 +163,10 @@ class TransferRepliesTest extends NodeFixture {
         assertThat(from.values).isEmpty();
     }
 
-    /** The first value is larger than the buffers of the sockets, so the second key is not sent while the test does not read. */
+    /**
+     * The first value is larger than the buffers of the sockets, so the second key is not sent while the test does not
+     * read.
+     */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aKeyThatIsNotSentYetIsNeitherForgottenNorConfirmed(boolean repliesTwice) throws Exception {

@@ -142,7 +142,10 @@ public final class SlotClaims {
                 || !owners.kept().isEmpty();
     }
 
-    /** Whether a replica without a copy may have been elected, and may have passed slots on before this core has heard of it. */
+    /**
+     * Whether a replica without a copy may have been elected, and may have passed slots on before this core has heard
+     * of it.
+     */
     private boolean mayComeFromEmptyReplica() {
         return IntStream.range(0, table.end())
                 .mapToObj(table::at)

@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The Redis server in an artifact that users can add to their tests. The classes of that artifact are not used. Thread-safe. */
+/**
+ * The Redis server in an artifact that users can add to their tests. The classes of that artifact are not used.
+ * Thread-safe.
+ */
 public final class EmbeddedServer {
     static final String ARTIFACT = "org.signal:embedded-redis:0.9.1";
 
@@ -20,7 +23,10 @@ public final class EmbeddedServer {
 
     private EmbeddedServer() {}
 
-    /** {@return the program, if the class path has one for this machine} It is unpacked once, and removed when the JVM ends or is killed. */
+    /**
+     * {@return the program, if the class path has one for this machine} It is unpacked once, and removed when the JVM
+     * ends or is killed.
+     */
     public static synchronized Optional<Path> find() {
         if (unpacked == null) {
             String name = resource(System.getProperty("os.name"), System.getProperty("os.arch"));

@@ -7,7 +7,10 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
-/** Keeps the data of a running replica as it is. After CLIENT PAUSE WRITE, a server reads the stream of its primary but executes no write of it. */
+/**
+ * Keeps the data of a running replica as it is. After CLIENT PAUSE WRITE, a server reads the stream of its primary but
+ * executes no write of it.
+ */
 final class HeldReplication {
     private static final Duration PAUSE = Duration.ofDays(365);
     private static final Duration WATCH_PERIOD = Duration.ofMillis(50);
@@ -40,7 +43,10 @@ final class HeldReplication {
         }
     }
 
-    /** The pause outlasts an election, and would block the clients of the new primary. Reading nodes.conf leaves no trace in the server's statistics. */
+    /**
+     * The pause outlasts an election, and would block the clients of the new primary. Reading nodes.conf leaves no
+     * trace in the server's statistics.
+     */
     private void endAtPromotion() {
         while (true) {
             LockSupport.parkNanos(WATCH_PERIOD.toNanos());

@@ -86,7 +86,10 @@ public abstract sealed class Node permits InProcessNode, ServerProcess {
     /** {@return whether {@link #load} is in effect} */
     public abstract boolean isLoading();
 
-    /** Makes a replica that executes commands keep its data as it is, or ends that. A promotion and the end of the run end it too. */
+    /**
+     * Makes a replica that executes commands keep its data as it is, or ends that. A promotion and the end of the run
+     * end it too.
+     */
     public abstract void pauseReplication(boolean paused) throws IOException;
 
     /** {@return whether {@link #pauseReplication} is in effect} */

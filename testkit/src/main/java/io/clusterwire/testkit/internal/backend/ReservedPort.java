@@ -37,7 +37,10 @@ final class ReservedPort implements AutoCloseable {
         }
     }
 
-    /** Does not listen: a process that another thread starts holds a copy of the socket for a moment, which would then keep the node from its port. */
+    /**
+     * Does not listen: a process that another thread starts holds a copy of the socket for a moment, which would then
+     * keep the node from its port.
+     */
     private static void requireFree(int port) throws IOException {
         try (Socket probe = new Socket()) {
             probe.setReuseAddress(true);
@@ -57,7 +60,10 @@ final class ReservedPort implements AutoCloseable {
         }
     }
 
-    /** Waits a little for the ports of a node that has ended: a process that another thread starts can still hold copies of its sockets. */
+    /**
+     * Waits a little for the ports of a node that has ended: a process that another thread starts can still hold copies
+     * of its sockets.
+     */
     void awaitFree() {
         long deadline = System.nanoTime() + FREE_LIMIT.toNanos();
         while (System.nanoTime() - deadline < 0) {

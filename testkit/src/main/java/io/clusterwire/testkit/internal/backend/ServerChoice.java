@@ -74,7 +74,10 @@ public final class ServerChoice {
         return version.matches(".* v=[1-6]\\..*");
     }
 
-    /** Returns a text such as "Redis server v=7.0.15". A program that prints none, or does not end, may still be a script that starts a server. */
+    /**
+     * Returns a text such as "Redis server v=7.0.15". A program that prints none, or does not end, may still be a
+     * script that starts a server.
+     */
     private static String version(Path program) {
         try {
             Process process = new ProcessBuilder(program.toString(), "--version")

@@ -81,7 +81,10 @@ public final class Baseline {
         });
     }
 
-    /** Deletes the data. If more than that has changed, starts the first nodes anew, with their ports and ids. Data that is to be kept rules out both. */
+    /**
+     * Deletes the data. If more than that has changed, starts the first nodes anew, with their ports and ids. Data that
+     * is to be kept rules out both.
+     */
     public synchronized void reset() {
         if (keepsData) {
             cluster.run(this::recover);

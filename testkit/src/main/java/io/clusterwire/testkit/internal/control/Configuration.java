@@ -41,7 +41,9 @@ record Configuration(Map<String, String> settings, Map<String, String> users) {
                 : List.of();
     }
 
-    /** Returns earlier and later results of {@link #commandsFrom} with only the last command for each setting or user. */
+    /**
+     * Returns earlier and later results of {@link #commandsFrom} with only the last command for each setting or user.
+     */
     static List<List<String>> merge(List<List<String>> earlier, List<List<String>> later) {
         Stream<List<String>> valid = earlier.stream()
                 .filter(old -> later.stream()
@@ -50,7 +52,10 @@ record Configuration(Map<String, String> settings, Map<String, String> users) {
         return Stream.concat(valid, later.stream()).toList();
     }
 
-    /** Returns the commands that turn an earlier configuration into this one. Ports and roles are not settings of a test. */
+    /**
+     * Returns the commands that turn an earlier configuration into this one. Ports and roles are not settings of a
+     * test.
+     */
     List<List<String>> commandsFrom(Configuration earlier) {
         List<List<String>> commands = new ArrayList<>();
         settings.forEach((name, value) -> {

@@ -47,7 +47,10 @@ public final class Control implements AutoCloseable {
         return send(node, commands, commands.size());
     }
 
-    /** Sends commands that a node may lack. Java nodes get only those that they have, because they log the others as problems of the test. */
+    /**
+     * Sends commands that a node may lack. Java nodes get only those that they have, because they log the others as
+     * problems of the test.
+     */
     List<RespValue> sendOptional(Node node, List<List<String>> commands) throws IOException {
         return send(
                 node,

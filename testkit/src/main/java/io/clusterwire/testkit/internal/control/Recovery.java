@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 
-/** Ends all faults as an operator would: the data stays, and so do the members, roles and slots that the faults have left. */
+/**
+ * Ends all faults as an operator would: the data stays, and so do the members, roles and slots that the faults have
+ * left.
+ */
 final class Recovery {
     private Recovery() {}
 

@@ -47,7 +47,10 @@ final class SetSlots {
         }
     }
 
-    /** A frozen or paused replica would never confirm. Links cannot be told apart by node, so all are closed, and the other replicas continue at once. */
+    /**
+     * A frozen or paused replica would never confirm. Links cannot be told apart by node, so all are closed, and the
+     * other replicas continue at once.
+     */
     private void dropStalledReplicas(Node primary) throws IOException {
         List<Node> stalled = control.cluster.nodes().stream()
                 .filter(node -> node.isFrozen() || node.isReplicationPaused())

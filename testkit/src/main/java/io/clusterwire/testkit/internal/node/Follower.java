@@ -80,7 +80,10 @@ final class Follower {
         tick();
     }
 
-    /** While paused, the node keeps its connection but drops the stream, and opens no other. Afterwards it requests what it has missed. */
+    /**
+     * While paused, the node keeps its connection but drops the stream, and opens no other. Afterwards it requests what
+     * it has missed.
+     */
     void pause(boolean paused) {
         boolean resumes = isPaused && !paused;
         isPaused = paused && primary != null;

@@ -8,7 +8,10 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Logs the commands that a node has refused although servers have them, because frameworks can hide the error. Not thread-safe. */
+/**
+ * Logs the commands that a node has refused although servers have them, because frameworks can hide the error. Not
+ * thread-safe.
+ */
 final class LackingCommands {
     /** The application's log gets one warning for each command, however many nodes and restarts there are. */
     private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();

@@ -261,8 +261,9 @@ public final class ClientConnection extends BoundedConnection implements Pauses.
     }
 
     /**
-     * Withholds the reply to the running request, and all later ones, until a commit has ended. The requests that have arrived are executed first, so that
-     * one commit covers them all. If it fails, the client gets one error in place of these replies, and the connection is closed.
+     * Withholds the reply to the running request, and all later ones, until a commit has ended. The requests that have
+     * arrived are executed first, so that one commit covers them all. If it fails, the client gets one error in place
+     * of these replies, and the connection is closed.
      */
     public void replyAfter(Call request, Supplier<CompletionStage<?>> commit) {
         if (replies.isWithheld()) {

@@ -11,8 +11,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A map in the order of insertion that stays fast when many keys have one hash code. A hash table of the JDK turns a long chain into a search tree only if
- * the class of the keys declares {@link Comparable} itself, and the subclasses of {@link ByteBuffer} only inherit it.
+ * A map in the order of insertion that stays fast when many keys have one hash code. A hash table of the JDK turns a
+ * long chain into a search tree only if the class of the keys declares {@link Comparable} itself, and the subclasses of
+ * {@link ByteBuffer} only inherit it.
  */
 public final class BufferMap<V> extends AbstractMap<ByteBuffer, V> {
     private record Key(ByteBuffer bytes) implements Comparable<Key> {

@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** The clients that wait in a command such as BLPOP. Ends the wait when this node no longer serves their keys, as servers do. */
+/**
+ * The clients that wait in a command such as BLPOP. Ends the wait when this node no longer serves their keys, as
+ * servers do.
+ */
 final class BlockedClients {
     private record Wait(
             int slot,
@@ -70,7 +73,9 @@ final class BlockedClients {
         }
     }
 
-    /** If the store has replied meanwhile, that reply counts: it may contain an element that the store no longer has. */
+    /**
+     * If the store has replied meanwhile, that reply counts: it may contain an element that the store no longer has.
+     */
     private void end(ClientConnection client, String error) {
         Wait wait = waits.get(client);
         if (wait != null) {

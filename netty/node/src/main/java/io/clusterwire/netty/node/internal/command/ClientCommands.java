@@ -102,7 +102,10 @@ final class ClientCommands {
         });
     }
 
-    /** Servers end a MIGRATE before they read the next command, so it deletes no key during a pause. A transaction cannot wait. */
+    /**
+     * Servers end a MIGRATE before they read the next command, so it deletes no key during a pause. A transaction
+     * cannot wait.
+     */
     private void afterTransfers(Call request, Runnable pause) {
         CompletionStage<Boolean> ended = pauses.endOfTransfers();
         if (ended == null || request.client().transaction().isRunning()) {

@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Passes CLUSTER to the core. Before a change of slots, the store makes its data durable, and the replicas get a SETSLOT. */
+/**
+ * Passes CLUSTER to the core. Before a change of slots, the store makes its data durable, and the replicas get a
+ * SETSLOT.
+ */
 final class ClusterRequests {
     /** After these, a crash must not bring back the keys that the store has deleted. */
     private static final Set<String> CHANGING_SLOTS = Set.of(

@@ -80,7 +80,10 @@ final class LateReplies {
         });
     }
 
-    /** Reads go on during MIGRATE, so a key can leave before the store has read it. The request is therefore routed again, even if it has failed. */
+    /**
+     * Reads go on during MIGRATE, so a key can leave before the store has read it. The request is therefore routed
+     * again, even if it has failed.
+     */
     private void awaitRead(Call request, CompletionStage<? extends RespValue> reply) {
         ClientConnection client = request.client();
         List<byte[]> names = keys.list(request);

@@ -13,8 +13,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Finds the servers that try to copy a store with a replication protocol of its own. The cluster bus does not show that: such a server can announce the
- * offset of its former primary. A server sends {@code REPLCONF listening-port} and PSYNC, and disconnects if that fails.
+ * Finds the servers that try to copy a store with a replication protocol of its own. The cluster bus does not show
+ * that: such a server can announce the offset of its former primary. A server sends {@code REPLCONF listening-port} and
+ * PSYNC, and disconnects if that fails.
  */
 final class ReplicaHandshakes {
     /** The address and client port of a node that wants to be a replica. */
@@ -61,7 +62,10 @@ final class ReplicaHandshakes {
         }
     }
 
-    /** A node can connect from another address than it announces, or announce another port. Only a client with the password may be so imprecise. */
+    /**
+     * A node can connect from another address than it announces, or announce another port. Only a client with the
+     * password may be so imprecise.
+     */
     private void report(ClientConnection client, Handshake handshake, boolean canCopy) {
         List<ClusterNode> others = member.state().view().nodes().stream()
                 .filter(node -> !node.isMyself())

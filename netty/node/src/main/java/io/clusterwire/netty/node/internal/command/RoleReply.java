@@ -11,7 +11,9 @@ import java.util.Objects;
 
 /** The reply to ROLE, from the progress of the store and the offsets that replicas announce on the cluster bus. */
 final class RoleReply {
-    /** A store that follows its primary reports the present as the time of its data, or that of the last sign of life. */
+    /**
+     * A store that follows its primary reports the present as the time of its data, or that of the last sign of life.
+     */
     private static final long MAX_AGE = 2000;
 
     private RoleReply() {}

@@ -19,7 +19,9 @@ final class EmptyReplicas {
     private final boolean replicates;
     private final NodeFolder folder;
     private final NodeLog log;
-    /** Saved, because such a node can be elected while this one is down. Unused if the store does not replicate at all. */
+    /**
+     * Saved, because such a node can be elected while this one is down. Unused if the store does not replicate at all.
+     */
     private final Set<NodeId> unable;
 
     private Set<NodeId> warned = Set.of();

@@ -15,7 +15,10 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The requests with keys that the store has not answered yet. The keys of a write count as keys of the store, because it may still create them. */
+/**
+ * The requests with keys that the store has not answered yet. The keys of a write count as keys of the store, because
+ * it may still create them.
+ */
 public final class LateRequests implements SlotKeys {
     /** What a request may do to its keys. */
     public enum Kind {
@@ -98,7 +101,8 @@ public final class LateRequests implements SlotKeys {
     }
 
     /**
-     * Runs a task when the present reads and writes of some keys of a slot have ended, and no pop is about to take an element from them.
+     * Runs a task when the present reads and writes of some keys of a slot have ended, and no pop is about to take an
+     * element from them.
      *
      * @param hasElements whether a key has something to pop
      */

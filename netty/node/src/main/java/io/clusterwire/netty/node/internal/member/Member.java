@@ -189,7 +189,10 @@ public final class Member {
         return request;
     }
 
-    /** Sets the task for changes of owners, of the role and of the cluster state. It runs before the store hears of the change. */
+    /**
+     * Sets the task for changes of owners, of the role and of the cluster state. It runs before the store hears of the
+     * change.
+     */
     public void onRoutesChanged(Runnable task) {
         routesChanged = task;
     }

@@ -72,7 +72,9 @@ public final class Pauses {
         hold(slot, until);
     }
 
-    /** Returns a stage that completes normally when the present {@link #transfer}s have ended, null if there are none. */
+    /**
+     * Returns a stage that completes normally when the present {@link #transfer}s have ended, null if there are none.
+     */
     public @Nullable CompletionStage<Boolean> endOfTransfers() {
         return transfers.isEmpty()
                 ? null

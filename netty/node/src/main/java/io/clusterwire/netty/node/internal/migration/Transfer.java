@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * One MIGRATE. Servers execute no other command during this time. This node only delays the writes to the slot, so that each copy is current when its key
  * is deleted. A key is deleted only after the target has confirmed it. Values are read one at a time, as fast as the target takes them.
  *
- * <p>Until the deletions are durable, no client is redirected to the target. A crash would otherwise bring back keys that clients have changed there.
+ * <p>Until the deletions are durable, no client is redirected to the target. A crash would otherwise bring back keys
+ * that clients have changed there.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Each failure completes the result.
 final class Transfer implements TargetLink.User {
