@@ -116,7 +116,7 @@ public class ReadTrafficBenchmark extends TrafficTiming {
         return batch == 1 ? input.next() : input.current();
     }
 
-    /** Makes the next call of any method start with the first batch. */
+    @Override
     void rewind() {
         batch = 0;
         jedis = new RedisInputStream(input.stream(Integer.MAX_VALUE));

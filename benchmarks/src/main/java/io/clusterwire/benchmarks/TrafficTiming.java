@@ -4,7 +4,6 @@ import io.netty.util.ResourceLeakDetector;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -49,6 +48,11 @@ public abstract class TrafficTiming {
 
     abstract String kind();
 
+    /** Makes the next call of any method start with the first reply or command. */
+    abstract void rewind();
+
+    private record Work(TrafficTiming state, Method method) {}
+
     @Setup
     public void warmUpAndPrepare() throws Exception {
         if (!isWarm) {
@@ -60,7 +64,7 @@ public abstract class TrafficTiming {
     }
 
     private static void warmUp() throws Exception {
-        List<Callable<?>> all = new ArrayList<>();
+        List<Work> all = new ArrayList<>();
         for (Class<? extends TrafficTiming> type : List.of(ReadTrafficBenchmark.class, WriteTrafficBenchmark.class)) {
             for (String kind : choices(type, "kind")) {
                 for (String buffer : choices(type, "buffer")) {
@@ -69,18 +73,19 @@ public abstract class TrafficTiming {
                     state.prepare(kind);
                     for (Method method : type.getMethods()) {
                         if (method.isAnnotationPresent(Benchmark.class)) {
-                            all.add(() -> method.invoke(state));
+                            all.add(new Work(state, method));
                         }
                     }
                 }
             }
         }
         for (int round = 1; round <= ROUNDS; round++) {
-            for (Callable<?> work : all) {
+            for (Work work : all) {
+                work.state.rewind();
                 // The first slices are short, so that the profiles have seen every kind when the compiler starts.
                 long end = System.nanoTime() + SLICE_NANOS * round / ROUNDS;
                 do {
-                    work.call();
+                    work.method.invoke(work.state);
                 } while (System.nanoTime() < end);
             }
         }

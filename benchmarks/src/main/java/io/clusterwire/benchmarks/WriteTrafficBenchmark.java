@@ -75,7 +75,7 @@ public class WriteTrafficBenchmark extends TrafficTiming {
         out.release();
     }
 
-    /** Makes the next call of any method start with the first command. */
+    @Override
     void rewind() {
         next = 0;
     }
