@@ -1,6 +1,7 @@
 package io.clusterwire.resp;
 
 import io.clusterwire.resp.internal.BufferCopy;
+import io.clusterwire.resp.internal.Words;
 import io.netty.buffer.ByteBuf;
 import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class InputWindow {
     /** Bytes of the largest part that is copied. */
-    static final int SIZE = 2048;
+    static final int SIZE = Words.copyLength(2048);
 
     // These three are indexes in the array.
     /** The next byte. */
@@ -47,7 +48,7 @@ abstract class InputWindow {
         origin = start;
         at = 0;
         end = length;
-        limit = Math.min(Math.min(SIZE, length), expected);
+        limit = Math.min(Math.min(SIZE, length), Words.copyLength(expected));
         readAhead = limit;
         BufferCopy.read(in, start, bytes, limit);
         return bytes;
@@ -55,7 +56,7 @@ abstract class InputWindow {
 
     /** Copies the bytes from the position on to the start of the array. Returns false if that would add none. */
     final boolean copyMore(ByteBuf in, byte[] bytes, int wanted) {
-        int count = Math.min(Math.min(SIZE, end - at), Math.max(wanted, readAhead));
+        int count = Math.min(Math.min(SIZE, end - at), Words.copyLength(Math.max(wanted, readAhead)));
         if (count <= limit - at) {
             return false;
         }

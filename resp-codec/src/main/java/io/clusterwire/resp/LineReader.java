@@ -23,7 +23,7 @@ abstract class LineReader {
 
     private final int maxNumber;
 
-    /** Whether the limit of numbers allows every {@link Words#header}. */
+    /** Whether the limit of numbers allows every {@link Words#isHeader header}. */
     final boolean hasRoomForHeaders;
 
     /** The number in the last line. */

@@ -13,15 +13,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A reply that is one integer, string or status is read here, from the first word of its buffer. Setting up
  * {@link WholeReader} would double the time of an integer ({@code ReadTrafficBenchmark}). Heap and direct buffers have
- * methods of their own, because HotSpot inlines a call for at most two classes, and only into small methods.
+ * calls of their own, because HotSpot inlines a call for at most two classes.
  */
 abstract class ReplyReader extends TokenReader {
+    private final ShortStrings strings = new ShortStrings();
     private final WholeReader whole;
     private final int safeLength;
 
     ReplyReader(RespLimits limits) {
         super(limits);
-        whole = new WholeReader(limits);
+        whole = new WholeReader(limits, strings);
         safeLength = WholeReader.safeLength(limits);
     }
 
@@ -48,15 +49,44 @@ abstract class ReplyReader extends TokenReader {
         return in.hasArray() ? heapInteger(in, start, ReplyDecoder.LONG) : directInteger(in, start, ReplyDecoder.LONG);
     }
 
+    /** This is one method, too long to be inlined, so that HotSpot can inline the small methods that lead to it. */
     private @Nullable Object readOther(ByteBuf in, ReplyDecoder<?> decoder) {
         int start = Words.readerIndex(in);
         if (!beginItem(start)) {
             return UNREAD;
         }
-        if (decoder.elements != null) {
-            return readAny(in, start, available(in, start), decoder);
+        int available = available(in, start);
+        byte[] array = in.hasArray() ? in.array() : null;
+        int from = array == null ? start : in.arrayOffset() + start;
+        long word = array == null ? Words.upToEight(in, null, 0, start, available) : Lines.word(array, from);
+        if ((byte) word == '$') {
+            // $<1 to 4 digits>\r\n<payload>\r\n
+            int length = Words.headerNumber(word);
+            int line = Words.headerLength(word);
+            int next = start + line + length + 2;
+            if (Words.isHeader(word) && line + length + 2 <= available) {
+                if (array != null) {
+                    return Words.isCrLf(array, from + line + length)
+                            ? consumed(in, array, next, strings.ofArray(array, from + line, length, decoder))
+                            : UNREAD;
+                }
+                Object result = length <= ShortStrings.LONGEST && decoder != ReplyDecoder.NOTHING
+                        ? strings.ofBuffer(in, start + line, length, available - line, decoder)
+                        : whole.copyString(in, start + line, length, decoder);
+                return consumed(in, null, next, result);
+            }
+        } else if ((byte) word == '+') {
+            int status = Statuses.find(word);
+            if (status >= 0) {
+                int length = Statuses.length(status);
+                return length <= available && Words.isCrLf(in, word, start, length - 2)
+                        ? consumed(in, array, start + length, Statuses.result(status, decoder))
+                        : UNREAD;
+            }
+        } else if ((byte) word == ':') {
+            return array == null ? directInteger(in, start, decoder) : heapInteger(in, start, decoder);
         }
-        return in.hasArray() ? heapString(in, start, decoder) : directString(in, start, decoder);
+        return readAny(in, start, available, decoder);
     }
 
     /** Starts a call. Returns false if the tokens have seen a part of the next reply. */
@@ -125,50 +155,6 @@ abstract class ReplyReader extends TokenReader {
                 return consumed(
                         in, array, start + length, Conversions.ofInteger(sign == 0 ? number : -number, decoder));
             }
-        }
-        return readAny(in, start, available, decoder);
-    }
-
-    // $<1 to 4 digits>\r\n<payload>\r\n
-    private @Nullable Object heapString(ByteBuf in, int start, ReplyDecoder<?> decoder) {
-        byte[] array = in.array();
-        int from = in.arrayOffset() + start;
-        long word = Lines.word(array, from);
-        int header = (byte) word == '$' ? Words.header(word) : -1;
-        int length = Words.headerNumber(header);
-        int cr = Words.headerLength(header) + length;
-        if (header < 0 || cr + 2 > available(in, start) || !Words.isCrLf(array, from + cr)) {
-            return otherThanString(in, array, start, word, decoder);
-        }
-        Object result = Conversions.ofText(RespType.BULK_STRING, array, from + cr - length, length, decoder);
-        return consumed(in, array, start + cr + 2, result);
-    }
-
-    private @Nullable Object directString(ByteBuf in, int start, ReplyDecoder<?> decoder) {
-        int available = available(in, start);
-        long word = Words.upToEight(in, null, 0, start, available);
-        int header = (byte) word == '$' ? Words.header(word) : -1;
-        int length = Words.headerNumber(header);
-        int line = Words.headerLength(header);
-        if (header < 0 || line + length + 2 > available) {
-            return otherThanString(in, null, start, word, decoder);
-        }
-        Object result = whole.copyString(in, start + line, length, available - line, decoder);
-        return consumed(in, null, start + line + length + 2, result);
-    }
-
-    private @Nullable Object otherThanString(
-            ByteBuf in, byte @Nullable [] array, int start, long word, ReplyDecoder<?> decoder) {
-        int available = available(in, start);
-        int status = (byte) word == '+' ? Statuses.find(word) : -1;
-        if (status >= 0) {
-            int length = Statuses.length(status);
-            return length <= available && Words.isCrLf(in, word, start, length - 2)
-                    ? consumed(in, array, start + length, Statuses.result(status, decoder))
-                    : UNREAD;
-        }
-        if ((byte) word == ':') {
-            return array == null ? directInteger(in, start, decoder) : heapInteger(in, start, decoder);
         }
         return readAny(in, start, available, decoder);
     }

@@ -250,10 +250,9 @@ public final class RespRequestReader extends LineReader {
      */
     private int smallHeader(ByteBuf in, byte @Nullable [] array, int offset, int at, int end, char type) {
         long word = Words.upToEight(in, array, offset, at, end - at);
-        int header = Words.header(word);
-        int next = at + Words.headerLength(header);
-        number = Words.headerNumber(header);
-        return (byte) word == type && header >= 0 && next <= end && hasRoomForHeaders ? next : INCOMPLETE;
+        int next = at + Words.headerLength(word);
+        number = Words.headerNumber(word);
+        return (byte) word == type && Words.isHeader(word) && next <= end && hasRoomForHeaders ? next : INCOMPLETE;
     }
 
     private int anyHeader(ByteBuf in, int at, int end) {

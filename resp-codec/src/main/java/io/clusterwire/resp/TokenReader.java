@@ -88,10 +88,9 @@ abstract class TokenReader extends ScalarReader {
         if (head == ':' && start < end) {
             return integer(in, array, offset, start, end);
         }
-        int header = Words.header(word);
-        int count = Words.headerNumber(header);
-        int next = start + Words.headerLength(header);
-        if (header < 0 || next > end || !hasRoomForHeaders) {
+        int count = Words.headerNumber(word);
+        int next = start + Words.headerLength(word);
+        if (!Words.isHeader(word) || next > end || !hasRoomForHeaders) {
             return readAny(in, start, end);
         }
         if (head == '$'

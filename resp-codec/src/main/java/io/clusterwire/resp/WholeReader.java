@@ -9,7 +9,6 @@ import io.clusterwire.resp.internal.Words;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -31,14 +30,14 @@ final class WholeReader extends InputWindow {
     /** Bytes that are copied first for a value of unknown length. */
     private static final int FIRST_COPY = 64;
 
-    /** A string of so many bytes is copied from direct memory into its result, not through the window. */
-    private static final int LONG_STRING = 256;
-
     private final int maxDepth;
+    /** Null if only one reply is read, for which its arrays are not worth allocating. */
+    private final @Nullable ShortStrings strings;
 
     boolean resp3 = true;
 
-    WholeReader(RespLimits limits) {
+    WholeReader(RespLimits limits, @Nullable ShortStrings strings) {
+        this.strings = strings;
         maxDepth = Math.min(MAX_DEPTH, limits.depth());
     }
 
@@ -67,7 +66,7 @@ final class WholeReader extends InputWindow {
         if (scalar != UNREAD) {
             return scalar;
         }
-        WholeReader reader = new WholeReader(RespLimits.DEFAULT);
+        WholeReader reader = new WholeReader(RespLimits.DEFAULT, null);
         reader.openArray(0, from, length);
         Object result = reader.value(Unpooled.EMPTY_BUFFER, bytes, decoder, MAX_DEPTH);
         return reader.at == end ? result : UNREAD;
@@ -87,7 +86,7 @@ final class WholeReader extends InputWindow {
             return value(in, array, decoder, maxDepth);
         }
         long word = Words.upToEight(in, null, 0, start, length);
-        int children = (byte) word == '$' ? 0 : Math.max(0, Words.headerNumber(Words.header(word)));
+        int children = (byte) word == '$' || !Words.isHeader(word) ? 0 : Words.headerNumber(word);
         return value(in, openCopy(in, start, length, FIRST_COPY + USUAL_CHILD * children), decoder, maxDepth);
     }
 
@@ -100,10 +99,9 @@ final class WholeReader extends InputWindow {
     private @Nullable Object value(ByteBuf in, byte[] bytes, ReplyDecoder<?> decoder, int levels) {
         int start = at;
         long word = Lines.word(bytes, start);
-        int header = Words.header(word);
-        int next = start + Words.headerLength(header);
-        return (byte) word == '$' && header >= 0 && next <= limit
-                ? string(in, bytes, next, Words.headerNumber(header), decoder)
+        int next = start + Words.headerLength(word);
+        return (byte) word == '$' && Words.isHeader(word) && next <= limit
+                ? string(in, bytes, next, Words.headerNumber(word), decoder, levels)
                 : anyValue(in, bytes, decoder, levels);
     }
 
@@ -127,7 +125,7 @@ final class WholeReader extends InputWindow {
             return line(bytes, start, next, decoder);
         }
         if (head == '$') {
-            return string(in, bytes, next, count, decoder);
+            return string(in, bytes, next, count, decoder, levels);
         }
         return aggregate(in, bytes, head, head == '%' ? 2L * count : count, decoder, levels);
     }
@@ -187,52 +185,45 @@ final class WholeReader extends InputWindow {
     }
 
     /** Reads the payload of a bulk string. */
-    private @Nullable Object string(ByteBuf in, byte[] bytes, int from, int length, ReplyDecoder<?> decoder) {
+    private @Nullable Object string(
+            ByteBuf in, byte[] bytes, int from, int length, ReplyDecoder<?> decoder, int levels) {
         if (length > limit - from - 2) {
             at = from;
-            return stringAfterLimit(in, bytes, length, decoder);
+            return stringAfterLimit(in, bytes, length, decoder, levels);
         }
         at = from + length + 2;
-        return Words.isCrLf(bytes, from + length)
-                ? Conversions.ofText(RespType.BULK_STRING, bytes, from, length, decoder)
-                : UNREAD;
+        if (!Words.isCrLf(bytes, from + length)) {
+            return UNREAD;
+        }
+        if (strings == null) {
+            return Conversions.ofText(RespType.BULK_STRING, bytes, from, length, decoder);
+        }
+        // Names of fields repeat in nested aggregates. The arrays of a SPELLED_VALUE are handed out, so none is shared.
+        return decoder == ReplyDecoder.VALUE && levels < maxDepth - 1 && length > 0 && length <= Long.BYTES
+                ? strings.shared(Lines.word(bytes, from), length)
+                : strings.ofArray(bytes, from, length, decoder);
     }
 
-    private @Nullable Object stringAfterLimit(ByteBuf in, byte[] bytes, int length, ReplyDecoder<?> decoder) {
+    private @Nullable Object stringAfterLimit(
+            ByteBuf in, byte[] bytes, int length, ReplyDecoder<?> decoder, int levels) {
         if (length > end - at - 2) {
             return UNREAD;
         }
-        if (length < LONG_STRING) {
+        if (length <= ShortStrings.LONGEST) {
             copyMore(in, bytes, length + 2);
-            return string(in, bytes, at, length, decoder);
+            return string(in, bytes, at, length, decoder, levels);
         }
         int index = origin + at;
         moveTo(at + length + 2);
-        return copyString(in, index, length, length + 2, decoder);
+        return copyString(in, index, length, decoder);
     }
 
-    /**
-     * Returns the result for the payload of a bulk string in a buffer without an array.
-     *
-     * @param available bytes from the index on, which include the payload and its CR LF
-     */
+    /** Copies a bulk string from a buffer without an array, and not through the window. Its CR LF has arrived. */
     @Nullable
-    Object copyString(ByteBuf in, int index, int length, int available, ReplyDecoder<?> decoder) {
+    Object copyString(ByteBuf in, int index, int length, ReplyDecoder<?> decoder) {
         if (in.getShortLE(index + length) != Words.CR_LF) {
             return UNREAD;
         }
-        if (length >= LONG_STRING || decoder == ReplyDecoder.NOTHING) {
-            return copyLongString(in, index, length, decoder);
-        }
-        byte[] copy = scratch(SIZE);
-        BufferCopy.read(in, index, copy, Math.min(available, Words.inBlocks(length)));
-        // HotSpot neither clears the result of copyOf first, nor copies it byte by byte at its end.
-        return decoder == ReplyDecoder.BYTES
-                ? Arrays.copyOf(copy, length)
-                : Conversions.ofText(RespType.BULK_STRING, copy, 0, length, decoder);
-    }
-
-    private @Nullable Object copyLongString(ByteBuf in, int index, int length, ReplyDecoder<?> decoder) {
         if (decoder == ReplyDecoder.NOTHING) {
             return null;
         }

@@ -16,13 +16,13 @@ public final class BufferCopy {
     private BufferCopy() {}
 
     /**
-     * Copies {@code count} bytes of {@code source}, a valid range, to the start of an array. No other thread may use
-     * the buffer, because this may move the NIO view that the buffer keeps for itself.
+     * Copies a valid range of a buffer without an array to the start of an array. No other thread may use the buffer,
+     * because this may move the NIO view that the buffer keeps for itself.
      */
     public static void read(ByteBuf source, int index, byte[] target, int count) {
         if (UNSAFE) {
             source.getBytes(index, target, 0, count);
-        } else if (source.isDirect() && source.unwrap() == null && source.isContiguous()) {
+        } else if (source.unwrap() == null && source.isContiguous()) {
             ByteBuffer view = source.internalNioBuffer(index, count);
             view.get(view.position(), target, 0, count);
         } else {
@@ -63,18 +63,15 @@ public final class BufferCopy {
         }
     }
 
-    /**
-     * Appends the first bytes of an array of whole {@link Words#inBlocks blocks}. The rest of the last block is copied
-     * too.
-     */
+    /** Appends the first bytes of an array. It may copy up to their {@link Words#copyLength}. */
     static void append(byte[] source, int count, ByteBuf out) {
         int at = Words.writerIndex(out);
-        if (out.capacity() - at < Words.inBlocks(count)) {
+        if (out.capacity() - at < Words.copyLength(count)) {
             out.writeBytes(source, 0, count);
             return;
         }
         if (count > 2 * Long.BYTES) {
-            out.setBytes(at, source, 0, Words.inBlocks(count));
+            out.setBytes(at, source, 0, Words.copyLength(count));
         } else {
             // A short reply costs less as words than through the copying routine of the JVM.
             out.setLongLE(at, Words.eight(source, 0));

@@ -21,7 +21,7 @@ public final class OutputWindow {
     /** For fewer characters, a loop is faster than the {@link TextEncoder}. */
     private static final int SHORT_TEXT = 32;
 
-    private final byte[] stage = new byte[STAGE];
+    private final byte[] stage = new byte[Words.copyLength(STAGE)];
     private byte[] bytes = stage;
     /** Index of the next byte. */
     private int at;

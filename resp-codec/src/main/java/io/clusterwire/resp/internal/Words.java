@@ -20,6 +20,7 @@ public final class Words {
     private static final long ZEROS = 0x3030303030303030L;
     private static final long SIXES = 0x0606060606060606L;
     private static final long HIGH_NIBBLES = 0xf0f0f0f0f0f0f0f0L;
+    private static final long HEADER_DIGITS = 0x0f_0f0f_0f00L;
     public static final short CR_LF_AS_DIGITS = CR_LF ^ 0x3030;
 
     private static final long[] POWERS = {1, 10, 100, 1000, 10_000, 100_000, 1_000_000, 10_000_000, 100_000_000};
@@ -85,6 +86,14 @@ public final class Words {
         return (count + BLOCK - 1) & -BLOCK;
     }
 
+    /**
+     * {@return how many bytes to copy from or to direct memory, if at least {@code count} are needed} For an even
+     * number, the JVM chooses a routine by the alignment of the addresses, and mispredicts that choice.
+     */
+    public static int copyLength(int count) {
+        return inBlocks(count) + 1;
+    }
+
     public static void set(byte[] out, int index, long eight) {
         LONG.set(out, index, eight);
     }
@@ -108,29 +117,31 @@ public final class Words {
         return in[index] == '\r' && in[index + 1] == '\n';
     }
 
-    /**
-     * Parses a line of a type byte, one to four digits without a leading zero, and CR LF.
-     *
-     * @return {@link #headerNumber} and {@link #headerLength} in one number; -1 for every other line
-     */
-    public static int header(long word) {
+    /** {@return whether a word starts with a type byte, one to four digits without a leading zero, and CR LF} */
+    public static boolean isHeader(long word) {
         int digits = (int) (word >>> Byte.SIZE) ^ (int) ZEROS;
         int bits = Integer.numberOfTrailingZeros(((digits + (int) SIXES) | digits) & (int) HIGH_NIBBLES) & -Byte.SIZE;
-        int pairs = (((digits << -bits) * (1 + (10 << 8))) >>> 8) & 0x00ff00ff;
-        int number = (pairs * (1 + (100 << 16))) >>> 16;
-        boolean isValid =
-                (short) (word >>> (Byte.SIZE + bits)) == CR_LF && bits > 0 && ((byte) digits != 0 || bits == Byte.SIZE);
-        return isValid ? number << Byte.SIZE | (bits / Byte.SIZE + 3) : -1;
+        return (short) (word >>> (Byte.SIZE + bits)) == CR_LF && bits > 0 && ((byte) digits != 0 || bits == Byte.SIZE);
     }
 
-    /** {@return the length or count in a {@link #header}} */
-    public static int headerNumber(int header) {
-        return header >> Byte.SIZE;
+    /**
+     * {@return the length or count in a word that {@link #isHeader}} The next token waits for this number, so it does
+     * not depend on that check.
+     */
+    public static int headerNumber(long word) {
+        // Each byte gets the number that its digit forms with the digit before it. The last of them moves to byte 2.
+        long pairs = ((word & HEADER_DIGITS) * ((1 + (10 << 8)) << 8)) >>> (headerCr(word) - 20);
+        return (((int) pairs & 0x00ff00ff) * (1 + (100 << 16))) >>> 16;
     }
 
-    /** {@return the bytes of the line of a {@link #header}} */
-    public static int headerLength(int header) {
-        return header & 0xff;
+    /** {@return the bytes of the line in a word that {@link #isHeader}} */
+    public static int headerLength(long word) {
+        return (headerCr(word) >>> 3) + 2;
+    }
+
+    /** {@return the position of bit 4 of the CR of a header} Every digit has that bit set. */
+    private static int headerCr(long word) {
+        return Long.numberOfTrailingZeros(~word & 0x1010_1010_0000L);
     }
 
     /** {@return eight characters with the value of each digit in place of its character} */
