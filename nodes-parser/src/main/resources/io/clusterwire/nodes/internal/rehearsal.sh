@@ -2,7 +2,7 @@
 # rejects after it has checked the name and the ACL permissions, or with which it only reads.
 can() {
     case $2 in
-        ASKING | EXEC | MULTI | TIME | 'CLUSTER GETSLOTMIGRATIONS') probe='' ;;
+        ASKING | EXEC | MULTI | TIME | 'CLUSTER GETSLOTMIGRATIONS' | 'CLUSTER MYID') probe='' ;;
         'CLUSTER MIGRATION') probe='STATUS ALL' ;;
         EVAL | 'CONFIG SET' | 'CLUSTER GETKEYSINSLOT' | 'CLUSTER MEET' | 'CLUSTER SETSLOT') probe='rehearsal rehearsal' ;;
         RESTORE) probe='rehearsal rehearsal rehearsal' ;;
