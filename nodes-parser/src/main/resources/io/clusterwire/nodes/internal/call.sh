@@ -29,6 +29,14 @@ limited() {
 cli_at() {
     at=${1#*@}
     shift
+    # Valkey lists that secret as the address of a Redis 8 node. Looking it up would send it to a name server.
+    case ${at%:*} in
+        *[!0-9a-f]*) ;;
+        ????????????????????????????????????????)
+            say 'this is not an address, but the internal secret of Redis 8, as Valkey lists it' >"$errors"
+            return 1
+            ;;
+    esac
     cli -h "${at%:*}" -p "${at##*:}" "$@" 2>"$errors"
 }
 
