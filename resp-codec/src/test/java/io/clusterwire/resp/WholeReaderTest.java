@@ -1,0 +1,137 @@
+package io.clusterwire.resp;
+
+import static io.clusterwire.resp.Conversions.UNREAD;
+import static io.clusterwire.resp.TokenComparison.DECODERS;
+import static io.clusterwire.resp.TokenComparison.assertSameOutcome;
+import static io.clusterwire.resp.TokenComparison.byTokens;
+import static io.clusterwire.resp.TokenComparison.outcome;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.testing.BufferShape;
+import io.netty.buffer.ByteBuf;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The replies that servers usually send are read in one step. Results do not show that, because the tokens give the
+ * same ones, only several times more slowly. A space in a sample stands for CR LF.
+ */
+class WholeReaderTest {
+    private static final List<BufferShape> SHAPES =
+            List.of(BufferShape.HEAP, BufferShape.HEAP_SLICE, BufferShape.DIRECT);
+
+    static Stream<String> shortReplies() {
+        return Stream.of(("+OK;+QUEUED;+none;+;+Background;+12;-ERR;_;#t;#f;$-1;*-1;,1.10;,-inf;:0;:1;:12345;:123456"
+                                + ";:1234567;:12345678;:-1;:-123456789012345;:1234567890123456;:-9223372036854775807"
+                                + ";$0 ;$1 1;$3 1.5;$9 123456789;$20 -9223372036854775808;*0;%0;~1 $1 a;*2 $1 a $0 "
+                                + ";*3 +OK :1 _;*2 +a -ERR;%1 $1 k $1 v;%1 +k *1 +v;*2 *2 +a +1 *2 +b +2;*1 *1 $1 a")
+                        .split(";", -1))
+                .map(WholeReaderTest::wire);
+    }
+
+    /** Lengths around those of a header, of a short string and of the window. */
+    static Stream<String> longReplies() {
+        return IntStream.of(62, 63, 64, 65, 254, 255, 256, 2040, 2049, 9999, 10_000)
+                .mapToObj(WholeReaderTest::bulk)
+                .flatMap(bulk -> Stream.of(bulk, wire("*2") + bulk + bulk));
+    }
+
+    @ParameterizedTest
+    @MethodSource({"shortReplies", "longReplies"})
+    void shouldReadAUsualReplyInOneStep(String reply) {
+        assertOneStep(reply, "", RespLimits.DEFAULT, 3);
+        assertOneStep(reply, wire(":12345678 +OK"), RespLimits.DEFAULT, 3);
+        if (!reply.matches("(?s).*[_#,%~].*")) {
+            assertOneStep(reply, "", RespLimits.DEFAULT, 2);
+        }
+    }
+
+    @Test
+    void shouldReadInOneStepWhereverTheWindowEnds() {
+        for (int length = 100; length < 200; length++) {
+            String pairs = wire("*2 *2 +k") + bulk(length) + wire("*2 $3 key :1234567890");
+            assertOneStep(pairs, "", RespLimits.DEFAULT, 3);
+            assertOneStep(wire("*2") + bulk(length) + wire("*1 *2 +a +b"), "", RespLimits.DEFAULT, 3);
+            assertOneStep(wire("+" + "a".repeat(5 * length)), "", RespLimits.DEFAULT, 3);
+        }
+    }
+
+    @Test
+    void shouldReadInOneStepUpToTheLimits() {
+        assertOneStep(wire("*1 *1 $1 a"), "", RespLimits.DEFAULT.withDepth(2), 3);
+        assertOneStep(wire("*1 *2 +a +b"), "", RespLimits.DEFAULT.withDepth(2), 3);
+        assertOneStep(wire("*3 _ _ _"), "", RespLimits.DEFAULT.withReply(13), 3);
+        assertOneStep(bulk(2000), "", RespLimits.DEFAULT.withNumber(20).withDoubleLine(1024), 3);
+    }
+
+    @Test
+    void shouldCountTheLevelOfPairs() {
+        for (String reply : List.of(wire("*1 *2 +a +b"), wire("*1 *2 +a *1 +b"))) {
+            for (int depth = 1; depth <= 3; depth++) {
+                assertSameOutcome(reply, reply.length(), BufferShape.HEAP, RespLimits.DEFAULT.withDepth(depth), 3);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource({"shortReplies", "longReplies"})
+    void shouldNoticeEachMissingOrWrongByte(String reply) {
+        for (int at = 0; at < reply.length(); at++) {
+            if (reply.charAt(at) != 'x') {
+                String damaged = reply.substring(0, at) + "z" + reply.substring(at + 1);
+                for (BufferShape shape : List.of(BufferShape.HEAP, BufferShape.DIRECT)) {
+                    assertSameOutcome(reply, at, shape, RespLimits.DEFAULT, 3);
+                    assertSameOutcome(damaged, reply.length(), shape, RespLimits.DEFAULT, 3);
+                }
+                assertArrayIsLikeBuffer(reply.substring(0, at));
+                assertArrayIsLikeBuffer(damaged);
+            }
+        }
+        assertArrayIsLikeBuffer(reply + wire("+OK"));
+    }
+
+    /** A read-only buffer hides its array. */
+    private static void assertArrayIsLikeBuffer(String text) {
+        byte[] bytes = text.getBytes(ISO_8859_1);
+        for (ReplyDecoder<?> decoder : DECODERS) {
+            assertThat(outcome(() -> decoder.decode(bytes)))
+                    .as("%s of %s", decoder, text)
+                    .isEqualTo(
+                            outcome(() -> decoder.decode(ByteBuffer.wrap(bytes).asReadOnlyBuffer())));
+        }
+    }
+
+    private static void assertOneStep(String reply, String after, RespLimits limits, int protocol) {
+        byte[] padded = ("." + reply + ".").getBytes(ISO_8859_1);
+        for (BufferShape shape : SHAPES) {
+            ByteBuf in = shape.of((reply + after).getBytes(ISO_8859_1));
+            RespReader reader = new RespReader(limits).protocol(protocol);
+            assertThat(reader.readWhole(in, ReplyDecoder.NOTHING)).as(reply).isNull();
+            for (ReplyDecoder<?> decoder : DECODERS) {
+                Object expected = outcome(() -> byTokens(new RespReader(), in.readerIndex(0), decoder.plain));
+                boolean fits = !(expected instanceof TokenComparison.Refusal);
+                assertThat(outcome(() -> reader.readWhole(in.readerIndex(0), decoder.plain)))
+                        .as("%s of %s from %s", decoder, reply, shape)
+                        .isEqualTo(fits ? expected : UNREAD);
+                assertThat(in.readerIndex()).isEqualTo(fits ? reply.length() : 0);
+                assertThat(outcome(() -> WholeReader.readOnly(padded, 1, reply.length(), decoder.plain)))
+                        .isEqualTo(fits ? expected : UNREAD);
+            }
+            in.release();
+        }
+    }
+
+    private static String wire(String sample) {
+        return sample.replace(" ", "\r\n") + "\r\n";
+    }
+
+    private static String bulk(int length) {
+        return wire("$" + length + " " + "x".repeat(length));
+    }
+}
