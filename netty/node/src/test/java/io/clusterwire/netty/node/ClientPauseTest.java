@@ -97,4 +97,27 @@ class ClientPauseTest extends NodeFixture {
         hold.complete(true);
         PlainClient.await(() -> store.values.containsKey("k"));
     }
+
+    @ParameterizedTest
+    @CsvSource({"GET k, true", "SET k v, false", "FLUSHALL, false", "MINE k, false", "CLUSTER SETSLOT 1 STABLE, false"})
+    void execWaitsIfOneOfItsCommandsWould(String command, boolean passes) throws Exception {
+        PlainClient client = connect(node);
+        assertThat(client.call("MULTI") + client.call(command)).isEqualTo("+OK+QUEUED");
+        operator.call("CLIENT PAUSE 600000 WRITE");
+
+        client.write("PING\r\nEXEC\r\nCLIENT SETNAME passed\r\n");
+
+        assertThat(client.read()).isEqualTo("+QUEUED");
+        assertThat(operator.call("CLIENT LIST").contains("name=passed")).isEqualTo(passes);
+    }
+
+    @Test
+    void aDiscardedWriteDoesNotMakeTheNextTransactionWait() throws Exception {
+        assertThat(operator.call("MULTI") + operator.call("FLUSHALL") + operator.call("DISCARD"))
+                .isEqualTo("+OK+QUEUED+OK");
+        operator.call("CLIENT PAUSE 600000 WRITE");
+
+        assertThat(operator.call("MULTI") + operator.call("PING") + operator.call("EXEC"))
+                .isEqualTo("+OK+QUEUED[+PONG]");
+    }
 }

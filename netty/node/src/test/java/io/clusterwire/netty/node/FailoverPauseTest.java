@@ -3,6 +3,7 @@ package io.clusterwire.netty.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.testing.PlainClient;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -82,5 +83,25 @@ class FailoverPauseTest extends ShardFixture {
         assertThat(writer.read()).isEqualTo("-MOVED 3300 " + address(replica));
         assertThat(mover.read()).contains("only with masters");
         assertThat(from.values).isEmpty();
+    }
+
+    @Test
+    void aTransactionThatChangesMoreThanItsKeysWaitsForAnyMigrate() throws Exception {
+        from.put("b", "1");
+        openSlot();
+        PlainClient client = connect(source);
+        for (String command : List.of("MULTI", "SET a 1", "CLUSTER SETSLOT 3300 STABLE")) {
+            client.call(command);
+        }
+        to.delaysCommits = true;
+        send(source, migrate("b"));
+        CompletableFuture<Boolean> copied = to.nextCommit();
+
+        client.write("PING\r\nEXEC\r\n");
+        assertThat(client.read()).isEqualTo("+QUEUED");
+        assertThat(from.values).containsOnlyKeys("b");
+        copied.complete(true);
+
+        assertThat(client.read()).isEqualTo("[+OK, +OK, +PONG]");
     }
 }

@@ -44,6 +44,7 @@ public final class Transaction {
     private boolean isOpen;
     private boolean isRunning;
     private boolean isWrite;
+    private boolean writesAnySlot;
     private boolean needsData;
     private boolean isFailed;
     private boolean isChanged;
@@ -65,6 +66,15 @@ public final class Transaction {
     /** Whether a queued command writes. */
     public boolean isWrite() {
         return isWrite;
+    }
+
+    /** Whether a queued command without keys may change data, so that the slot of the transaction is no limit. */
+    public boolean writesAnySlot() {
+        return writesAnySlot;
+    }
+
+    public void markWritesAnySlot() {
+        writesAnySlot = true;
     }
 
     /** Whether a queued command is refused while the store is loading. */
@@ -200,6 +210,7 @@ public final class Transaction {
         memory = 0;
         isOpen = false;
         isWrite = false;
+        writesAnySlot = false;
         needsData = false;
         isFailed = false;
         isChanged = false;

@@ -158,6 +158,9 @@ public final class Dispatcher implements RequestHandler {
             if (needsData(request, entry)) {
                 transaction.markNeedsData();
             }
+            if (request.slot() == Call.NO_SLOT && mayWrite(request)) {
+                transaction.markWritesAnySlot();
+            }
             transaction.queue(
                     request, handler, keys.list(request), RequestRouter.isShardChannel(cursor), keys.isWrite());
             client.reply().simpleString("QUEUED");
@@ -183,10 +186,15 @@ public final class Dispatcher implements RequestHandler {
             return true;
         }
         if (isExec) {
-            return transaction.isWrite() && pauses.stopsWrite(transaction.slot());
+            return transaction.writesAnySlot()
+                    ? pauses.stopsWrite(Pauses.ALL_SLOTS)
+                    : transaction.isWrite() && pauses.stopsWrite(transaction.slot());
         }
-        return (keys.isWrite() || cursor.info() == null || ClusterRequests.isSetSlot(request))
-                && pauses.stopsWrite(request.slot());
+        return mayWrite(request) && pauses.stopsWrite(request.slot());
+    }
+
+    private boolean mayWrite(Call request) {
+        return keys.isWrite() || cursor.info() == null || ClusterRequests.isSetSlot(request);
     }
 
     private @Nullable String lackOfMemory(String name, CommandCatalog.@Nullable Entry entry) {
