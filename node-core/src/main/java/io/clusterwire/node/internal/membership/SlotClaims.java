@@ -124,7 +124,7 @@ public final class SlotClaims {
      */
     private boolean hasOnlyCopy(KnownNode claimant, boolean sameShard) {
         KnownNode self = table.self();
-        if (settings.replicates && sameShard) {
+        if (sameShard) {
             return !claimant.canCopy(settings);
         }
         if (settings.replicates) {
@@ -136,7 +136,6 @@ public final class SlotClaims {
         }
         // An empty replica has been elected. It may have passed some slots on before this core hears of it.
         return claimant.isStranger()
-                || sameShard
                 || self.slots().isEmpty()
                 || self.replicas().length > 0
                 || !owners.kept().isEmpty();
