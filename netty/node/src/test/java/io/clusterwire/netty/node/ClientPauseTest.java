@@ -120,4 +120,21 @@ class ClientPauseTest extends NodeFixture {
         assertThat(operator.call("MULTI") + operator.call("PING") + operator.call("EXEC"))
                 .isEqualTo("+OK+QUEUED[+PONG]");
     }
+
+    @Test
+    void aReplicaIsNotPaused() throws Exception {
+        node = serving(builder(new TestStore() {
+            @Override
+            public void execute(Request request) {
+                request.markReplica();
+                request.reply().simpleString("OK");
+            }
+        }));
+        PlainClient replica = connect(node);
+        assertThat(replica.call("PSYNC ? -1")).isEqualTo("+OK");
+
+        connect(node).call("CLIENT PAUSE 600000 ALL");
+
+        assertThat(replica.call("REPLCONF ACK 1")).isEqualTo("+OK");
+    }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterwire.testing.PlainClient;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** During a manual failover the data of the primary does not change: its successor waits for exactly one offset. */
@@ -103,5 +104,23 @@ class FailoverPauseTest extends ShardFixture {
         copied.complete(true);
 
         assertThat(client.read()).isEqualTo("[+OK, +OK, +PONG]");
+    }
+
+    /** The source reads EXEC and the request of its replica in one round of its event loop. */
+    @Test
+    void theReplicasGetNoSetSlotOfATransactionDuringAFailover() throws Exception {
+        AtomicBoolean isSentInPause = new AtomicBoolean();
+        from.onSendToReplicas = () -> isSentInPause.set(source.isFailingOver());
+        from.offset = 2;
+        assertThat(operator.call("MULTI") + operator.call("CLUSTER SETSLOT 3300 STABLE"))
+                .isEqualTo("+OK+QUEUED");
+
+        source.eventLoop()
+                .submit(() -> operator.write("EXEC\r\n") + ask(replica, "CLUSTER FAILOVER"))
+                .get();
+
+        PlainClient.await(source::isFailingOver);
+        settle(source);
+        assertThat(isSentInPause).isFalse();
     }
 }

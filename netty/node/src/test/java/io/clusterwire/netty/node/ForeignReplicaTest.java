@@ -2,6 +2,7 @@ package io.clusterwire.netty.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.resp.RespText;
 import io.clusterwire.testing.PlainClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,5 +139,77 @@ class ForeignReplicaTest extends ShardFixture {
             }
         }));
         assertThat(ask(own, "ROLE")).isEqualTo("+own");
+    }
+
+    @Test
+    void aLateWriteDeletesNoKeysThatAreKept() throws Exception {
+        PlainClient writer = send(source, "SLOWSET b 1");
+        takeSlot();
+        operator.call("CLUSTER SETSLOT 3300 IMPORTING " + TARGET);
+        operator.call("CLUSTER SETSLOT 3300 NODE " + SOURCE);
+        assertThat(operator.call("SET {b}new 1")).isEqualTo("+OK");
+        try (PlainClient server = connect(source)) {
+            server.call("REPLCONF listening-port " + replica.address().getPort());
+        }
+        awaitLog("gets no keys");
+        long epoch = source.call(core -> core.state().configEpoch());
+        PlainClient.await(() -> replica.view().owner(3300).orElseThrow().configEpoch() == epoch);
+        ask(replica, "CLUSTER FAILOVER TAKEOVER");
+        PlainClient.await(() -> source.call(core -> core.state().keptSlots().contains(3300)));
+
+        from.nextReply().complete(RespText.simple("OK"));
+
+        assertThat(writer.read()).startsWith("-MOVED");
+        settle(source);
+        assertThat(from.values).containsKey("{b}new");
+    }
+
+    /** A directory is in the place of the file. */
+    @Test
+    void theLossOfSlotsIsNotSavedBeforeTheListOfKeptSlots() throws Exception {
+        operator.call("SET b 1");
+        failToSynchronize(replica.address().getPort());
+        Path obstacle = Files.createDirectory(folder.resolve("kept-slots.tmp"));
+        ask(replica, "CLUSTER FAILOVER TAKEOVER");
+        PlainClient.await(source.ended()::isCompletedExceptionally);
+        Files.delete(obstacle);
+
+        NettyNode node = closing(builder(from).folder(folder).start());
+
+        assertThat(from.values).containsKey("b");
+        PlainClient.await(() -> node.call(core -> core.state().keptSlots().contains(3300)));
+    }
+
+    @Test
+    void eachReplicaThatCannotCopyIsReportedOnce() throws Exception {
+        failToSynchronize(replica.address().getPort());
+        failToSynchronize(target.address().getPort());
+        assertThat(log).filteredOn(line -> line.contains("gets no keys")).hasSize(1);
+
+        assertThat(ask(target, "CLUSTER REPLICATE " + SOURCE)).isEqualTo("+OK");
+
+        awaitLog("node " + TARGET + " at " + address(target) + " is now a replica of this node");
+        assertThat(log)
+                .filteredOn(line -> line.contains("whose store does not serve PSYNC"))
+                .hasSize(2);
+    }
+
+    @Test
+    void aReplicaOfAStoreThatDoesNotReplicateIsReported() throws Exception {
+        source.kill();
+
+        source = closing(builder().folder(folder).start());
+
+        awaitLog("whose store does not replicate");
+    }
+
+    @Test
+    void aForgottenNodeLeavesTheListOfEmptyReplicas() throws Exception {
+        failToSynchronize(target.address().getPort());
+        operator.call("CLUSTER FORGET " + TARGET);
+
+        failToSynchronize(replica.address().getPort());
+
+        assertThat(folder.resolve("empty-replicas")).hasContent(REPLICA);
     }
 }

@@ -192,4 +192,71 @@ class OutstandingRequestsTest extends ShardFixture {
 
         assertThat(writer.read()).startsWith("-UNBLOCKED");
     }
+
+    @Test
+    void aFailoverThatWasGivenUpDoesNotMakeALaterTakeoverSafe() throws Exception {
+        PlainClient writer = send(source, "SLOWSET b 1");
+        source.call(core -> {
+            core.reconfigure(core.options().manualFailoverTimeout(1), System.currentTimeMillis());
+            return true;
+        });
+        from.offset = 2;
+        ask(replica, "CLUSTER FAILOVER");
+        awaitLog("manual failover timed out: the replica has not taken over");
+        ask(replica, "CLUSTER FAILOVER TAKEOVER");
+        awaitDemotion();
+
+        from.nextReply().complete(RespText.simple("OK"));
+
+        assertThat(writer.read()).startsWith("-UNBLOCKED");
+    }
+
+    @Test
+    void anEarlierManualFailoverDoesNotMakeATakeoverSafe() throws Exception {
+        beginFailover();
+        finishFailover();
+        assertThat(operator.call("CLUSTER FAILOVER TAKEOVER")).isEqualTo("+OK");
+        PlainClient.await(() -> replica.call(core -> core.state().primary() != null));
+        PlainClient writer = send(source, "SLOWSET b 1");
+        ask(replica, "CLUSTER FAILOVER TAKEOVER");
+        awaitDemotion();
+
+        from.nextReply().complete(RespText.simple("OK"));
+
+        assertThat(writer.read()).startsWith("-UNBLOCKED");
+    }
+
+    @Test
+    void aBlockedClientGetsTheErrorOfTheStore() throws Exception {
+        PlainClient blocked = send(source, "BLPOP b 0");
+        from.nextReply().completeExceptionally(new CommandException("ERR disk full"));
+        assertThat(blocked.read()).isEqualTo("-ERR disk full");
+    }
+
+    @Test
+    void aSharedStageGoesOnForTheClientsOfOtherSlots() throws Exception {
+        from.sharedReply = new CompletableFuture<>();
+        PlainClient leaving = send(source, "SLOWWAIT b");
+        PlainClient staying = send(source, "SLOWWAIT a");
+
+        takeSlot();
+
+        assertThat(leaving.read()).isEqualTo("-MOVED 3300 " + address(target));
+        from.sharedReply.complete(RespText.bulk("news"));
+        assertThat(staying.read()).isEqualTo("news");
+    }
+
+    @Test
+    void aSharedReplyThatTheStoreHasGivenReachesAllItsClients() throws Exception {
+        from.sharedReply = new CompletableFuture<>();
+        PlainClient first = send(source, "SLOWWAIT b");
+        PlainClient second = send(source, "SLOWWAIT b");
+
+        source.call(core -> {
+            from.sharedReply.complete(RespText.bulk("news"));
+            return core.slotCommands().setOwner(3300, NodeId.parse(TARGET), System.currentTimeMillis());
+        });
+
+        assertThat(List.of(first.read(), second.read())).containsOnly("news");
+    }
 }

@@ -8,6 +8,7 @@ import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.nodes.text.NodesTextReader;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
+import io.clusterwire.slot.NodeId;
 import io.clusterwire.testing.PlainClient;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -31,6 +32,7 @@ class ReplicatedChangesTest extends NodeFixture {
     private final List<String> sent = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Boolean> confirmed = new CompletableFuture<>();
     private volatile boolean isUsable = true;
+    private volatile boolean namesOldSource;
     private NettyNode node;
 
     private final ScriptedStore data = new ScriptedStore() {
@@ -42,7 +44,8 @@ class ReplicatedChangesTest extends NodeFixture {
 
         @Override
         public Progress progress() {
-            return isUsable ? super.progress() : null;
+            Progress progress = isUsable ? super.progress() : null;
+            return namesOldSource ? new Progress(NodeId.parse(OTHER), offset, 0) : progress;
         }
     };
 
@@ -141,6 +144,27 @@ class ReplicatedChangesTest extends NodeFixture {
         assertThat(operator.call("CLUSTER FAILOVER TAKEOVER")).isEqualTo("+OK");
 
         assertThat(operator.call("CLUSTER SETSLOT 3300 NODE " + OTHER)).contains("still hold keys");
+    }
+
+    @Test
+    void theOffsetOfAPromotedStoreCountsAlthoughItStillNamesItsSource() throws Exception {
+        PlainClient operator = start("slave " + OTHER + " 0 0 1 connected", " 0-16383");
+        assertThat(operator.call("CLUSTER FAILOVER TAKEOVER")).isEqualTo("+OK");
+
+        namesOldSource = true;
+        data.offset = 7;
+
+        assertThat(offset()).isEqualTo(7);
+    }
+
+    @Test
+    void theOffsetOfAnotherSourceDoesNotCountAtAReplica() throws Exception {
+        start("slave " + OTHER + " 0 0 1 connected", " 0-16383");
+
+        data.follow(null);
+        data.offset = 7;
+
+        assertThat(offset()).isEqualTo(1);
     }
 
     private long offset() {

@@ -23,6 +23,7 @@ class ScriptedStore implements MigratingStore, ReplicatingStore, TransactionalSt
     volatile boolean delaysCommits;
     volatile boolean isLoading;
     volatile long offset = 1;
+    volatile Runnable onSendToReplicas = () -> {};
     /** If set, all late requests wait for this. */
     volatile CompletableFuture<RespValue> sharedReply;
 
@@ -104,6 +105,12 @@ class ScriptedStore implements MigratingStore, ReplicatingStore, TransactionalSt
     @Override
     public void follow(ClusterNode next) {
         primary = next;
+    }
+
+    @Override
+    public CompletionStage<Boolean> sendToReplicas(byte[][] command, long timeoutMillis) {
+        onSendToReplicas.run();
+        return CompletableFuture.completedStage(true);
     }
 
     @Override

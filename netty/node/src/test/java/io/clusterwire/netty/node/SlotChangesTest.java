@@ -209,4 +209,42 @@ class SlotChangesTest extends ShardFixture {
 
         assertThat(reader.read()).isEqualTo("-MOVED 3300 " + address(replica));
     }
+
+    /** The second command runs after the reply and before the write has ended. */
+    @Test
+    void aSlotIsEmptyAgainWhenItsOnlyWriteHasFailed() throws Exception {
+        PlainClient writer = send(source, "SLOWSET b 1", "CLUSTER MYID");
+
+        from.nextReply().completeExceptionally(new CommandException("ERR disk full"));
+
+        assertThat(writer.read() + writer.read()).isEqualTo("-ERR disk full" + SOURCE);
+        settle(source);
+        assertThat(operator.call("CLUSTER SETSLOT 3300 NODE " + TARGET)).isEqualTo("+OK");
+    }
+
+    @Test
+    void aNodeIsEmptyWhenItHasDroppedItsLastKeys() throws Exception {
+        operator.call("SET b 1");
+        assertThat(operator.call("CLUSTER FLUSHSLOTS")).contains("must be empty");
+
+        takeSlot();
+
+        assertThat(operator.call("CLUSTER FLUSHSLOTS")).isEqualTo("+OK");
+    }
+
+    @Test
+    void onlyAskWaitsForTheEndOfMigrate() throws Exception {
+        from.put("b", "1");
+        openSlot();
+        to.delaysCommits = true;
+        send(source, migrate("b"));
+        assertThat(to.nextCommit()).isNotDone();
+        PlainClient reader = send(source, "SLOWGET b");
+        operator.call("CLUSTER DELSLOTS 3300");
+
+        from.nextReply().complete(RespText.bulk("1"));
+
+        assertThat(reader.read()).startsWith("-CLUSTERDOWN");
+        assertThat(operator.call("GET b")).startsWith("-CLUSTERDOWN");
+    }
 }
