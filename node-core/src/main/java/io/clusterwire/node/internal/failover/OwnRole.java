@@ -153,7 +153,6 @@ public final class OwnRole {
             becomePrimary();
             events.drop(SlotSet.ALL);
         }
-        manualFailover.reset();
         table.self().shard(newShard);
         saves.saveDurably();
     }

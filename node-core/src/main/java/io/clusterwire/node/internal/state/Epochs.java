@@ -102,10 +102,7 @@ public final class Epochs {
     /** Resolves a collision: of two primaries with the same config epoch, the one with the smaller id takes a new one. */
     public void settleCollision(KnownNode sender, long configEpoch) {
         KnownNode self = table.self();
-        if (self.isPrimary()
-                && sender.isPrimary()
-                && configEpoch == self.configEpoch()
-                && sender.id().compareTo(self.id()) > 0) {
+        if (self.isPrimary() && configEpoch == self.configEpoch() && sender.id().compareTo(self.id()) > 0) {
             takeNext();
         }
     }
