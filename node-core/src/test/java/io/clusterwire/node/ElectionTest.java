@@ -255,4 +255,22 @@ class ElectionTest extends TestNode {
         assertThat(receivers)
                 .containsExactly(member("k").outbound().number, member("p").outbound().number);
     }
+
+    @ParameterizedTest
+    @CsvSource({"has no slots", "has no replica", "has not failed"})
+    void shouldNotWaitForAPrimaryThatNeedsNoElection(String reason) {
+        start("valkey-8.1.0", NODE_TIMEOUT);
+        core.reconfigure(core.options().validityFactor(0), now);
+        core.replicated(9, now, now);
+        switch (reason) {
+            case "has no slots" -> core.slotCommands().delete(member("a").slots(), now);
+            case "has no replica" -> follow(member("x").index, member("d").index);
+            default -> {}
+        }
+        if (!reason.equals("has not failed")) {
+            receive(BusMessageType.FAIL, member("d").index, fail -> fail.subject = id("a"));
+        }
+        fail("c");
+        assertThat(request(0, 10_000)).isBetween((long) UNIT, 2L * UNIT - 1);
+    }
 }

@@ -249,4 +249,14 @@ class FailureAgreementTest extends TestNode {
         assertThat(at(1).address()).isEqualTo(address);
         assertThat(core.state().view().node(UNKNOWN)).isEmpty();
     }
+
+    @Test
+    void shouldNotCountAWithdrawnReportThatCameBeforeAnother() {
+        report(4, 1);
+        report(2, 1);
+        reportAlive(4, 1);
+        suspect();
+        assertThat(core.state().failureReports(id(1))).isEqualTo(1);
+        assertThat(hasFailed()).isFalse();
+    }
 }

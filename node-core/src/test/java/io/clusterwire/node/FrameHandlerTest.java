@@ -273,4 +273,62 @@ class FrameHandlerTest extends TestNode {
         assertThat(second.isClosing()).isFalse();
         assertThat(at(1).inbound()).isSameAs(second);
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldSendExtensionsToAnUnknownNodeThatReadsThem(boolean reads) {
+        receive(BusMessageType.MEET, 1, meet -> {
+            meet.sender = UNKNOWN;
+            meet.address = new Address("10.9.9.9", 7000, 0, 17_000);
+            meet.messageFlags = reads ? MessageFlags.EXT_DATA : 0;
+        });
+        assertThat(sent().shard != null).isEqualTo(reads);
+    }
+
+    @Test
+    void shouldCloseAConnectionWithAShortHeaderDuringAHandshake() {
+        Link link = meet();
+        Frame publish = frame(BusMessageType.PUBLISH, 1);
+        publish.light = true;
+        core.received(link.number, new BusMessage(publish), now);
+        assertThat(link.isClosing()).isTrue();
+    }
+
+    @Test
+    void shouldTakeOnlyAPongForTheAnswerOfANewNode() {
+        Link link = meet();
+        Frame ping = frame(BusMessageType.PING, 1);
+        ping.sender = UNKNOWN;
+        core.received(link.number, new BusMessage(ping), now);
+        assertThat(at(6).id()).isEqualTo(UNKNOWN);
+        assertThat(at(6).pongReceived()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {BusMessageType.PING, BusMessageType.MEET})
+    void shouldTakeOnlyAPongForTheAnswerOfAMember(int type) {
+        Link link = at(1).outbound();
+        core.connected(link.number, now);
+        core.received(link.number, new BusMessage(frame(type, 1)), now);
+        assertThat(at(1).pingSent()).isNotZero();
+    }
+
+    @Test
+    void shouldPublishNoMessageOfAModule() {
+        int link = receive(frame(BusMessageType.PING, 1));
+        Frame module = frame(BusMessageType.MODULE, 1);
+        module.light = true;
+        core.received(link, new BusMessage(module), now);
+        assertThat(events()).doesNotContain("MESSAGE");
+    }
+
+    /** Returns the connection to a node whose id is not known yet. */
+    private Link meet() {
+        core.commands().meet("10.9.9.9", 7000, 17_000, now);
+        advanceTo(100);
+        events();
+        Link link = at(6).outbound();
+        core.connected(link.number, now);
+        return link;
+    }
 }

@@ -267,4 +267,24 @@ class LostSlotsTest extends TestNode {
         core.loaded(now);
         assertKeys(SlotSet.EMPTY, SlotSet.EMPTY);
     }
+
+    @Test
+    void shouldTakeTheSlotsOfItsKeysAfterALoadIfItIsAlone() {
+        core = NodeCore.create(LargeCluster.OPTIONS, 1, now);
+        core.loading(true, now);
+        core.loaded(now);
+        core.filled(5, true);
+        core.loading(false, now);
+        assertThat(core.state().slots()).isEqualTo(FIVE);
+        assertKeys(SlotSet.EMPTY, SlotSet.EMPTY);
+    }
+
+    @Test
+    void shouldKeepTheKeysOfALostSlotThatHasNoOwnerAfterTheLoad() {
+        core.loading(true, now);
+        take(1, BOTH);
+        core.slotCommands().delete(FIVE, now);
+        core.loading(false, now);
+        assertKeys(SlotSet.EMPTY, SIX);
+    }
 }

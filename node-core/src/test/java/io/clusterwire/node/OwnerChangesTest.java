@@ -343,4 +343,55 @@ class OwnerChangesTest extends TestNode {
         assertThat(refusal).isNull();
         assertThat(core.state().isServing()).isTrue();
     }
+
+    @Test
+    void shouldGetASlotOfItsPredecessorThatItHeardOfAfterTheTakeover() {
+        start(3, LargeCluster.OPTIONS);
+        SlotSet slots = at(0).slots();
+        core.slotCommands().delete(SlotSet.of(5), now);
+        core.commands().failover(NodeCommands.Failover.TAKEOVER, now);
+        claim(0, 1, slots);
+        assertThat(core.state().owner(5)).isEqualTo(id(0));
+        follow(0, 3);
+        assertThat(core.state().owner(5)).isEqualTo(id(3));
+    }
+
+    @Test
+    void shouldTakeTheEpochOfAPrimaryOnlyFromThatPrimary() {
+        claim(4, 4, SlotSet.of(6000));
+        pong(1, pong -> {
+            pong.primary = id(4);
+            pong.configEpoch = 9;
+        });
+        assertThat(core.state().owner(6001)).isEqualTo(id(4));
+        assertThat(at(4).configEpoch()).isEqualTo(4);
+    }
+
+    @Test
+    void shouldNotMigrateASlotToANodeThatClaimsItInVain() {
+        start(2, LargeCluster.OPTIONS);
+        core.slotCommands().setMigrating(16_000, id(0), now);
+        claim(3, 2, SlotSet.of(16_000));
+        assertThat(core.state().migratingTo(16_000)).isEqualTo(id(0));
+    }
+
+    @Test
+    void shouldNotPromoteAReplicaBecauseAnotherReplicaFollowsIt() {
+        follow(5, 1);
+        follow(5, 4);
+        assertThat(at(4).isReplica()).isTrue();
+    }
+
+    @Test
+    void shouldAcceptAReplicaThatMovesToAnUnknownNode() {
+        pong(4, pong -> pong.primary = UNKNOWN);
+        assertThat(at(4).isReplica()).isTrue();
+    }
+
+    @Test
+    void shouldTakeAFirstEpochOnRequestAlsoIfItIsAlone() {
+        core = NodeCore.create(LargeCluster.OPTIONS, 1, now);
+        core.commands().bumpEpoch(now);
+        assertThat(core.state().configEpoch()).isEqualTo(1);
+    }
 }

@@ -125,4 +125,13 @@ class PlannedFailoverTest extends TestNode {
         core.commands().failover(Failover.FORCE, now);
         assertThat(events()).doesNotContain("MFSTART");
     }
+
+    @Test
+    void shouldStartANewElectionForEachForcedFailover() {
+        start(3, LargeCluster.OPTIONS);
+        core.commands().failover(Failover.FORCE, now);
+        events();
+        assertThat(core.commands().failover(Failover.FORCE, now)).isNull();
+        assertThat(core.state().currentEpoch()).isEqualTo(5);
+    }
 }

@@ -83,4 +83,21 @@ class ReplicaMigrationTest extends TestNode {
         assertThat(moves(smaller, change, wait)).isEqualTo(moves);
         assertThat(moves(8 - smaller, change, wait)).as("the other replica").isFalse();
     }
+
+    /** Of twelve nodes, node 0 has two replicas and node 2 has three. The only replica of node 1 fails. */
+    @Test
+    void shouldLeaveTheMoveToAShardWithMoreReplicas() {
+        LargeCluster cluster = new LargeCluster(12);
+        List<Integer> replicas = Stream.of(6, 8, 9, 10, 11)
+                .sorted(Comparator.comparing(cluster::id))
+                .toList();
+        start(cluster.view(replicas.get(0)), LargeCluster.OPTIONS, 5000);
+        core.commands().replicate(id(0), now);
+        follow(replicas.get(1), 0);
+        replicas.subList(2, 5).forEach(replica -> follow(replica, 2));
+        fail(7);
+        advanceTo(100);
+        advanceTo(5200);
+        assertThat(core.state().primary()).isEqualTo(id(0));
+    }
 }

@@ -174,4 +174,26 @@ class ReplicationProgressTest extends TestNode {
         assertThat(events()).contains("REPLICATE");
         assertThat(offset()).isEqualTo(900);
     }
+
+    @Test
+    void shouldKeepTheProgressAfterAFrameOfItsPrimaryWithoutShardId() {
+        pong(0, pong -> pong.shard = null);
+        assertThat(offset()).isEqualTo(900);
+    }
+
+    @Test
+    void shouldCountAReportThatComesWhileItsPrimaryMoves() {
+        start(3, LargeCluster.OPTIONS);
+        receive(BusMessageType.PING, 0, ping -> ping.address = new Address("10.9.9.9", 7000, 0, 17_000));
+        core.replicated(900, now, now);
+        fail(0);
+        assertThat(notices()).containsExactly("election of epoch 4 started");
+    }
+
+    @Test
+    void shouldSayThatALoadPreventsAnElection() {
+        core.loading(true, now);
+        fail(0);
+        assertThat(notices()).containsExactly("election not started: this replica is loading its data");
+    }
 }

@@ -3,8 +3,10 @@ package io.clusterwire.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.node.NodeCommands.Failover;
+import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.SlotSet;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,5 +126,17 @@ class RoleChangesTest extends TestNode {
             core.commands().failover(Failover.PLAIN, now);
         }
         assertThat(core.deadline() <= now + 100).isEqualTo(eachTick);
+    }
+
+    @Test
+    void shouldStartNoElectionAsASavedPrimaryThatStillNamesAPrimary() {
+        ClusterView saved = new LargeCluster(6).view(3);
+        ClusterNode self = saved.myself().orElseThrow().toBuilder()
+                .flags(List.of(ClusterNode.MYSELF, ClusterNode.MASTER))
+                .build();
+        start(saved.withNode(self), LargeCluster.OPTIONS.validityFactor(0), 5000);
+        fail(0);
+        advanceTo(5000);
+        assertThat(core.state().currentEpoch()).isEqualTo(3);
     }
 }

@@ -6,7 +6,10 @@ import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.MessageFlags;
 import io.clusterwire.node.NodeCommands.Failover;
 import io.clusterwire.node.NodeCore.Event;
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.SlotSet;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -108,5 +111,15 @@ class VoterTest extends TestNode {
         }
         receive(BusMessageType.FAILOVER_AUTH_REQUEST, 4, request -> request.messageFlags = MessageFlags.FORCEACK);
         assertThat(core.state().lastVoteEpoch()).isEqualTo(isForgotten ? 4 : 0);
+    }
+
+    @Test
+    void shouldNotVoteForASavedPrimaryThatStillNamesAPrimary() {
+        ClusterView saved = new LargeCluster(6).view(0);
+        ClusterNode requester = saved.nodes().get(4).toBuilder()
+                .flags(List.of(ClusterNode.MASTER))
+                .build();
+        start(saved.withNode(requester), LargeCluster.OPTIONS, 5000);
+        assertThat(requestVote(4)).isFalse();
     }
 }
