@@ -142,7 +142,12 @@ class ScriptedStore implements MigratingStore, ReplicatingStore, TransactionalSt
 
     @Override
     public long count(int slot) {
-        return values.isEmpty() ? 0 : keys(slot, Integer.MAX_VALUE).size();
+        // A node counts all slots when it starts, and a stream for each one would be slow.
+        long count = 0;
+        for (String key : values.keySet()) {
+            count += SlotHash.slot(key.getBytes(ISO_8859_1)) == slot ? 1 : 0;
+        }
+        return count;
     }
 
     @Override
