@@ -123,4 +123,27 @@ class FailoverPauseTest extends ShardFixture {
         settle(source);
         assertThat(isSentInPause).isFalse();
     }
+
+    @Test
+    void aTransactionDoesNotWaitForTheMigrateOfAnotherSlot() throws Exception {
+        from.put("b", "1");
+        openSlot();
+        to.delaysCommits = true;
+        send(source, migrate("b"));
+        assertThat(to.nextCommit()).isNotDone();
+
+        assertThat(operator.call("MULTI") + operator.call("SET a 1") + operator.call("EXEC"))
+                .isEqualTo("+OK+QUEUED[+OK]");
+    }
+
+    /** A thread of the store makes its last change just before the pause begins. */
+    @Test
+    void theSuccessorWaitsForTheOffsetThatTheStoreHasInThePause() throws Exception {
+        from.onProgress = () -> from.offset = source.call(core -> core.pausedUntil()) == 0 ? 1 : 2;
+
+        ask(replica, "CLUSTER FAILOVER");
+
+        PlainClient.await(() -> replica.view().owner(0).orElseThrow().replicationOffset() == 2);
+        assertThat(replica.view().currentEpoch()).as("no election has started").hasValue(2);
+    }
 }

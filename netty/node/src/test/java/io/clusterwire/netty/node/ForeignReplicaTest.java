@@ -123,6 +123,7 @@ class ForeignReplicaTest extends ShardFixture {
 
         PlainClient.await(
                 () -> operator.call("ROLE").contains("" + replica.address().getPort()));
+        assertThat(folder.resolve("empty-replicas")).isEmptyFile();
     }
 
     @Test
@@ -211,5 +212,14 @@ class ForeignReplicaTest extends ShardFixture {
         failToSynchronize(replica.address().getPort());
 
         assertThat(folder.resolve("empty-replicas")).hasContent(REPLICA);
+    }
+
+    @Test
+    void theStoreOfAReplicaLearnsTheNewAddressOfItsPrimary() throws Exception {
+        source.kill();
+
+        NettyNode moved = closing(builder(from).folder(folder).start());
+
+        PlainClient.await(() -> copy.primary.port() == moved.address().getPort());
     }
 }

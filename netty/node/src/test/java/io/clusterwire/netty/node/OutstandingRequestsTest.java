@@ -2,7 +2,9 @@ package io.clusterwire.netty.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespText;
+import io.clusterwire.resp.RespType;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.testing.PlainClient;
@@ -258,5 +260,37 @@ class OutstandingRequestsTest extends ShardFixture {
         });
 
         assertThat(List.of(first.read(), second.read())).containsOnly("news");
+    }
+
+    @Test
+    void migrateDoesNotWaitForABlockedReader() throws Exception {
+        from.values.put("b", StoredValue.ofList(List.of(new byte[1])));
+        send(source, "SLOWWAIT b");
+        openSlot();
+        assertThat(operator.call(migrate("b"))).isEqualTo("+OK");
+    }
+
+    @Test
+    void aReadKeepsTheErrorOfAnEarlierStage() throws Exception {
+        from.sharedReply = CompletableFuture.<RespValue>failedFuture(new CommandException("ERR disk full"))
+                .thenApply(value -> value);
+        assertThat(operator.call("SLOWGET b")).isEqualTo("-ERR disk full");
+    }
+
+    @Test
+    void aLateReplyThatATransactionRefusesBlocksNoMigrate() throws Exception {
+        from.values.put("b", StoredValue.ofList(List.of(new byte[1])));
+        assertThat(operator.call("MULTI") + operator.call("BLPOP b 0") + operator.call("EXEC"))
+                .startsWith("+OK+QUEUED[-ERR");
+        openSlot();
+        assertThat(operator.call(migrate("b"))).isEqualTo("+OK");
+    }
+
+    @Test
+    void aLatePushIsNoReply() throws Exception {
+        operator.call("HELLO 3");
+        from.sharedReply = CompletableFuture.completedFuture(
+                RespAggregate.of(RespType.PUSH, false, List.of(RespText.bulk("news"))));
+        assertThat(operator.call("SLOWGET b")).startsWith("-ERR");
     }
 }

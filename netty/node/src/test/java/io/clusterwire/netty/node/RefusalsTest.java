@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.nodes.ServerVersion;
+import io.clusterwire.resp.RespText;
 import io.clusterwire.testing.PlainClient;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -124,5 +126,38 @@ class RefusalsTest extends NodeFixture {
         client.write("POST / HTTP/1.1\r\nSET b 1\r\n");
         assertThat(client.read()).isEqualTo(PlainClient.CLOSED);
         assertThat(store.values).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"GET b, cmd=get", "NOSUCH, cmd=NULL"})
+    void onlyAKnownCommandIsListedAsTheLastOfAClient(String command, String listed) throws Exception {
+        NettyNode node = serving(builder());
+        connect(node).call(command);
+        assertThat(connect(node).call("CLIENT LIST")).contains(listed);
+    }
+
+    @Test
+    void aSecondLateReplyIsRefusedAndCountsAsNoKey() throws Exception {
+        PlainClient client = connect(serving(builder(new TestStore() {
+            @Override
+            public void execute(Request request) {
+                request.replyLater(CompletableFuture.completedFuture(RespText.simple("OK")));
+                request.replyLater(late);
+            }
+        })));
+        assertThat(client.call("SET b 1")).isEqualTo("+OK");
+        PlainClient.await(() -> client.call("CLUSTER COUNTKEYSINSLOT 3300").equals(":0"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CLIENT NONSENSE, -ERR unknown subcommand", "GET, -ERR wrong number"})
+    void aStoreThatAcceptsEverythingGetsNoInvalidCommand(String command, String error) throws Exception {
+        PlainClient client = connect(serving(builder(new TestStore() {
+            @Override
+            public void execute(Request request) {
+                request.reply().simpleString("OK");
+            }
+        })));
+        assertThat(client.call(command)).startsWith(error);
     }
 }

@@ -4,14 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.node.NodeOptions;
+import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.nodes.text.NodesTextReader;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.testing.PlainClient;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -25,15 +29,18 @@ import org.junit.jupiter.params.provider.CsvSource;
  * primary.
  */
 class ReplicatedChangesTest extends NodeFixture {
+    private static final int LIMIT_MILLIS = 60_000;
     private static final String SELF = "a".repeat(40);
     private static final String OTHER = "b".repeat(40);
     private static final String MIGRATING = "CLUSTER SETSLOT 3300 MIGRATING " + OTHER;
 
     private final List<String> sent = new CopyOnWriteArrayList<>();
+    private final List<String> followed = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Boolean> confirmed = new CompletableFuture<>();
     private volatile boolean isUsable = true;
     private volatile boolean namesOldSource;
     private NettyNode node;
+    private ServerSocket otherBus;
 
     private final ScriptedStore data = new ScriptedStore() {
         @Override
@@ -43,16 +50,23 @@ class ReplicatedChangesTest extends NodeFixture {
         }
 
         @Override
+        public void follow(ClusterNode next) {
+            followed.add(next == null ? "nobody" : next.id().toString());
+            super.follow(next);
+        }
+
+        @Override
         public Progress progress() {
-            Progress progress = isUsable ? super.progress() : null;
-            return namesOldSource ? new Progress(NodeId.parse(OTHER), offset, 0) : progress;
+            Progress progress = namesOldSource ? new Progress(NodeId.parse(OTHER), offset, 0) : super.progress();
+            return isUsable ? progress : null;
         }
     };
 
     /** The other node never replies, and is not suspected within the time of a test. */
     private PlainClient start(String own, String other) throws Exception {
-        int port = closing(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
-                .getLocalPort();
+        otherBus = closing(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
+        otherBus.setSoTimeout(LIMIT_MILLIS);
+        int port = otherBus.getLocalPort();
         NodeOptions options = NodeOptions.of(ServerVersion.valkey(9, 1, 0)).nodeTimeout(600_000);
         node = closing(builder(data).options(options).bind());
         node.start(NodesTextReader.NODES_CONF.parse("""
@@ -77,7 +91,9 @@ class ReplicatedChangesTest extends NodeFixture {
         PlainClient operator = startPrimary();
         data.delaysCommits = true;
         operator.write(MIGRATING + "\r\n");
-        data.nextCommit().complete(true);
+        CompletableFuture<Boolean> commit = data.nextCommit();
+        ShardFixture.settle(node);
+        commit.complete(true);
         PlainClient.await(() -> sent.contains("MIGRATING"));
         assertThat(isMigrating()).isFalse();
 
@@ -165,6 +181,42 @@ class ReplicatedChangesTest extends NodeFixture {
         data.offset = 7;
 
         assertThat(offset()).isEqualTo(1);
+    }
+
+    @Test
+    void theStoreHearsOfEachRoleOnce() throws Exception {
+        PlainClient operator = start("master - 0 0 2 connected", " 0-16383");
+        operator.call("CLUSTER REPLICATE " + OTHER);
+        operator.call("CLUSTER DELSLOTS 1");
+
+        assertThat(followed).containsExactly("nobody", OTHER);
+        assertThat(log).filteredOn(line -> line.contains("is a replica of")).hasSize(1);
+    }
+
+    @Test
+    void aNewReplicaServesNoReadsBeforeItsStoreHasACopy() throws Exception {
+        PlainClient reader = start("master - 0 0 2 connected", " 0-16383");
+        data.onProgress = () -> isUsable = data.primary == null;
+
+        reader.write("READONLY\r\nCLUSTER REPLICATE " + OTHER + "\r\nGET b\r\n");
+
+        assertThat(reader.read() + reader.read() + reader.read()).startsWith("+OK+OK-MOVED");
+    }
+
+    @Test
+    void theConnectionToAForgottenNodeIsClosed() throws Exception {
+        PlainClient operator = startPrimary();
+        Socket link = closing(otherBus.accept());
+        link.setSoTimeout(LIMIT_MILLIS);
+        assertThat(link.getInputStream().read()).as("the start of a ping").isNotNegative();
+
+        operator.call("CLUSTER FORGET " + OTHER);
+
+        try {
+            link.getInputStream().transferTo(OutputStream.nullOutputStream());
+        } catch (SocketException e) {
+            assertThat(e).hasMessageContaining("reset");
+        }
     }
 
     private long offset() {

@@ -53,4 +53,11 @@ class RestartTest extends NodeFixture {
 
         assertThat(node.view().myself().orElseThrow().slots()).hasToString("0-16383");
     }
+
+    @Test
+    void aNodeThatStartsWithKeysTakesTheirSlots() throws Exception {
+        store.values.put("b", new byte[1]);
+        assertThat(closing(builder().start()).view().myself().orElseThrow().slots())
+                .hasToString("3300");
+    }
 }

@@ -24,10 +24,11 @@ class ScriptedStore implements MigratingStore, ReplicatingStore, TransactionalSt
     volatile boolean isLoading;
     volatile long offset = 1;
     volatile Runnable onSendToReplicas = () -> {};
+    volatile Runnable onProgress = () -> {};
     /** If set, all late requests wait for this. */
     volatile CompletableFuture<RespValue> sharedReply;
 
-    private volatile ClusterNode primary;
+    volatile ClusterNode primary;
 
     void put(String key, String value) {
         values.put(key, StoredValue.ofString(value.getBytes(ISO_8859_1)));
@@ -115,6 +116,7 @@ class ScriptedStore implements MigratingStore, ReplicatingStore, TransactionalSt
 
     @Override
     public Progress progress() {
+        onProgress.run();
         return primary == null
                 ? new Progress(null, offset, 0)
                 : new Progress(primary.id(), offset, System.currentTimeMillis());

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a change of owners does to requests that are under way. */
@@ -219,17 +220,23 @@ class SlotChangesTest extends ShardFixture {
 
         assertThat(writer.read() + writer.read()).isEqualTo("-ERR disk full" + SOURCE);
         settle(source);
-        assertThat(operator.call("CLUSTER SETSLOT 3300 NODE " + TARGET)).isEqualTo("+OK");
+        assertThat(flushSlots()).isNull();
     }
 
     @Test
     void aNodeIsEmptyWhenItHasDroppedItsLastKeys() throws Exception {
         operator.call("SET b 1");
-        assertThat(operator.call("CLUSTER FLUSHSLOTS")).contains("must be empty");
+        assertThat(flushSlots()).contains("must be empty");
 
         takeSlot();
 
-        assertThat(operator.call("CLUSTER FLUSHSLOTS")).isEqualTo("+OK");
+        assertThat(flushSlots()).isNull();
+        awaitLog("deletes the keys of slots that it does not own: 3300");
+    }
+
+    /** Asks the core, which knows only what the node has reported about the keys. */
+    private String flushSlots() {
+        return source.call(core -> core.slotCommands().flush(System.currentTimeMillis()));
     }
 
     @Test
@@ -246,5 +253,60 @@ class SlotChangesTest extends ShardFixture {
 
         assertThat(reader.read()).startsWith("-CLUSTERDOWN");
         assertThat(operator.call("GET b")).startsWith("-CLUSTERDOWN");
+    }
+
+    @Test
+    void eachChangeOfTheClusterStateIsLoggedOnce() throws Exception {
+        log.clear();
+
+        operator.call("CLUSTER SETSLOT 1 MIGRATING " + TARGET);
+        operator.call("CLUSTER DELSLOTS 3300");
+        operator.call("CLUSTER ADDSLOTS 3300");
+
+        assertThat(log)
+                .filteredOn(line -> line.contains("cluster state"))
+                .map(line -> line.substring(line.indexOf("cluster state")).split(" ", -1)[2])
+                .containsExactly("fail", "ok");
+    }
+
+    @Test
+    void aMessageReachesTheSubscribersOfAnotherNode() throws Exception {
+        PlainClient subscriber = connect(target);
+        subscriber.call("SUBSCRIBE news");
+        operator.call("PUBLISH news hello");
+        assertThat(subscriber.read()).isEqualTo("[message, news, hello]");
+    }
+
+    @Test
+    void aSubcommandThatChangesNoSlotNeedsNoCommit() throws Exception {
+        from.delaysCommits = true;
+        assertThat(operator.call("CLUSTER MYID")).isEqualTo(SOURCE);
+    }
+
+    @Test
+    void allSlotsOfARangeWaitForTheCommit() throws Exception {
+        from.delaysCommits = true;
+        send(source, "CLUSTER DELSLOTSRANGE 3299 3300");
+        PlainClient writer = send(source, "SET b 1");
+
+        from.nextCommit().complete(true);
+
+        assertThat(writer.read()).startsWith("-CLUSTERDOWN");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CLUSTER SETSLOT, wrong number", "CLUSTER SETSLOT x STABLE, Invalid or out of range slot"})
+    void aSetSlotWithoutASlotGetsItsErrorAfterTheCommit(String command, String error) throws Exception {
+        from.delaysCommits = true;
+        PlainClient client = send(source, command);
+        from.nextCommit().complete(true);
+        assertThat(client.read()).contains(error);
+    }
+
+    @Test
+    void aBlockedReaderOfAReplicaGetsMovedWhenItsSlotLeavesTheShard() throws Exception {
+        PlainClient reader = send(replica, "READONLY", "SLOWWAIT b");
+        takeSlot();
+        assertThat(reader.read() + reader.read()).isEqualTo("+OK-MOVED 3300 " + address(target));
     }
 }

@@ -284,6 +284,56 @@ class TransferRepliesTest extends NodeFixture {
     }
 
     @Test
+    void aListWaitsForThePopThatIsAboutToTakeFromIt() throws Exception {
+        start();
+        from.values.put("b", StoredValue.ofList(List.of(new byte[1])));
+        connect(source).write("BLPOP b 0\r\n");
+        assertThat(from.nextReply()).isNotDone();
+
+        migrate("0 20 KEYS b");
+
+        assertThat(mover.read()).contains("waiting for the store");
+    }
+
+    @Test
+    void aKeyThatCannotBeReadWaitsForNoPop() throws Exception {
+        from = new ScriptedStore() {
+            @Override
+            public boolean exists(byte[] key) {
+                return true;
+            }
+
+            @Override
+            public StoredValue read(byte[] key) {
+                throw new CommandException("ERR streams cannot move");
+            }
+        };
+        start();
+        connect(source).write("BLPOP b 0\r\n");
+        assertThat(from.nextReply()).isNotDone();
+
+        migrate("0 60000 KEYS b");
+
+        assertThat(mover.read()).isEqualTo("-ERR streams cannot move");
+    }
+
+    @Test
+    void aConnectionWithAnIncompleteRequestIsNotUsedAgain() throws Exception {
+        start();
+        from.put("b", "x".repeat(16 << 20));
+        migrate("0 60000 KEYS b");
+        accept();
+        PlainClient.await(() -> target.getInputStream().available() > 0);
+        reply("+OK");
+        assertThat(mover.read()).isEqualTo("+OK");
+
+        migrate("0 60000 KEYS {b}2");
+        accept();
+
+        assertThat(request()).startsWith("RESTORE-ASKING", "{b}2");
+    }
+
+    @Test
     void aTransferThatHasTimedOutDoesNotStartLater() throws Exception {
         start();
         PlainClient writer = connect(source);
