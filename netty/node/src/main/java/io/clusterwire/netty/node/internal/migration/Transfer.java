@@ -193,7 +193,7 @@ final class Transfer implements TargetLink.User {
                     .addListener(done -> {
                         if (!done.isSuccess()) {
                             broken(": " + done.cause());
-                        } else if (unsent.isReadable() || (state == State.COPYING && !unsentKeys.isEmpty())) {
+                        } else {
                             lifetime.later(() -> step(this::write));
                         }
                     });
