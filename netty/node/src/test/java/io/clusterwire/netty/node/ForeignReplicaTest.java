@@ -222,4 +222,24 @@ class ForeignReplicaTest extends ShardFixture {
 
         PlainClient.await(() -> copy.primary.port() == moved.address().getPort());
     }
+
+    @Test
+    void theStoreOfAReplicaDoesNotCopyAnotherNodeAtTheAddressOfItsPrimary() throws Exception {
+        NodeBuilder other = builder().port(source.address().getPort()).busPort(source.busPort());
+        source.kill();
+
+        closing(other.start());
+
+        PlainClient.await(() -> copy.primary.port() == 0);
+    }
+
+    @Test
+    void aSecondFailureOfAServerIsNotSavedAgain() throws Exception {
+        failToSynchronize(replica.address().getPort());
+        Files.delete(folder.resolve("empty-replicas"));
+
+        failToSynchronize(replica.address().getPort());
+
+        assertThat(folder.resolve("empty-replicas")).doesNotExist();
+    }
 }

@@ -194,6 +194,12 @@ class ReplicatedChangesTest extends NodeFixture {
     }
 
     @Test
+    void theStoreOfANewNodeHearsThatItIsAPrimary() throws Exception {
+        closing(builder(data).start());
+        assertThat(followed).containsExactly("nobody");
+    }
+
+    @Test
     void aNewReplicaServesNoReadsBeforeItsStoreHasACopy() throws Exception {
         PlainClient reader = start("master - 0 0 2 connected", " 0-16383");
         data.onProgress = () -> isUsable = data.primary == null;

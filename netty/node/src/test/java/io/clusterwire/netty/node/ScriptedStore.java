@@ -22,6 +22,7 @@ class ScriptedStore implements MigratingStore, ReplicatingStore, TransactionalSt
 
     volatile boolean delaysCommits;
     volatile boolean isLoading;
+    volatile boolean hasCountedLastSlot;
     volatile long offset = 1;
     volatile Runnable onSendToReplicas = () -> {};
     volatile Runnable onProgress = () -> {};
@@ -144,6 +145,9 @@ class ScriptedStore implements MigratingStore, ReplicatingStore, TransactionalSt
 
     @Override
     public long count(int slot) {
+        if (slot == SlotHash.SLOT_COUNT - 1) {
+            hasCountedLastSlot = true;
+        }
         // A node counts all slots when it starts, and a stream for each one would be slow.
         long count = 0;
         for (String key : values.keySet()) {

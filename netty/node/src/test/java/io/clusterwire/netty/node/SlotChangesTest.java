@@ -234,6 +234,41 @@ class SlotChangesTest extends ShardFixture {
         awaitLog("deletes the keys of slots that it does not own: 3300");
     }
 
+    @Test
+    void aNodeWithAnOutstandingWriteIsNotEmpty() throws Exception {
+        send(source, "SLOWSET b 1");
+        assertThat(flushSlots()).contains("must be empty");
+    }
+
+    @Test
+    void aNodeWithOnlyABlockedClientIsEmpty() throws Exception {
+        send(source, "BLPOP b 0");
+        assertThat(flushSlots()).isNull();
+    }
+
+    @Test
+    void aNodeThatWasAReplicaCountsItsReplicatedKeys() throws Exception {
+        ask(replica, "CLUSTER FAILOVER TAKEOVER");
+        awaitDemotion();
+        settle(source);
+        from.put("b", "replicated");
+
+        operator.call("CLUSTER FAILOVER TAKEOVER");
+
+        assertThat(flushSlots()).contains("must be empty");
+    }
+
+    @Test
+    void neitherAChangeOfSlotsNorTheStartOfALoadCountsAllKeys() throws Exception {
+        from.hasCountedLastSlot = false;
+
+        operator.call("CLUSTER DELSLOTS 3300");
+        from.isLoading = true;
+        settle(source);
+
+        assertThat(from.hasCountedLastSlot).isFalse();
+    }
+
     /** Asks the core, which knows only what the node has reported about the keys. */
     private String flushSlots() {
         return source.call(core -> core.slotCommands().flush(System.currentTimeMillis()));
@@ -295,7 +330,7 @@ class SlotChangesTest extends ShardFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"CLUSTER SETSLOT, wrong number", "CLUSTER SETSLOT x STABLE, Invalid or out of range slot"})
+    @CsvSource({"CLUSTER SETSLOT, cluster|setslot", "CLUSTER SETSLOT x STABLE, Invalid or out of range slot"})
     void aSetSlotWithoutASlotGetsItsErrorAfterTheCommit(String command, String error) throws Exception {
         from.delaysCommits = true;
         PlainClient client = send(source, command);
