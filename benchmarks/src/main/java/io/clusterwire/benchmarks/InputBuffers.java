@@ -48,6 +48,12 @@ final class InputBuffers {
         return current().readerIndex(0);
     }
 
+    void release() {
+        for (ByteBuf buffer : buffers) {
+            buffer.release();
+        }
+    }
+
     ByteBuf current() {
         return buffers[turn];
     }

@@ -35,6 +35,7 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.NullUnmarked;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.TearDown;
 import redis.clients.jedis.BuilderFactory;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.util.RedisInputStream;
@@ -108,6 +109,11 @@ public class ReadTrafficBenchmark extends TrafficTiming {
             case MAP -> ReplyDecoder.mapOf(ReplyDecoder.STRING, ReplyDecoder.STRING);
             case VALUE -> ReplyDecoder.VALUE;
         };
+    }
+
+    @TearDown
+    public void release() {
+        input.release();
     }
 
     /** Starts the next batch, and after the last one the first. Each method reads the input from its start. */

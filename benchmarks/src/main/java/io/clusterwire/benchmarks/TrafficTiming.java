@@ -28,8 +28,8 @@ import org.openjdk.jmh.annotations.Warmup;
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 @OperationsPerInvocation(TrafficTiming.BATCH)
-@Warmup(iterations = 2, time = 100, timeUnit = TimeUnit.MILLISECONDS)
-@Measurement(iterations = 10, time = 40, timeUnit = TimeUnit.MILLISECONDS)
+@Warmup(iterations = 1, time = 25, timeUnit = TimeUnit.MILLISECONDS)
+@Measurement(iterations = 4, time = 25, timeUnit = TimeUnit.MILLISECONDS)
 @Fork(0)
 public abstract class TrafficTiming {
     /** Replies or commands in one call of a benchmark method. */

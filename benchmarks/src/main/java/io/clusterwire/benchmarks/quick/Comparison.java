@@ -27,6 +27,9 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 record Comparison(List<BenchmarkListEntry> methods, Map<String, String> parameters) {
     private static final double SECONDS_TO_START = 0.4;
 
+    /** Methods that share this JVM take turns so often, because the speed of a machine drifts. */
+    private static final int ROUNDS = 8;
+
     /** Returns the comparisons of the methods that match, for the given values of parameters and all values of the others. */
     static List<Comparison> select(String regex, List<String> assignments) {
         Map<String, List<String>> chosen = new TreeMap<>();
@@ -84,13 +87,31 @@ record Comparison(List<BenchmarkListEntry> methods, Map<String, String> paramete
                         * method.getWarmupTime().get().convertTo(TimeUnit.MILLISECONDS)
                 + method.getMeasurementIterations().get()
                         * method.getMeasurementTime().get().convertTo(TimeUnit.MILLISECONDS);
-        return (millis / 1000.0 + SECONDS_TO_START)
-                * Math.max(1, method.getForks().get())
-                * methods.size();
+        int forks = method.getForks().get();
+        return methods.size()
+                * (forks == 0 ? (1 + ROUNDS) * millis / 1000.0 : forks * (millis / 1000.0 + SECONDS_TO_START));
     }
 
     /** Runs JMH and returns the scores, fastest first. A method that fails has none, and JMH's log goes to standard error. */
     List<Score> run(List<String> jvmArguments) throws IOException, RunnerException {
+        List<Score> scores = runOnce(jvmArguments);
+        if (methods.get(0).getForks().get() == 0 && scores.size() == methods.size()) {
+            // The first round only warms up JMH's own loops.
+            List<Score> rounds = new ArrayList<>();
+            for (int i = 0; i < ROUNDS; i++) {
+                rounds.addAll(runOnce(jvmArguments));
+            }
+            scores = rounds.stream().collect(Collectors.groupingBy(Score::method)).values().stream()
+                    .filter(each -> each.size() == ROUNDS)
+                    .map(Score::pool)
+                    .toList();
+        }
+        return scores.stream()
+                .sorted(Comparator.comparingDouble(Score::nanoseconds))
+                .toList();
+    }
+
+    private List<Score> runOnce(List<String> jvmArguments) throws IOException, RunnerException {
         Path json = temporaryFile();
         Path log = temporaryFile();
         ChainedOptionsBuilder options = new OptionsBuilder()
@@ -106,9 +127,7 @@ record Comparison(List<BenchmarkListEntry> methods, Map<String, String> paramete
         if (scores.size() < methods.size()) {
             Files.copy(log, System.err);
         }
-        return scores.stream()
-                .sorted(Comparator.comparingDouble(Score::nanoseconds))
-                .toList();
+        return scores;
     }
 
     static Path temporaryFile() throws IOException {

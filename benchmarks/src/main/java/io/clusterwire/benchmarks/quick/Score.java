@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.openjdk.jmh.util.ListStatistics;
 
 /**
  * JMH's result for one method with one choice of parameters.
@@ -47,6 +48,24 @@ record Score(
                     result.at("/secondaryMetrics/gc.alloc.rate.norm/score").asDouble()));
         }
         return scores;
+    }
+
+    /** Combines several runs of one method, as JMH combines the iterations of several JVMs. */
+    static Score pool(List<Score> runs) {
+        List<List<Double>> forks =
+                runs.stream().flatMap(run -> run.forks.stream()).toList();
+        ListStatistics times = new ListStatistics();
+        forks.forEach(fork -> fork.forEach(times::addValue));
+        Score first = runs.get(0);
+        double bytes = runs.stream().mapToDouble(Score::bytes).sum() / runs.size();
+        return new Score(
+                first.benchmark,
+                first.method,
+                first.parameters,
+                times.getMean(),
+                times.getMeanErrorAt(0.999),
+                forks,
+                bytes);
     }
 
     boolean isFloor() {

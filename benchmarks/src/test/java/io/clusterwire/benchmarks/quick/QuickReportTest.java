@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class QuickReportTest {
@@ -30,6 +31,16 @@ class QuickReportTest {
     void warnsOfAPeerThatIsNotWarm() throws IOException {
         assertThat(against(20, "[[30,10],[25,15]]").text()).contains("jedis [length=7] became faster");
         assertThat(against(20, "[[30,10],[20,20]]").text()).doesNotContain("became faster");
+    }
+
+    @Test
+    void poolsTheIterationsOfAllRounds() {
+        Score pooled = Score.pool(List.of(
+                new Score("X", "ours", List.of(), 10, 0, List.of(List.of(10.0, 10.0)), 8),
+                new Score("X", "ours", List.of(), 20, 0, List.of(List.of(20.0, 20.0)), 16)));
+        assertThat(pooled.nanoseconds()).isEqualTo(15);
+        assertThat(pooled.error()).as("the drift between rounds").isGreaterThan(5);
+        assertThat(pooled.bytes()).isEqualTo(12);
     }
 
     @Test
