@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It gives up, with {@link Conversions#UNREAD}, on a reply that is incomplete, malformed or near a limit, that does
  * not fit the decoder, or that has a push, an attribute or a streamed value. {@link TokenReader} then reads the reply
- * and reports what is wrong. {@code WholeReaderProperties} compares the two.
+ * and reports what is wrong. {@code TokenComparison} compares the two.
  */
 final class WholeReader extends InputWindow {
     /** Bounds the recursion. */
@@ -86,7 +86,7 @@ final class WholeReader extends InputWindow {
             return value(in, array, decoder, maxDepth);
         }
         long word = Words.upToEight(in, null, 0, start, length);
-        int children = (byte) word == '$' || !Words.isHeader(word) ? 0 : Words.headerNumber(word);
+        int children = Words.isHeader(word) ? Words.headerNumber(word) : 0;
         return value(in, openCopy(in, start, length, FIRST_COPY + USUAL_CHILD * children), decoder, maxDepth);
     }
 
@@ -199,7 +199,7 @@ final class WholeReader extends InputWindow {
             return Conversions.ofText(RespType.BULK_STRING, bytes, from, length, decoder);
         }
         // Names of fields repeat in nested aggregates. The arrays of a SPELLED_VALUE are handed out, so none is shared.
-        return decoder == ReplyDecoder.VALUE && levels < maxDepth - 1 && length > 0 && length <= Long.BYTES
+        return decoder == ReplyDecoder.VALUE && levels < maxDepth - 1 && length <= Long.BYTES
                 ? strings.shared(Lines.word(bytes, from), length)
                 : strings.ofArray(bytes, from, length, decoder);
     }

@@ -47,6 +47,13 @@ class ShortStringsTest {
                 .isSameAs(children(nodes.get(1)).get(0));
     }
 
+    /** The elements of a flat list rarely repeat, so looking them up would only cost time. */
+    @Test
+    void shouldNotShareTheValuesOfAFlatList() {
+        List<RespValue> ids = children(reader.read(heap("*2\r\n$2\r\nid\r\n$2\r\nid\r\n"), VALUE));
+        assertThat(ids.get(0)).isEqualTo(ids.get(1)).isNotSameAs(ids.get(1));
+    }
+
     @Test
     void shouldTellSharedValuesApartByTheirLength() {
         List<String> texts = List.of("", "\0", "\0\0", "a", "\0a", "a\0", "12345678", "123456789");

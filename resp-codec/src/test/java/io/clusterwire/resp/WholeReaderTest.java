@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.testing.BufferShape;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.buffer.UnpooledDirectByteBuf;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -17,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The replies that servers usually send are read in one step. Results do not show that, because the tokens give the
@@ -30,7 +33,8 @@ class WholeReaderTest {
         return Stream.of(("+OK;+QUEUED;+none;+;+Background;+12;-ERR;_;#t;#f;$-1;*-1;,1.10;,-inf;:0;:1;:12345;:123456"
                                 + ";:1234567;:12345678;:-1;:-123456789012345;:1234567890123456;:-9223372036854775807"
                                 + ";$0 ;$1 1;$3 1.5;$9 123456789;$20 -9223372036854775808;*0;%0;~1 $1 a;*2 $1 a $0 "
-                                + ";*3 +OK :1 _;*2 +a -ERR;%1 $1 k $1 v;%1 +k *1 +v;*2 *2 +a +1 *2 +b +2;*1 *1 $1 a")
+                                + ";*3 +OK :1 _;*2 +a -ERR;%1 $1 k $1 v;%1 +k *1 +v;*2 *2 +a +1 *2 +b +2;*1 *1 $1 a"
+                                + ";*2 *2 +a +1 +b;*2 *2 +a +1 *1 +b")
                         .split(";", -1))
                 .map(WholeReaderTest::wire);
     }
@@ -68,6 +72,45 @@ class WholeReaderTest {
         assertOneStep(wire("*1 *2 +a +b"), "", RespLimits.DEFAULT.withDepth(2), 3);
         assertOneStep(wire("*3 _ _ _"), "", RespLimits.DEFAULT.withReply(13), 3);
         assertOneStep(bulk(2000), "", RespLimits.DEFAULT.withNumber(20).withDoubleLine(1024), 3);
+    }
+
+    @Test
+    void shouldEnforceTheLimitOfANumberWithLeadingZeros() {
+        String reply = wire("*1 :" + "0".repeat(20) + "1");
+        assertSameOutcome(reply, reply.length(), BufferShape.HEAP, RespLimits.DEFAULT.withNumber(20), 3);
+    }
+
+    /** The copy would double their time. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {":0", ":12345", ":1234567", ":12345678", ":-2", ":-123456789", ":123456789012345", "+OK", "+none"
+            })
+    void shouldNotCopyAnIntegerOrAKnownStatus(String line) {
+        ByteBuf in = new UnpooledDirectByteBuf(UnpooledByteBufAllocator.DEFAULT, 32, 32) {
+            @Override
+            public ByteBuf getBytes(int index, byte[] target, int at, int length) {
+                throw new AssertionError("copied " + line);
+            }
+
+            @Override
+            public ByteBuffer internalNioBuffer(int index, int length) {
+                throw new AssertionError("copied " + line);
+            }
+        };
+        wire(line).chars().forEach(in::writeByte);
+        assertThat(new RespReader().read(in, ReplyDecoder.STRING)).isEqualTo(line.substring(1));
+        in.release();
+    }
+
+    @Test
+    void shouldReturnConstantsForKnownStatuses() {
+        byte[] reply = wire("*2 +OK +none").getBytes(ISO_8859_1);
+        for (ReplyDecoder<?> element : List.of(ReplyDecoder.STRING, ReplyDecoder.VALUE)) {
+            List<?> first = ReplyDecoder.listOf(element).decode(reply);
+            List<?> second = ReplyDecoder.listOf(element).decode(reply);
+            assertThat(second.get(0)).isSameAs(first.get(0));
+            assertThat(second.get(1)).isSameAs(first.get(1));
+        }
     }
 
     @Test
