@@ -38,7 +38,10 @@ abstract class ReplyReader extends TokenReader {
      * @param decoder a decoder without functions
      */
     final @Nullable Object readWhole(ByteBuf in, ReplyDecoder<?> decoder) {
-        return decoder == ReplyDecoder.LONG ? readLong(in) : readOther(in, decoder);
+        if (decoder == ReplyDecoder.LONG) {
+            return readLong(in);
+        }
+        return decoder == ReplyDecoder.BYTES && !in.hasArray() ? directBytes(in) : readOther(in, decoder);
     }
 
     private @Nullable Object readLong(ByteBuf in) {
@@ -47,6 +50,22 @@ abstract class ReplyReader extends TokenReader {
             return UNREAD;
         }
         return in.hasArray() ? heapInteger(in, start, ReplyDecoder.LONG) : directInteger(in, start, ReplyDecoder.LONG);
+    }
+
+    /** Among mixed replies, JDK 25 does not inline the copy into {@link #readOther}, which costs a tenth more. */
+    private @Nullable Object directBytes(ByteBuf in) {
+        int start = Words.readerIndex(in);
+        int available = available(in, start);
+        if (beginItem(start) && available >= Long.BYTES) {
+            long word = in.getLongLE(start);
+            int length = Words.headerNumber(word);
+            int line = Words.headerLength(word);
+            int total = line + length + 2;
+            if ((byte) word == '$' && Words.isHeader(word) && length <= ShortStrings.LONGEST && total <= available) {
+                return consumed(in, null, start + total, strings.bytes(in, start + line, length, available - line));
+            }
+        }
+        return readOther(in, ReplyDecoder.BYTES);
     }
 
     /** This is one method, too long to be inlined, so that HotSpot can inline the small methods that lead to it. */

@@ -23,7 +23,7 @@ final class ShortStrings {
     private final byte[] stage = new byte[Words.copyLength(LONGEST + 2)];
     private @Nullable ShortTexts recent;
 
-    /** {@return the value of a string of one to eight bytes, which start a word} It may have been returned before. */
+    /** {@return the value of a string of up to eight bytes, which start a word} It may have been returned before. */
     RespText shared(long word, int length) {
         if (recent == null) {
             recent = new ShortTexts();
@@ -63,6 +63,21 @@ final class ShortStrings {
         return Words.isCrLf(copy, length) ? result : Conversions.UNREAD;
     }
 
+    /** Does the same as {@link #ofBuffer} for {@link ReplyDecoder#BYTES}. */
+    Object bytes(ByteBuf in, int index, int length, int available) {
+        byte[] copy = stage;
+        BufferCopy.read(in, index, copy, Math.min(available, Words.copyLength(length + 2)));
+        byte[] own = firstBytes(copy, length);
+        return Words.isCrLf(copy, length) ? own : Conversions.UNREAD;
+    }
+
+    /** JDK 25 does not always inline {@code Arrays.copyOf}. */
+    private static byte[] firstBytes(byte[] copy, int length) {
+        byte[] own = new byte[length];
+        System.arraycopy(copy, 0, own, 0, length);
+        return own;
+    }
+
     private static long allBits(byte[] copy, int length) {
         long allBits = 0;
         for (int i = 0; i < length; i += Long.BYTES) {
@@ -78,8 +93,7 @@ final class ShortStrings {
             return new String(copy, 0, 0, length);
         }
         if (decoder.keepsBytes()) {
-            byte[] own = new byte[length];
-            System.arraycopy(copy, 0, own, 0, length);
+            byte[] own = firstBytes(copy, length);
             return decoder == ReplyDecoder.BYTES ? own : RespText.owning(RespType.BULK_STRING, own);
         }
         return Conversions.ofText(RespType.BULK_STRING, copy, 0, length, decoder);
