@@ -22,7 +22,7 @@ public final class BufferCopy {
     public static void read(ByteBuf source, int index, byte[] target, int count) {
         if (UNSAFE) {
             source.getBytes(index, target, 0, count);
-        } else if (source.unwrap() == null && source.isContiguous()) {
+        } else if (source.isDirect() && source.unwrap() == null && source.isContiguous()) {
             ByteBuffer view = source.internalNioBuffer(index, count);
             view.get(view.position(), target, 0, count);
         } else {
