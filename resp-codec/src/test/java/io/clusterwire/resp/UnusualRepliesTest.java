@@ -39,6 +39,22 @@ class UnusualRepliesTest {
     }
 
     @Test
+    void shouldRefuseMoreBytesAfterANullOrABoolean() {
+        for (String reply : List.of("_x ", "#tt ")) {
+            assertThatExceptionOfType(RespException.class).isThrownBy(() -> VALUE.decode(wire(reply)));
+        }
+    }
+
+    @Test
+    void shouldNotTakeAnElementForAReply() {
+        RespReader reader = new RespReader();
+        ByteBuf in = Unpooled.directBuffer().writeBytes(wire("*1 $3 abc "));
+        assertThat(reader.next(in)).isEqualTo(RespType.ARRAY);
+        assertThatIllegalStateException().isThrownBy(() -> reader.read(in, BYTES));
+        in.release();
+    }
+
+    @Test
     void shouldSortKeysOfBytesWithoutASign() {
         assertThat(mapOf(BYTES, LONG).decode(wire("%2 +ÿ :1 +a :2 ")).values()).containsExactly(2L, 1L);
     }
