@@ -13,8 +13,6 @@
   <description>Resumable, allocation-free RESP2 and RESP3 codecs for clients and servers of Redis and Valkey.</description>
 
   <properties>
-    <!-- If a mutant disables a fast path, a slower path gives the same result. -->
-    <mutation.threshold>80</mutation.threshold>
     <library.rules.skip>false</library.rules.skip>
   </properties>
 
