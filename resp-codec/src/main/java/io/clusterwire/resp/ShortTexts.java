@@ -3,8 +3,8 @@ package io.clusterwire.resp;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bulk strings of up to eight bytes, of which the recent ones are returned again: names of fields repeat in most replies, and creating them takes a
- * large part of the time to read one.
+ * Bulk strings of up to eight bytes, of which the recent ones are returned again: names of fields repeat in most
+ * replies, and creating them takes a large part of the time to read one.
  */
 final class ShortTexts {
     private static final int BITS = 6;
