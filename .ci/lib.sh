@@ -79,3 +79,6 @@ throwaway_repository() {
     cp -al "$home" "$1" 2> /dev/null || cp -a "$home" "$1"
     rm -rf "$1/io/clusterwire"
 }
+
+# Fails if a call of the jars $1 is ambiguous with the classes $2. $3 has their dependencies. All three are class paths.
+ambiguous_calls() { java integration-tests/src/test/java/io/clusterwire/it/compatibility/AmbiguousCalls.java "$@"; }
