@@ -1,0 +1,47 @@
+package io.clusterwire.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** The reports in the fourth tutorial of <em>Getting started</em> are those of the command line. */
+class TutorialTest {
+    @Test
+    void shouldReportTheDumpAsThePageShows() throws IOException {
+        CliRun run = CliRun.with(textAfter("save these lines").getBytes(UTF_8), "nodes", "check");
+
+        assertThat(run.status()).isEqualTo(1);
+        assertThat(run.out()).containsSubsequence(excerptAfter("nodes check ../tutorial/nodes.txt"));
+        assertThat(run.lines()).as("repair commands").noneMatch(line -> line.matches(" +redis-cli .*"));
+    }
+
+    @Test
+    void shouldPrintTheRepairThatThePageShows() throws IOException {
+        List<String> excerpt = excerptAfter("nodes check --sample");
+
+        assertThat(excerpt).anyMatch(line -> line.startsWith("redis-cli "));
+        assertThat(CliRun.of("nodes", "check", "--sample").out()).containsSubsequence(excerpt);
+    }
+
+    /** Returns the parts of a block between its line ends and ellipses. */
+    private static List<String> excerptAfter(String words) throws IOException {
+        return Pattern.compile("\\R|…")
+                .splitAsStream(textAfter(words))
+                .map(String::strip)
+                .filter(part -> !part.isEmpty())
+                .toList();
+    }
+
+    private static String textAfter(String words) throws IOException {
+        var block = Pattern.compile("(?s)" + Pattern.quote(words) + ".*?```text\\R(.*?)\\s*```")
+                .matcher(Files.readString(Path.of("../docs/getting-started.md")));
+        assertThat(block.find()).as("a block of text after: " + words).isTrue();
+        return block.group(1).stripIndent().indent(0);
+    }
+}
