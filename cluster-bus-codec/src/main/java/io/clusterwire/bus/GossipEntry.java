@@ -18,6 +18,7 @@ public final class GossipEntry {
     static final int LENGTH = 104;
 
     // Offsets of V1 as constants for the compiler: this is read millions of times a second.
+    // BusReadBenchmark with 100 entries shows whether that is needed.
     private static final int NODE_AT = GOSSIP_NODE.offset(BusLayout.V1_7_0);
     private static final int PING_SENT_AT = GOSSIP_PING_SENT.offset(BusLayout.V1_7_0);
     private static final int PONG_RECEIVED_AT = GOSSIP_PONG_RECEIVED.offset(BusLayout.V1_7_0);

@@ -47,7 +47,10 @@ final class KeyBytes {
         return crcOfLongKey(bytes, start, end, first, tagged);
     }
 
-    /** Continues {@link #crc} for more than 16 bytes. One method would be too large for the compiler to inline. */
+    /**
+     * Continues {@link #crc} for more than 16 bytes. One method would be too large for the compiler to inline: see the
+     * short keys of SlotOfBytesBenchmark.
+     */
     private static int crcOfLongKey(Object bytes, int start, int end, long first, boolean tagged) {
         int at = start + (end - start - 1 & 7) + 1;
         long a = 0;

@@ -21,7 +21,7 @@ final class TextBytes {
     static int indexOf(CharSequence text, char brace, int start) {
         if (text instanceof String string) {
             // Most keys are searched to their end for an opening brace. HotSpot compares up to 15 last characters with
-            // a char one by one, but with a constant string all at once.
+            // a char one by one, but with a constant string all at once. MixOfStringBenchmark shows the gain.
             return brace == '{' && string.length() < SHORT ? string.indexOf("{", start) : string.indexOf(brace, start);
         }
         int end = text.length();
