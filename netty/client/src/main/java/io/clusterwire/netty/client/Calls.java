@@ -5,7 +5,6 @@ import io.clusterwire.client.ClientCore;
 import io.clusterwire.client.ClientCore.Event;
 import io.clusterwire.client.ClientException;
 import io.clusterwire.client.ClientException.Reason;
-import io.clusterwire.resp.ErrorReplyException;
 import io.clusterwire.resp.RespException;
 import io.clusterwire.resp.RespWriter;
 import io.netty.buffer.ByteBuf;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Gives calls to the core and completes them. It knows the unfinished ones, so that they end even if the core fails. Used on the event loop. */
@@ -93,19 +93,19 @@ final class Calls {
 
     private <T extends @Nullable Object> void complete(Call<T> call) {
         T result = null;
-        RuntimeException failure = null;
+        Throwable failure = null;
         boolean isError = false;
         try {
             isError = call.isObserved() && Replies.isError(core);
             result = call.result.apply(core);
-        } catch (ErrorReplyException e) {
-            failure = e;
-        } catch (IllegalStateException e) {
-            failure = new IllegalStateException(call.name() + ": " + e.getMessage(), e);
-        } catch (OutOfMemoryError | RespException e) {
-            String message = call.name() + ": the reply is too large: " + e.getMessage();
-            call.end(new ClientException(Reason.OVERLOAD, true, message, e), core.replyNode());
-            return;
+        } catch (Throwable e) {
+            // A decoder runs the user's functions. The core moves past the reply, however far it has been read.
+            if (isTooLarge(e)) {
+                String message = call.name() + ": the reply is too large: " + e.getMessage();
+                call.end(new ClientException(Reason.OVERLOAD, true, message, e), core.replyNode());
+                return;
+            }
+            failure = isMismatch(e) ? new IllegalStateException(call.name() + ": " + e.getMessage(), e) : e;
         }
         if (call.isObserved()) {
             call.report(core.replyNode(), isError ? "ERROR" : "OK");
@@ -115,6 +115,19 @@ final class Calls {
         } else {
             call.fail(failure);
         }
+    }
+
+    private static boolean isTooLarge(Throwable thrown) {
+        return thrown instanceof OutOfMemoryError
+                || (thrown instanceof RespException e && e.kind().code().startsWith("limit"));
+    }
+
+    /** Returns whether the codec has found that a reply does not fit its decoder. Users throw the same type. */
+    private static boolean isMismatch(Throwable thrown) {
+        return thrown.getClass() == IllegalStateException.class
+                && Stream.of(thrown.getStackTrace())
+                        .limit(1)
+                        .anyMatch(frame -> frame.getClassName().startsWith(RespException.class.getPackageName()));
     }
 
     /** Executes {@link Event#FAILURE}. */

@@ -108,7 +108,8 @@ public final class ClientBuilder {
      *
      * <p>{@link io.clusterwire.client.ClientCore#authenticate} describes what happens to open connections.
      *
-     * @param supplier called on a thread of its own, where it may block
+     * @param supplier called on a thread of its own, where it may block. It may throw anything, also an {@link Error}.
+     *     It may start calls, but new connections wait for the supplier, so it must not wait for these calls
      * @param interval at least a millisecond; shorter than the time for which replaced credentials stay valid
      * @return this builder
      * @throws IllegalArgumentException if the interval is shorter than a millisecond
@@ -126,7 +127,8 @@ public final class ClientBuilder {
      * Translates the addresses of nodes, also of the seeds, for NAT and port forwarding.
      *
      * @param newMapping returns where to connect to; an unresolved result is looked up. Called for each connection, off the event loop and
-     *     perhaps on several threads at once. If it throws, the calls for that node fail with this cause
+     *     perhaps on several threads at once. If it throws, also an {@link Error}, the calls that wait for
+     *     that connection fail with this cause. It may start calls, but must not wait for them
      * @return this builder
      */
     public ClientBuilder addressMapping(UnaryOperator<InetSocketAddress> newMapping) {
@@ -138,7 +140,8 @@ public final class ClientBuilder {
      * Uses one of the caller's event loops and the caller's transport. The default is NIO on a daemon thread that ends with the client.
      *
      * @param template has a group and a type of channel, and is copied. Its options apply, except for automatic reading and half closure; its resolver is not
-     *     used. Its handler, if any, must be sharable and comes first in each pipeline. If the group is shut down, the client closes
+     *     used. Its handler, if any, must be sharable and comes first in each pipeline. If the group is shut down, the client closes.
+     *     What its handler or its allocator throws ends that connection, and the commands are retried as after any loss
      * @return this builder
      * @throws IllegalArgumentException if the group or the type of channel is missing
      */
@@ -171,7 +174,8 @@ public final class ClientBuilder {
     /**
      * Sets the listener for published messages, renewed subscriptions and invalidations. Without one, they are discarded with one warning.
      *
-     * @param listener called on the event loop, in the order of arrival; it must not block. What it throws is logged
+     * @param listener called on the event loop, in the order of arrival; it must not block, but may start calls.
+     *     Whatever it throws, also an {@link Error}, is logged, and it still gets the next push
      * @return this builder
      */
     public ClientBuilder onPush(Consumer<? super Push> listener) {

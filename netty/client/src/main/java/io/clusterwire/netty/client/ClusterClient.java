@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * or of a stage that one of its instance methods returned, throw {@link IllegalStateException}. Cancelling or completing the future of a call withdraws
  * the call before the callbacks of that future run; a command that was already sent may still be executed.
  *
+ * <p>What a callback throws fails only the stage of that callback. A callback may start calls and close the client.
+ *
  * <p>Other futures, such as that of {@link CompletableFuture#allOf}, do not throw: waiting for one in a callback stops the event loop.
  *
  * <p>Calls wait in a queue before the event loop, with the same total limits as {@link ClientOptions#withLoad}. If the client runs out of memory, it

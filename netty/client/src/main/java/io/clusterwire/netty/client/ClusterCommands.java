@@ -29,6 +29,13 @@ import org.jspecify.annotations.Nullable;
  *       {@link IllegalStateException} if the reply does not fit the decoder. The command has been executed in that case.
  *   <li>Without a decoder, the error is the result: check {@link RespValue#isError()}.
  * </ul>
+ *
+ * <p>The functions of a decoder, as in {@link ReplyDecoder#map}, run on the event loop. They may start calls, but must
+ * not wait for one. Whatever they throw, also an {@link Error}, fails only their own call, which has been executed.
+ * An {@link OutOfMemoryError} is reported as {@link Reason#OVERLOAD}.
+ *
+ * <p>A list of words is read on the caller's thread: what the list throws reaches the caller, and nothing is sent. A
+ * word of an unsupported type fails the call, without a call of its {@code toString}.
  */
 public interface ClusterCommands {
     /**
@@ -192,6 +199,10 @@ public interface ClusterCommands {
 
     /**
      * Sends commands for one slot between MULTI and EXEC, and decodes the array of their replies.
+     *
+     * <p>Handlers such as {@code exceptionally} get each failure of this future wrapped in a
+     * {@link java.util.concurrent.CompletionException}. The futures of the client's other methods give them the bare
+     * exception. {@code join} and {@code get} report both in the same way.
      *
      * @param <T> the type of the result
      * @param decoder such as {@code listOf(LONG)}

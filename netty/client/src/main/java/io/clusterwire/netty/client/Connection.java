@@ -69,7 +69,7 @@ final class Connection {
             ChannelFuture attempt = transport.connect(node, address, hasNextAddress(), new Reader());
             channel = attempt.channel();
             attempt.addListener(done -> host.post(same -> attempted(same, attempt)));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             report(core, e, true);
         }
     }
@@ -161,7 +161,7 @@ final class Connection {
                     }
                 });
             }
-        } catch (RuntimeException | OutOfMemoryError e) {
+        } catch (RuntimeException | Error e) {
             out.release();
             report(core, e, false);
             return;
