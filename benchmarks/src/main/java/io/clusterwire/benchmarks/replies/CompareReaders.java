@@ -1,0 +1,116 @@
+package io.clusterwire.benchmarks.replies;
+
+import io.clusterwire.benchmarks.replies.Reading.Arrival;
+import io.netty.util.ResourceLeakDetector;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The program of {@code replies.sh}: prints the CPU time of Jedis divided by ours, for each {@link ReplyKind} and
+ * {@link Arrival}.
+ *
+ * <p>Each round runs every cell with both libraries in turn, so the compiler cannot specialize code for one input. The
+ * first half of the rounds is not counted. A cell is the median of the ratios of the others.
+ */
+public final class CompareReaders {
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+    private static final int DEFAULT_ROUNDS = 40;
+    /** A turn reads the replies so many times. */
+    private static final int PASSES = 2;
+
+    private final @Nullable Object[] kept = new Object[16];
+    private int results;
+    private final Consumer<@Nullable Object> sink = result -> kept[results++ & 15] = result;
+
+    private CompareReaders() {}
+
+    /** The arguments are a regular expression that selects rows, and the number of rounds. Both are optional. */
+    public static void main(String[] args) throws IOException {
+        Pattern rows = Pattern.compile(args.length > 0 ? args[0] : "");
+        List<ReplyKind> kinds = ReplyKind.all().stream()
+                .filter(kind -> rows.matcher(kind.toString()).find())
+                .toList();
+        String rounds = args.length > 1 ? args[1] : Integer.toString(DEFAULT_ROUNDS);
+        if (kinds.isEmpty() || args.length > 2 || !rounds.matches("[1-9][0-9]{0,5}")) {
+            System.err.println("usage: replies.sh [REGEX [ROUNDS]], where REGEX matches one of " + ReplyKind.all());
+            System.exit(1);
+        }
+        ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
+        System.out.print(table(kinds, Integer.parseInt(rounds)));
+    }
+
+    /** {@return a table in Markdown} */
+    static String table(List<ReplyKind> kinds, int rounds) throws IOException {
+        List<Reading> cells = new ArrayList<>();
+        for (ReplyKind kind : kinds) {
+            ReplyKind.Replies replies = kind.replies();
+            Arrays.stream(Arrival.values()).forEach(arrival -> cells.add(new Reading(kind, replies, arrival)));
+        }
+        double[] ratios = new CompareReaders().measure(cells, rounds);
+        cells.forEach(Reading::release);
+
+        int columns = Arrival.values().length;
+        double[] mean = new double[columns];
+        double[] worst = new double[columns];
+        Arrays.fill(mean, 1);
+        Arrays.fill(worst, Double.MAX_VALUE);
+        StringBuilder out = new StringBuilder("| replies |");
+        for (Arrival arrival : Arrival.values()) {
+            out.append(' ' + arrival.name().toLowerCase(Locale.ROOT).replace("_", ", ") + " |");
+        }
+        out.append("\n|---|").append("---:|".repeat(columns)).append('\n');
+        for (int i = 0; i < kinds.size(); i++) {
+            double[] row = Arrays.copyOfRange(ratios, i * columns, (i + 1) * columns);
+            Arrays.setAll(mean, column -> mean[column] * Math.pow(row[column], 1.0 / kinds.size()));
+            Arrays.setAll(worst, column -> Math.min(worst[column], row[column]));
+            out.append(row(kinds.get(i).toString(), row));
+        }
+        return out + row("**geometric mean**", mean) + row("**worst**", worst);
+    }
+
+    private double[] measure(List<Reading> cells, int rounds) throws IOException {
+        double[][] ratios = new double[cells.size()][rounds];
+        for (int round = 0; round < rounds; round++) {
+            for (int cell = 0; cell < cells.size(); cell++) {
+                boolean oursFirst = round % 2 == 0;
+                double first = nanoseconds(cells.get(cell), oursFirst);
+                double second = nanoseconds(cells.get(cell), !oursFirst);
+                ratios[cell][round] = oursFirst ? second / first : first / second;
+            }
+        }
+        return Arrays.stream(ratios)
+                .mapToDouble(all -> {
+                    Arrays.sort(all, rounds / 2, rounds);
+                    return all[(rounds / 2 + rounds) / 2];
+                })
+                .toArray();
+    }
+
+    /** The first pass loads the caches and is not counted. */
+    private long nanoseconds(Reading cell, boolean ours) throws IOException {
+        long start = 0;
+        for (int pass = 0; pass <= PASSES; pass++) {
+            start = pass == 1 ? THREADS.getCurrentThreadCpuTime() : start;
+            if (ours) {
+                cell.ours(sink);
+            } else {
+                cell.jedis(sink);
+            }
+        }
+        return THREADS.getCurrentThreadCpuTime() - start;
+    }
+
+    private static String row(String name, double[] ratios) {
+        StringBuilder out = new StringBuilder("| " + name + " |");
+        Arrays.stream(ratios).forEach(ratio -> out.append(String.format(Locale.ROOT, " %.2f |", ratio)));
+        return out.append('\n').toString();
+    }
+}

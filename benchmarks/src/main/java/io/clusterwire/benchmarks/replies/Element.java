@@ -1,0 +1,80 @@
+package io.clusterwire.benchmarks.replies;
+
+import static io.clusterwire.resp.ReplyDecoder.STRING;
+
+import io.clusterwire.resp.ReplyDecoder;
+import io.clusterwire.resp.RespWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.BuilderFactory;
+
+/** A type of element: how a server writes it, and how each library converts it. */
+enum Element {
+    /** 1 to 600 bytes, of which three in ten are missing, as for GET. */
+    BYTES(ReplyDecoder.BYTES, reply -> reply, reply -> reply),
+    /** 10 to 50 kB. */
+    LARGE(ReplyDecoder.BYTES, reply -> reply, reply -> reply),
+    /** 4 to 40 characters. */
+    TEXT(STRING, BuilderFactory.STRING::build, BuilderFactory.STRING_LIST::build),
+    /** 1 to 7 digits. */
+    INTEGER(ReplyDecoder.LONG, reply -> reply, reply -> reply),
+    STATUS(STRING, BuilderFactory.STRING::build, BuilderFactory.STRING_LIST::build),
+    SCORE(ReplyDecoder.DOUBLE, BuilderFactory.DOUBLE::build, BuilderFactory.DOUBLE_LIST::build),
+    /** An entry of XRANGE with 1 to 4 fields, into a record. */
+    ENTRY(
+            entries(),
+            Element::entry,
+            reply -> ((List<?>) reply).stream().map(Element::entry).toList());
+
+    record Entry(@Nullable String id, @Nullable Map<String, @Nullable String> fields) {}
+
+    final ReplyDecoder<?> ours;
+    // Convert what Jedis has read: one element, or a list of them.
+    final Function<Object, Object> jedis;
+    final Function<Object, Object> jedisList;
+
+    Element(ReplyDecoder<?> ours, Function<Object, Object> jedis, Function<Object, Object> jedisList) {
+        this.ours = ours;
+        this.jedis = jedis;
+        this.jedisList = jedisList;
+    }
+
+    private static ReplyDecoder<Entry> entries() {
+        ReplyDecoder<Map<String, @Nullable String>> fields = ReplyDecoder.mapOf(STRING, STRING);
+        return ReplyDecoder.arrayOf(array -> new Entry(array.get(0, STRING), array.get(1, fields)));
+    }
+
+    private static Object entry(Object reply) {
+        List<?> parts = (List<?>) reply;
+        return new Entry(BuilderFactory.STRING.build(parts.get(0)), BuilderFactory.STRING_MAP.build(parts.get(1)));
+    }
+
+    RespWriter write(RespWriter out, Random random) {
+        return switch (this) {
+            case BYTES -> random.nextInt(10) < 3 ? out.nullValue() : out.bulkString(text(random, 1, 600));
+            case LARGE -> out.bulkString(new byte[random.nextInt(10_000, 50_000)]);
+            case TEXT -> out.bulkString(text(random, 4, 40));
+            case INTEGER -> out.integer((long) Math.pow(10, 7 * random.nextDouble()));
+            case STATUS -> out.simpleString(random.nextInt(4) == 0 ? "QUEUED" : "OK");
+            case SCORE -> out.doubleValue(random.nextInt(1_000_000) / 100.0);
+            case ENTRY -> {
+                int fields = random.nextInt(1, 5);
+                out.array(2).bulkString(1_700_000_000_000L + random.nextInt(1 << 30) + "-0");
+                out.array(2 * fields);
+                for (int i = 0; i < fields; i++) {
+                    out.bulkString(text(random, 3, 12) + i).bulkString(text(random, 4, 40));
+                }
+                yield out;
+            }
+        };
+    }
+
+    static String text(Random random, int shortest, int longest) {
+        StringBuilder text = new StringBuilder();
+        random.ints(random.nextInt(shortest, longest + 1), 'a', 'z' + 1).forEach(text::appendCodePoint);
+        return text.toString();
+    }
+}

@@ -1,0 +1,122 @@
+package io.clusterwire.benchmarks.replies;
+
+import static io.clusterwire.resp.ReplyDecoder.STRING;
+
+import io.clusterwire.resp.ReplyDecoder;
+import io.clusterwire.resp.RespWriter;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.BuilderFactory;
+
+/** A row of the comparison: replies that have {@code size} elements of one type in one kind of aggregate. */
+record ReplyKind(Element element, Aggregate aggregate, int size) {
+    /** The replies of a kind have at least so many bytes, so that the processor cannot learn their branches. */
+    private static final int BYTES = 256 << 10;
+
+    enum Aggregate {
+        /** The element is the reply. */
+        ONE(1),
+        LIST(4, 100, 2000),
+        /** Alternating keys and elements. */
+        MAP(4, 100),
+        /** Arrays of a key and an element, the RESP3 form of {@code ZRANGE … WITHSCORES}, into a map. */
+        PAIRS(20),
+        /** A cursor and a list, as for SCAN, into a record. */
+        PAGE(20);
+
+        private final List<Integer> sizes;
+
+        Aggregate(Integer... sizes) {
+            this.sizes = List.of(sizes);
+        }
+    }
+
+    record Page(@Nullable String cursor, @Nullable Object elements) {}
+
+    record Replies(byte[] bytes, int count) {}
+
+    /** {@return every combination} Large elements are only in short aggregates, and pairs have strings or scores. */
+    static List<ReplyKind> all() {
+        List<ReplyKind> kinds = new ArrayList<>();
+        for (Element element : Element.values()) {
+            for (Aggregate aggregate : Aggregate.values()) {
+                for (int size : aggregate.sizes) {
+                    boolean isPaired = element == Element.TEXT || element == Element.SCORE;
+                    if ((element != Element.LARGE || size <= 4) && (aggregate != Aggregate.PAIRS || isPaired)) {
+                        kinds.add(new ReplyKind(element, aggregate, size));
+                    }
+                }
+            }
+        }
+        return kinds;
+    }
+
+    Replies replies() {
+        Random random = new Random(1);
+        ByteBuf bytes = Unpooled.buffer();
+        RespWriter out = new RespWriter().wrap(bytes).protocol(aggregate == Aggregate.PAIRS ? 3 : 2);
+        int count = 0;
+        for (; bytes.writerIndex() < BYTES; count++) {
+            switch (aggregate) {
+                case ONE -> {}
+                case LIST, PAIRS -> out.array(size);
+                case MAP -> out.map(size);
+                case PAGE ->
+                    out.array(2).bulkString("" + random.nextInt(1 << 20)).array(size);
+            }
+            for (int i = 0; i < size; i++) {
+                if (aggregate == Aggregate.MAP || aggregate == Aggregate.PAIRS) {
+                    (aggregate == Aggregate.PAIRS ? out.array(2) : out).bulkString(Element.text(random, 3, 12) + i);
+                }
+                element.write(out, random);
+            }
+        }
+        return new Replies(ByteBufUtil.getBytes(bytes), count);
+    }
+
+    ReplyDecoder<?> decoder() {
+        ReplyDecoder<?> list = ReplyDecoder.listOf(element.ours);
+        return switch (aggregate) {
+            case ONE -> element.ours;
+            case LIST -> list;
+            case MAP, PAIRS -> ReplyDecoder.mapOf(STRING, element.ours);
+            case PAGE -> ReplyDecoder.arrayOf(array -> new Page(array.get(0, STRING), array.get(1, list)));
+        };
+    }
+
+    /** Converts what Jedis has read to the result of {@link #decoder}. */
+    Object convert(Object reply) {
+        return switch (aggregate) {
+            case ONE -> element.jedis.apply(reply);
+            case LIST -> element.jedisList.apply(reply);
+            case MAP, PAIRS -> map((List<?>) reply);
+            case PAGE -> {
+                List<?> parts = (List<?>) reply;
+                yield new Page(BuilderFactory.STRING.build(parts.get(0)), element.jedisList.apply(parts.get(1)));
+            }
+        };
+    }
+
+    private Map<String, Object> map(List<?> children) {
+        Map<String, Object> map = new HashMap<>(2 * size);
+        for (int i = 0; i < size; i++) {
+            List<?> parts = aggregate == Aggregate.PAIRS ? (List<?>) children.get(i) : children;
+            int key = aggregate == Aggregate.PAIRS ? 0 : 2 * i;
+            map.put(BuilderFactory.STRING.build(parts.get(key)), element.jedis.apply(parts.get(key + 1)));
+        }
+        return map;
+    }
+
+    @Override
+    public String toString() {
+        return (aggregate + (size == 1 ? " " : " of " + size + " ") + element).toLowerCase(Locale.ROOT);
+    }
+}

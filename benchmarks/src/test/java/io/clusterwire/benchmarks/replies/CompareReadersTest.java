@@ -1,0 +1,53 @@
+package io.clusterwire.benchmarks.replies;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class CompareReadersTest {
+    @Test
+    void shouldGiveBothLibrariesTheSameWork() throws IOException {
+        for (ReplyKind kind : ReplyKind.all()) {
+            ReplyKind.Replies replies = kind.replies();
+            for (Reading.Arrival arrival : Reading.Arrival.values()) {
+                Reading reading = new Reading(kind, replies, arrival);
+                List<Object> ours = new ArrayList<>();
+                List<Object> jedis = new ArrayList<>();
+                reading.ours(result -> ours.add(comparable(result)));
+                reading.jedis(result -> jedis.add(comparable(result)));
+                reading.release();
+                assertThat(ours.size()).isEqualTo(replies.count());
+                assertThat(ours.equals(jedis)).as("%s, %s", kind, arrival).isTrue();
+            }
+        }
+    }
+
+    @Test
+    void shouldPrintARatioForEachWayOfArrival() throws IOException {
+        ReplyKind kind = new ReplyKind(Element.TEXT, ReplyKind.Aggregate.LIST, 4);
+        assertThat(CompareReaders.table(List.of(kind), 2))
+                .startsWith("| replies | heap, whole |")
+                .containsPattern("\\| list of 4 text( \\| \\d+\\.\\d\\d){5} \\|\n\\| \\*\\*geometric mean");
+    }
+
+    private static Object comparable(Object result) {
+        if (result instanceof Map<?, ?> map) {
+            Map<Object, Object> copy = new HashMap<>();
+            map.forEach((key, value) -> copy.put(key, comparable(value)));
+            return copy;
+        }
+        if (result instanceof List<?> list) {
+            return list.stream().map(CompareReadersTest::comparable).toList();
+        }
+        if (result instanceof ReplyKind.Page page) {
+            return new ReplyKind.Page(page.cursor(), comparable(page.elements()));
+        }
+        return result instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : result;
+    }
+}
