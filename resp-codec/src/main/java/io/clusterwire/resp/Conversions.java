@@ -3,8 +3,8 @@ package io.clusterwire.resp;
 import static io.clusterwire.resp.ReplyDecoder.BOOLEAN;
 import static io.clusterwire.resp.ReplyDecoder.BYTES;
 import static io.clusterwire.resp.ReplyDecoder.DOUBLE;
+import static io.clusterwire.resp.ReplyDecoder.LAYOUT;
 import static io.clusterwire.resp.ReplyDecoder.LONG;
-import static io.clusterwire.resp.ReplyDecoder.NOTHING;
 import static io.clusterwire.resp.ReplyDecoder.STRING;
 import static io.clusterwire.resp.ReplyDecoder.VALUE;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
@@ -28,8 +28,12 @@ final class Conversions {
 
     private Conversions() {}
 
-    static @Nullable Object ofNull(RespScalar value, ReplyDecoder<?> decoder) {
-        return decoder.givesValue() ? value : null;
+    /** Converts the null whose type byte is {@code head}. */
+    static @Nullable Object ofNull(int head, ReplyDecoder<?> decoder) {
+        if (decoder.givesValue()) {
+            return head == '$' ? RespScalar.NULL_BULK_STRING : head == '*' ? RespScalar.NULL_ARRAY : RespScalar.NULL;
+        }
+        return decoder.form == OpenValue.Form.PAIR ? UNREAD : null;
     }
 
     static @Nullable Object ofInteger(long number, ReplyDecoder<?> decoder) {
@@ -54,7 +58,7 @@ final class Conversions {
             String digits = Long.toString(number);
             return decoder == STRING ? digits : digits.getBytes(ISO_8859_1);
         }
-        return decoder == NOTHING ? null : UNREAD;
+        return decoder == LAYOUT ? null : UNREAD;
     }
 
     /** Converts a double, which was sent as the given text. */
@@ -87,7 +91,7 @@ final class Conversions {
             System.arraycopy(bytes, from, copy, 0, length);
             return decoder == BYTES ? copy : RespText.owning(type, copy);
         }
-        return decoder == NOTHING ? null : ofNumeral(bytes, from, length, decoder);
+        return decoder == LAYOUT ? null : ofNumeral(bytes, from, length, decoder);
     }
 
     private static @Nullable Object ofNumeral(byte[] bytes, int from, int length, ReplyDecoder<?> decoder) {

@@ -12,11 +12,13 @@ import org.jspecify.annotations.Nullable;
  * buffers.
  *
  * <p>The buffer and the array are passed as arguments. Storing them in fields would cost a write barrier for each
- * reply. No copied byte is used by a later {@link #openCopy}, because the caller may have changed the buffer.
+ * reply. No copied byte is used by a later {@link #open}, because the caller may have changed the buffer.
  */
 abstract class InputWindow {
     /** Bytes of the largest part that is copied. */
     static final int SIZE = Words.copyLength(2048);
+    /** Bytes that are copied ahead for each child of an aggregate. */
+    static final int USUAL_CHILD = 32;
 
     // These three are indexes in the array.
     /** The next byte. */
@@ -42,16 +44,37 @@ abstract class InputWindow {
         limit = end;
     }
 
-    /** Starts at an index of a buffer without an array. Returns the array, with a copy of the first bytes. */
-    final byte[] openCopy(ByteBuf in, int start, int length, int expected) {
+    /**
+     * Starts at an index of any buffer, and returns the array to read from.
+     *
+     * @param children how many values are expected, which determines how many bytes are copied first
+     */
+    final byte[] open(ByteBuf in, int start, int length, int children) {
+        if (in.hasArray()) {
+            openArray(in.arrayOffset(), start, length);
+            return in.array();
+        }
         byte[] bytes = scratch(SIZE);
         origin = start;
         at = 0;
         end = length;
-        limit = Math.min(Math.min(SIZE, length), Words.copyLength(expected));
+        limit = Math.min(Math.min(SIZE, length), Words.copyLength(USUAL_CHILD * (2 + children)));
         readAhead = limit;
         BufferCopy.read(in, start, bytes, limit);
         return bytes;
+    }
+
+    /** {@return the position as an index in the buffer} */
+    final int index() {
+        return origin + at;
+    }
+
+    /** Moves the position forward to an index in the buffer. */
+    final void seek(int index) {
+        at = index - origin;
+        if (at > limit) {
+            forgetCopy();
+        }
     }
 
     /** Copies the bytes from the position on to the start of the array. Returns false if that would add none. */
@@ -60,17 +83,16 @@ abstract class InputWindow {
         if (count <= limit - at) {
             return false;
         }
-        moveTo(at);
+        forgetCopy();
         BufferCopy.read(in, origin, bytes, count);
         limit = count;
         readAhead = Math.min(SIZE, 2 * readAhead);
         return true;
     }
 
-    /** Moves the position, even beyond the limit, and forgets the copied bytes. */
-    final void moveTo(int index) {
-        origin += index;
-        end -= index;
+    private void forgetCopy() {
+        origin += at;
+        end -= at;
         at = 0;
         limit = 0;
     }

@@ -4,25 +4,21 @@ import static io.clusterwire.resp.Conversions.UNREAD;
 
 import io.clusterwire.resp.internal.Words;
 import io.netty.buffer.ByteBuf;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Skips, measures and decodes whole items, which are replies and pushes, for {@link RespReader}.
+ * Skips, measures and decodes items for {@link RespReader}. An item is a reply, or a push between replies.
  *
- * <p>{@link ReplyReader} tries each reply first, in the hope that all of it has arrived. If it gives up, the tokens
- * are only measured until the item is complete. Then it tries again, and what it still cannot read is built as a value
- * and converted. So no byte is read more than four times, however the bytes arrive.
+ * <p>This class lets any method continue with an incomplete item that another method has read but not consumed.
  */
 final class ItemReader {
-    /** Returned instead of a result if more bytes are needed. */
-    static final Object NEED_MORE = new Object();
+    private final ShortcutReader tokens;
+    private final PartialReply partial;
 
-    private final ReplyReader tokens;
-    private @Nullable ValueAssembler assembler;
-
-    @Nullable
-    Consumer<? super RespValue> pushes;
+    Consumer<? super RespValue> pushes = push -> {};
 
     /** Bytes after the reader index that the tokens have passed while an incomplete item was measured. */
     private int measured;
@@ -35,16 +31,15 @@ final class ItemReader {
     /** Index after the last token that {@link #pass} has read. */
     private int passed;
 
-    ItemReader(ReplyReader tokens) {
+    ItemReader(ShortcutReader tokens) {
         this.tokens = tokens;
+        partial = tokens.partial;
     }
 
     void reset() {
+        partial.reset();
         measured = 0;
         isSkippingPayload = false;
-        if (assembler != null) {
-            assembler.reset();
-        }
     }
 
     /** Prepares the tokens for a call that returns the token at the reader index. */
@@ -61,30 +56,33 @@ final class ItemReader {
     /** Makes the tokens continue at the reader index. */
     void rewind() {
         requireNoValue();
-        if (measured > 0) {
-            if (!isMeasuredFromStart) {
-                throw new IllegalStateException(
-                        "itemLength has measured a part of the rest of this reply. Call it until it returns the length.");
-            }
-            measured = 0;
-            tokens.restartItem();
+        if (measured > 0 && !isMeasuredFromStart) {
+            throw new IllegalStateException(
+                    "itemLength has measured a part of the rest of this reply. Call it until it returns the length.");
+        }
+        if (measured > 0 || partial.built > 0) {
+            reset();
         }
     }
 
     /** A value is left incomplete if the listener throws for a push inside it. */
     private void requireNoValue() {
-        if (isAssembling()) {
+        if (partial.consumed > 0) {
             throw new IllegalStateException("A part of this reply has been decoded. Decode the rest first.");
         }
     }
 
-    private boolean isAssembling() {
-        return assembler != null && !assembler.isBetweenItems();
+    private void requireUnconsumedBytes(ByteBuf in) {
+        int seen = measured + partial.built;
+        if (seen > in.readableBytes()) {
+            throw new IllegalStateException("The buffer has " + in.readableBytes() + " bytes, but " + seen
+                    + " bytes of an incomplete reply have not been consumed. Keep them, or call reset.");
+        }
     }
 
     /** See {@link RespReader#skip}. */
     boolean skip(ByteBuf in) {
-        if (tokens.readWhole(in, ReplyDecoder.NOTHING) != UNREAD) {
+        if (tokens.skipShort(in)) {
             return true;
         }
         tokens.begin(in.readerIndex());
@@ -98,14 +96,15 @@ final class ItemReader {
     /** See {@link RespReader#itemLength}. */
     int length(ByteBuf in) {
         int start = Words.readerIndex(in);
-        if (tokens.readWhole(in, ReplyDecoder.NOTHING) != UNREAD) {
+        if (tokens.skipShort(in)) {
             int length = Words.readerIndex(in) - start;
             in.readerIndex(start);
             return length;
         }
         tokens.begin(start);
         requireNoValue();
-        int length = measure(in, start);
+        requireUnconsumedBytes(in);
+        int length = partial.built > 0 ? measureByBuilding(in) : measure(in, start);
         if (length >= 0) {
             isSkippingPayload = false;
             tokens.consumedTo(start + length);
@@ -115,14 +114,20 @@ final class ItemReader {
 
     /** Returns the length of the rest of the item, or -1. Consumes nothing. */
     private int measure(ByteBuf in, int start) {
-        if (measured > in.readableBytes()) {
-            throw new IllegalStateException("The buffer has " + in.readableBytes() + " bytes, but " + measured
-                    + " bytes of an incomplete reply have not been consumed. Keep them, or call reset.");
-        }
         isMeasuredFromStart = measured > 0 ? isMeasuredFromStart : tokens.endsItem();
         boolean ended = pass(in, start + measured);
         measured = ended ? 0 : passed - start;
         return ended ? passed - start : -1;
+    }
+
+    /** Starting again would take quadratic time if the caller alternates between measuring and decoding. */
+    private int measureByBuilding(ByteBuf in) {
+        if (partial.resumeToEnd(in) == UNREAD) {
+            return -1;
+        }
+        int length = partial.built;
+        reset();
+        return length;
     }
 
     /** Reads tokens and parts of payloads from an index on. Returns whether the item has ended. */
@@ -148,58 +153,91 @@ final class ItemReader {
     }
 
     /**
-     * Consumes the next reply and the pushes before it, after {@link ReplyReader#readWhole} has given up.
+     * Consumes the next reply and the pushes before it, after {@link ShortcutReader#readReply} has stopped.
      *
-     * @param consumesParts whether an incomplete reply is consumed and kept here, instead of waiting in the buffer
-     * @return the result, or {@link #NEED_MORE}
+     * @return the result, or {@link Conversions#UNREAD} if more bytes are needed
      */
     @Nullable
-    Object decode(ByteBuf in, ReplyDecoder<?> decoder, boolean consumesParts) {
+    Object decode(ByteBuf in, ReplyDecoder<?> decoder) {
         while (true) {
-            tokens.begin(in.readerIndex());
-            if (!isAssembling()) {
-                if (measured > 0 ? !isMeasuredFromStart : !tokens.endsItem()) {
-                    throw new IllegalStateException(
-                            "Tokens of this reply have been read. Read or skip the rest first.");
-                }
-                int start = in.readerIndex();
-                int length = measure(in, start);
-                tokens.checkLength(in, start, length < 0 ? in.writerIndex() : start + length);
-                if (length < 0 && !consumesParts) {
-                    return NEED_MORE;
-                }
-                Object result = length < 0 ? UNREAD : tokens.readAny(in, start, length, decoder.plain);
-                if (result != UNREAD) {
-                    return decoder.finish(result);
-                }
+            int start = in.readerIndex();
+            boolean isConsumed = partial.consumed > 0;
+            Object item = isConsumed ? nextValue(in) : nextResult(in, decoder.plain);
+            if (item == UNREAD) {
+                return UNREAD;
             }
-            RespValue item = nextValue(in);
-            if (item == null) {
-                return NEED_MORE;
-            }
-            if (item.type() != RespType.PUSH) {
-                return ValueConverter.convert(item, decoder, true);
-            }
-            if (pushes != null) {
-                pushes.accept(item);
+            if (PartialReply.isPush(item)) {
+                pushes.accept((RespValue) item);
+            } else if (isConsumed) {
+                return ValueConverter.OWNED.convert((RespValue) Objects.requireNonNull(item), decoder);
+            } else {
+                return decoder.finish(partial.decoder, item, in, start);
             }
         }
     }
 
-    /** {@return the next reply or push, or null} An incomplete one is consumed and kept here. */
-    @Nullable
-    RespValue nextValue(ByteBuf in) {
-        if (!isAssembling()) {
+    /** {@return the next push, or the result for the next reply} An incomplete item is not consumed. */
+    private @Nullable Object nextResult(ByteBuf in, ReplyDecoder<?> decoder) {
+        int start = in.readerIndex();
+        tokens.begin(start);
+        if (partial.built == 0 && (measured > 0 ? !isMeasuredFromStart : !tokens.endsItem())) {
+            throw new IllegalStateException("Tokens of this reply have been read. Read or skip the rest first.");
+        }
+        requireUnconsumedBytes(in);
+        if (partial.built == 0) {
+            rewind();
+            partial.decoder = decoder;
+        } else if (partial.decoder != ReplyDecoder.LAYOUT && !partial.decoder.isLike(decoder)) {
+            // A layout serves every decoder, so the reply starts again only once.
+            rewind();
+            partial.decoder = ReplyDecoder.LAYOUT;
+        }
+        Object item = partial.resumeToEnd(in);
+        int end = item == UNREAD ? in.writerIndex() : start + partial.built;
+        tokens.checkLength(in, start, end);
+        if (item == UNREAD) {
+            return UNREAD;
+        }
+        RuntimeException failure = partial.failure;
+        List<RespValue> inner = partial.innerPushes;
+        reset();
+        if (inner != null) {
+            deliver(inner, in);
+        }
+        tokens.consume(in, end);
+        if (failure != null) {
+            throw failure;
+        }
+        return item;
+    }
+
+    /** If the listener throws, the item is consumed up to the end of that push, so that no push is delivered twice. */
+    private void deliver(List<RespValue> inner, ByteBuf in) {
+        for (int i = 0; i < inner.size(); i++) {
+            try {
+                pushes.accept(inner.get(i));
+            } catch (Throwable e) {
+                for (int delivered = 0; delivered <= i; delivered++) {
+                    nextValue(in);
+                }
+                throw e;
+            }
+        }
+    }
+
+    /** Consumes what has arrived of an incomplete item, and keeps it as a value. */
+    void consumeIncomplete(ByteBuf in) {
+        for (Object push = nextValue(in); push != UNREAD; push = nextValue(in)) {
+            pushes.accept((RespValue) push);
+        }
+    }
+
+    /** {@return the next reply or push as a value, or {@link Conversions#UNREAD}} An incomplete one is consumed. */
+    Object nextValue(ByteBuf in) {
+        if (partial.consumed == 0) {
             rewind();
         }
-        if (assembler == null) {
-            assembler = new ValueAssembler(tokens, ReplyDecoder.SPELLED_VALUE);
-        }
-        return assembler.next(in);
-    }
-
-    /** {@return the bytes of an incomplete item that have been consumed} */
-    long keptBytes() {
-        return assembler == null ? 0 : assembler.received();
+        RespValue item = tokens.nextValue(in, ReplyDecoder.SPELLED_VALUE);
+        return item == null ? UNREAD : item;
     }
 }

@@ -117,8 +117,12 @@ abstract class LineReader {
         origin += consumed + 1;
         consumed = -1;
         itemStart = -1;
+        failed();
         return failure;
     }
+
+    /** Releases what has been built of the current reply or request, which cannot be completed any more. */
+    void failed() {}
 
     /**
      * The fast path for numbers: up to 18 digits and CR LF.

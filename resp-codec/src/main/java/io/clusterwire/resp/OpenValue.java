@@ -1,52 +1,149 @@
 package io.clusterwire.resp;
 
+import static io.clusterwire.resp.ScalarReader.STREAMED;
+
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A value whose children are still arriving: an aggregate, an attribute or a streamed string. */
+/**
+ * A value whose children are still arriving: an aggregate, an attribute or a streamed string.
+ *
+ * <p>The static methods work on the collection of the children alone, so that an aggregate needs an instance only if its
+ * builder stops.
+ */
 final class OpenValue {
-    /** The {@link #size} of a streamed value. */
-    private static final long UNKNOWN = Long.MAX_VALUE;
+    /** Children that every aggregate has memory for, however few bytes have arrived. */
+    static final int FEW = 12;
 
-    final @Nullable OpenValue outer;
+    /** What collects the children for a decoder. */
+    enum Form {
+        /** The decoder reads scalars, or has a function. */
+        NONE,
+        VALUES,
+        LAYOUT,
+        LIST,
+        MAP,
+        /** A key and its value, which are then added to a list or a map by one of the following two forms. */
+        PAIR,
+        PAIRS_TO_LIST,
+        PAIRS_TO_MAP
+    }
+
     final RespType type;
+    /** The next value in a stack. */
+    @Nullable
+    OpenValue next;
     /** The attributes that describe this value. */
-    final @Nullable List<RespAggregate> attributes;
+    @Nullable
+    List<RespAggregate> attributes;
 
-    private final long size;
-    private RespValue[] children;
-    private int count;
+    ReplyDecoder<?> decoder;
+    /** The announced number of children, or {@link ScalarReader#STREAMED}. */
+    final int size;
+    /** The number of children that have been added. */
+    int count;
+
+    private Object children;
+    private @Nullable Object previous;
 
     OpenValue(
-            @Nullable OpenValue outer,
+            @Nullable OpenValue next,
+            ReplyDecoder<?> decoder,
             RespType type,
-            int length,
-            @Nullable List<RespAggregate> attributes,
-            int capacity) {
-        this.outer = outer;
+            int size,
+            Object children,
+            int count,
+            @Nullable Object previous) {
+        this.next = next;
+        this.decoder = decoder;
         this.type = type;
-        this.attributes = attributes;
-        this.size = length == ScalarReader.STREAMED ? UNKNOWN : type.isPairs() ? 2L * length : length;
-        this.children = new RespValue[(int) Math.min(size, capacity)];
+        this.size = size;
+        this.children = children;
+        this.count = count;
+        this.previous = previous;
     }
 
-    /** Adds a child. Returns whether it was the last one. */
-    boolean add(RespValue child) {
-        if (count == children.length) {
-            children = Arrays.copyOf(children, (int) Math.min(size, 2L * count));
-        }
-        children[count++] = child;
-        return count == size;
+    /** Opens a value with memory for {@code capacity} children. See {@link #newChildren}. */
+    OpenValue(@Nullable OpenValue next, ReplyDecoder<?> decoder, RespType type, int size, int capacity, int start) {
+        this(next, decoder, type, size, newChildren(decoder, type, size, capacity, start), 0, null);
     }
 
-    RespValue toValue() {
-        RespValue[] all = count == children.length ? children : Arrays.copyOf(children, count);
-        if (type != RespType.BULK_STRING) {
-            return new RespAggregate(type, size == UNKNOWN, all);
+    /**
+     * {@return for how many children an aggregate may allocate memory} A count alone must not allocate, so this is one
+     * child for two bytes that have arrived, and half as many on each deeper level.
+     */
+    static int capacity(int arrived, int depth) {
+        return Math.max(FEW, arrived >> Math.min(31, 1 + depth));
+    }
+
+    /** {@return an empty collection} The first child starts {@code start} bytes after the start of the reply. */
+    static Object newChildren(ReplyDecoder<?> decoder, RespType type, int size, int capacity, int start) {
+        Form form = decoder.form;
+        if (form == Form.LIST || form == Form.PAIRS_TO_LIST) {
+            return new ArrayList<>(capacity);
         }
-        byte[][] chunks = new byte[count][];
-        Arrays.setAll(chunks, i -> ((RespText) all[i]).bytes());
-        return RespText.streamed(chunks);
+        if (form == Form.MAP) {
+            return Conversions.newMap(decoder.ofChild(0), capacity / 2);
+        }
+        if (form == Form.PAIRS_TO_MAP) {
+            return Conversions.newMap(decoder.ofChild(0).ofChild(0), capacity);
+        }
+        if (form == Form.LAYOUT) {
+            return new Layout(type, size == STREAMED, capacity, start);
+        }
+        return form == Form.PAIR ? new Object[2] : new RespValue[capacity];
+    }
+
+    /** Adds a child, which ends {@code end} bytes after the start of the reply. The previous child may be its key. */
+    @SuppressWarnings("unchecked") // The form determines the type.
+    static void put(Form form, Object children, int index, @Nullable Object previous, @Nullable Object child, int end) {
+        if (form == Form.LIST) {
+            ((ArrayList<@Nullable Object>) children).add(child);
+        } else if (form == Form.LAYOUT) {
+            ((Layout) children).add((Layout) child, end);
+        } else if (form == Form.VALUES || form == Form.PAIR) {
+            ((@Nullable Object[]) children)[index] = child;
+        } else if (form == Form.MAP) {
+            if (index % 2 != 0) {
+                ((Map<@Nullable Object, @Nullable Object>) children).put(previous, child);
+            }
+        } else if (child instanceof Object[] pair) {
+            Form target = form == Form.PAIRS_TO_MAP ? Form.MAP : Form.LIST;
+            put(target, children, 0, null, pair[0], end);
+            put(target, children, 1, pair[0], pair[1], end);
+        }
+    }
+
+    /** {@return the result for an aggregate whose children are complete} */
+    static Object result(ReplyDecoder<?> decoder, RespType type, int size, Object children) {
+        return decoder.givesValue() ? new RespAggregate(type, size == STREAMED, (RespValue[]) children) : children;
+    }
+
+    /** Adds a child as {@link #put} does. Returns whether it was the last one. */
+    boolean add(@Nullable Object child, int end) {
+        if (decoder.givesValue() && count == ((RespValue[]) children).length) {
+            long capacity = Math.min(2L * count, size == STREAMED ? Integer.MAX_VALUE : size);
+            children = Arrays.copyOf((RespValue[]) children, (int) capacity);
+        }
+        put(decoder.form, children, count, previous, child, end);
+        previous = child;
+        return ++count == size;
+    }
+
+    /** {@return the result, after the last child} It throws if a map has a key without a value. */
+    Object result() {
+        if (decoder.form == Form.MAP) {
+            Children.requireEven(count, decoder);
+        }
+        if (type == RespType.BULK_STRING) {
+            byte[][] chunks = new byte[count][];
+            Arrays.setAll(chunks, i -> ((RespText) ((RespValue[]) children)[i]).bytes());
+            return RespText.streamed(chunks);
+        }
+        boolean isTooLong = size == STREAMED && decoder.givesValue();
+        return result(decoder, type, size, isTooLong ? Arrays.copyOf((RespValue[]) children, count) : children);
     }
 }

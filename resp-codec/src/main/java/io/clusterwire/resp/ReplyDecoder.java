@@ -1,9 +1,12 @@
 package io.clusterwire.resp;
 
+import io.clusterwire.resp.OpenValue.Form;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,17 +55,28 @@ public final class ReplyDecoder<T> {
      * Any reply as it was sent, with its attributes. Nulls and errors are values too, so this decoder never gives null and never throws for an error
      * reply. Use it for elements of unknown types, as in {@code listOf(VALUE)} for EXEC.
      */
-    public static final ReplyDecoder<RespValue> VALUE = new ReplyDecoder<>("VALUE");
+    public static final ReplyDecoder<RespValue> VALUE = new ReplyDecoder<>("VALUE", Form.VALUES, null, null);
 
     /** As {@link #VALUE}, but doubles keep their text for the decoders that are applied later. */
-    static final ReplyDecoder<RespValue> SPELLED_VALUE = new ReplyDecoder<>("VALUE");
+    static final ReplyDecoder<RespValue> SPELLED_VALUE = new ReplyDecoder<>("VALUE", Form.VALUES, null, null);
 
-    /** Checks a reply, and gives null. */
-    static final ReplyDecoder<Void> NOTHING = new ReplyDecoder<>("NOTHING");
+    /** Checks a reply, and gives the {@link Layout} of an aggregate. A scalar gives null. */
+    static final ReplyDecoder<Layout> LAYOUT = new ReplyDecoder<>("LAYOUT", Form.LAYOUT, null, null);
+
+    /** For bytes that have been checked against the limits of their reader. */
+    private static final RespLimits NO_LIMITS = RespLimits.DEFAULT
+            .withBulk(Integer.MAX_VALUE)
+            .withDepth(Integer.MAX_VALUE)
+            .withLine(Integer.MAX_VALUE)
+            .withNumber(Integer.MAX_VALUE)
+            .withDoubleLine(Integer.MAX_VALUE);
 
     private static final ReplyDecoder<Elements> ARRAY = new ReplyDecoder<>("an array");
 
     private final String name;
+
+    /** What collects the children of an aggregate. */
+    final Form form;
 
     /** The decoder of the elements of a list, or of the keys of a map. */
     final @Nullable ReplyDecoder<?> elements;
@@ -71,39 +85,49 @@ public final class ReplyDecoder<T> {
     final @Nullable ReplyDecoder<?> values;
 
     /** The decoder whose result the function gets. */
-    final @Nullable ReplyDecoder<?> source;
+    private final @Nullable ReplyDecoder<?> source;
+
+    /** This decoder without the functions that {@link #map} has added to it. */
+    final ReplyDecoder<?> base;
 
     private final @Nullable Function<Object, ? extends @Nullable T> function;
 
     /**
-     * The decoder that reads the bytes: this one, unless it has functions. They are applied to its result, so they
-     * never see a reply that is incomplete or malformed.
+     * The decoder that reads the bytes as they arrive: the {@link #base}, or {@link #LAYOUT} if that has functions
+     * inside. So functions never see a reply that is incomplete or malformed.
      */
     final ReplyDecoder<?> plain;
 
+    /** Created when it is first needed. A race is harmless, because it is immutable. */
+    private @Nullable ReplyDecoder<?> pairs;
+
     private ReplyDecoder(String name) {
-        this(name, null, null);
+        this(name, Form.NONE, null, null);
     }
 
-    private ReplyDecoder(String name, @Nullable ReplyDecoder<?> elements, @Nullable ReplyDecoder<?> values) {
+    private ReplyDecoder(String name, Form form, @Nullable ReplyDecoder<?> elements, @Nullable ReplyDecoder<?> values) {
         this.name = name;
+        this.form = form;
         this.elements = elements;
         this.values = values;
         source = null;
         function = null;
         boolean isPlain =
                 (elements == null || elements.plain == elements) && (values == null || values.plain == values);
-        plain = isPlain ? this : SPELLED_VALUE;
+        base = this;
+        plain = isPlain ? this : LAYOUT;
     }
 
     @SuppressWarnings("unchecked") // The function gets only the results of the source.
     private <S> ReplyDecoder(ReplyDecoder<S> source, Function<? super S, ? extends @Nullable T> function) {
         name = source == ARRAY ? "arrayOf(...)" : source + ".map(...)";
+        form = Form.NONE;
         elements = null;
         values = null;
         this.source = source;
         this.function = (Function<Object, ? extends @Nullable T>) Objects.requireNonNull(function, "function");
-        plain = source == ARRAY ? SPELLED_VALUE : source.plain;
+        base = source.base;
+        plain = source == ARRAY ? LAYOUT : source.plain;
     }
 
     /**
@@ -114,7 +138,7 @@ public final class ReplyDecoder<T> {
      * @param elements the decoder of the elements
      */
     public static <E> ReplyDecoder<List<@Nullable E>> listOf(ReplyDecoder<E> elements) {
-        return new ReplyDecoder<>("listOf", Objects.requireNonNull(elements, "elements"), null);
+        return new ReplyDecoder<>("listOf", Form.LIST, Objects.requireNonNull(elements, "elements"), null);
     }
 
     /**
@@ -128,7 +152,7 @@ public final class ReplyDecoder<T> {
      */
     public static <K, V> ReplyDecoder<Map<K, @Nullable V>> mapOf(ReplyDecoder<K> keys, ReplyDecoder<V> values) {
         return new ReplyDecoder<>(
-                "mapOf", Objects.requireNonNull(keys, "keys"), Objects.requireNonNull(values, "values"));
+                "mapOf", Form.MAP, Objects.requireNonNull(keys, "keys"), Objects.requireNonNull(values, "values"));
     }
 
     /**
@@ -175,7 +199,7 @@ public final class ReplyDecoder<T> {
      * @throws RespException if the bytes are not RESP
      */
     public @Nullable T decode(byte[] reply) {
-        return decode(reply, 0, reply.length);
+        return decode(reply, 0, reply.length, RespLimits.DEFAULT);
     }
 
     /**
@@ -185,8 +209,8 @@ public final class ReplyDecoder<T> {
      */
     public @Nullable T decode(ByteBuffer reply) {
         return reply.hasArray()
-                ? decode(reply.array(), reply.arrayOffset() + reply.position(), reply.remaining())
-                : decodeAll(Unpooled.wrappedBuffer(reply.duplicate()));
+                ? decode(reply.array(), reply.arrayOffset() + reply.position(), reply.remaining(), RespLimits.DEFAULT)
+                : decodeRest(new RespReader(), Unpooled.wrappedBuffer(reply.duplicate()));
     }
 
     /**
@@ -199,56 +223,112 @@ public final class ReplyDecoder<T> {
         if (reply.type() == RespType.ATTRIBUTE || (reply.type() == RespType.PUSH && this != VALUE)) {
             throw new IllegalArgumentException(reply.type() + " (expected: a reply)");
         }
-        return (T) ValueConverter.convert(reply, this, false);
+        return (T) ValueConverter.FOREIGN.convert(reply, this);
+    }
+
+    /** {@return the result for one valid value in a part of an array} */
+    @Nullable
+    T decodeChecked(byte[] bytes, int from, int length) {
+        return decode(bytes, from, length, NO_LIMITS);
     }
 
     @SuppressWarnings("unchecked") // This decoder determines the type.
-    private @Nullable T decode(byte[] bytes, int from, int length) {
-        Object result = WholeReader.readOnly(bytes, from, length, plain);
-        return result == Conversions.UNREAD
-                ? decodeAll(Unpooled.wrappedBuffer(bytes, from, length))
-                : (T) finish(result);
+    private @Nullable T decode(byte[] bytes, int from, int length, RespLimits limits) {
+        Object read = ShortcutReader.readShort(bytes, from, length, plain);
+        int end = length;
+        if (read == Conversions.UNREAD) {
+            ReplyBuilder builder = new ReplyBuilder(limits, null);
+            builder.openArray(from, 0, length);
+            read = builder.value(Unpooled.EMPTY_BUFFER, bytes, plain, 0);
+            if (read == Conversions.UNREAD) {
+                RespReader reader = new RespReader(limits);
+                reader.partial.takeOver(builder, plain);
+                return decodeRest(reader, Unpooled.wrappedBuffer(bytes, from, length));
+            }
+            end = builder.index();
+        }
+        Object result =
+                plain == LAYOUT ? finish((Layout) read, Arrays.copyOfRange(bytes, from, from + end)) : finish(read);
+        requireEnd(length - end);
+        return (T) result;
     }
 
     @SuppressWarnings("unchecked") // T is RespValue where a push is returned.
-    private @Nullable T decodeAll(ByteBuf in) {
+    private @Nullable T decodeRest(RespReader reader, ByteBuf in) {
         List<RespValue> pushes = new ArrayList<>();
-        RespReader reader = new RespReader().pushes(pushes::add);
-        Object result = reader.decode(in, this);
-        if (result == ItemReader.NEED_MORE) {
+        Object result = reader.pushes(pushes::add).items.decode(in, this);
+        if (result == Conversions.UNREAD) {
             if (this == VALUE && pushes.size() == 1 && !in.isReadable()) {
                 return (T) pushes.get(0);
             }
             throw RespReader.incomplete(in);
         }
-        if (in.isReadable()) {
-            throw new IllegalArgumentException(
-                    in.readableBytes() + " bytes follow the reply (expected: one reply; RespReader reads several)");
-        }
+        requireEnd(in.readableBytes());
         return (T) result;
     }
 
-    /** {@return the result of this decoder for a result of {@link #plain}} */
+    private static void requireEnd(int following) {
+        if (following > 0) {
+            throw new IllegalArgumentException(
+                    following + " bytes follow the reply (expected: one reply; RespReader reads several)");
+        }
+    }
+
+    /**
+     * {@return the result for a reply that has been consumed}
+     *
+     * @param reader the decoder that has read it: {@link #plain}, or {@link #LAYOUT}, which serves every decoder
+     * @param start the index at which the reply starts
+     */
+    @Nullable
+    Object finish(ReplyDecoder<?> reader, @Nullable Object read, ByteBuf in, int start) {
+        if (reader != LAYOUT) {
+            return source == null ? read : finish(read);
+        }
+        return finish((Layout) read, ByteBufUtil.getBytes(in, start, in.readerIndex() - start));
+    }
+
+    private @Nullable Object finish(@Nullable Layout layout, byte[] reply) {
+        if (plain != LAYOUT) {
+            return decodeChecked(reply, 0, reply.length);
+        }
+        if (layout != null) {
+            return layout.in(reply).convert(this);
+        }
+        RespValue scalar = Objects.requireNonNull(SPELLED_VALUE.decodeChecked(reply, 0, reply.length));
+        return ValueConverter.OWNED.convert(scalar, this);
+    }
+
+    /** {@return the result for a result of {@link #base}} */
     @Nullable
     Object finish(@Nullable Object read) {
-        return plain == this ? read : applyFunctions(read);
+        Object result = source == null ? read : source.finish(read);
+        return result == null || function == null ? result : function.apply(result);
     }
 
-    private @Nullable Object applyFunctions(@Nullable Object read) {
-        if (plain == SPELLED_VALUE) {
-            return ValueConverter.convert((RespValue) Objects.requireNonNull(read), this, true);
+    /** {@return the decoder of a child of the aggregate that this plain decoder reads} */
+    ReplyDecoder<?> ofChild(int index) {
+        return elements == null ? this : values == null || index % 2 == 0 ? elements : values;
+    }
+
+    /** {@return the decoder that gives the result of this list or map for an array of pairs} */
+    ReplyDecoder<?> pairs() {
+        ReplyDecoder<?> known = pairs;
+        if (known == null) {
+            ReplyDecoder<?> pair = new ReplyDecoder<>(toString(), Form.PAIR, elements, ofChild(1));
+            known = new ReplyDecoder<>(name, form == Form.MAP ? Form.PAIRS_TO_MAP : Form.PAIRS_TO_LIST, pair, null);
+            pairs = known;
         }
-        return apply(Objects.requireNonNull(source).finish(read));
+        return known;
     }
 
-    /** {@return the result of this decoder for a result of {@link #source}} */
-    @Nullable
-    Object apply(@Nullable Object result) {
-        return result == null ? null : Objects.requireNonNull(function).apply(result);
+    /** {@return whether two plain decoders give the same results} A caller may create a decoder for each call. */
+    boolean isLike(ReplyDecoder<?> other) {
+        return this == other || toString().equals(other.toString());
     }
 
     boolean givesValue() {
-        return this == VALUE || this == SPELLED_VALUE;
+        return form == Form.VALUES;
     }
 
     /** {@return whether the result for a string contains its bytes} */
@@ -258,31 +338,37 @@ public final class ReplyDecoder<T> {
 
     /** {@return whether it reads only strings and numbers} */
     boolean isScalar() {
-        return source == null ? elements == null && !givesValue() && this != ARRAY : source.isScalar();
+        return base.form == Form.NONE && base != ARRAY;
     }
 
     /** {@return whether it is made with {@link #arrayOf}} */
     boolean isArray() {
-        return source == null ? this == ARRAY : source.isArray();
+        return base == ARRAY;
     }
 
     /** {@return the expression that gives this decoder, such as {@code listOf(STRING)}} */
     @Override
     public String toString() {
-        return elements == null ? name : name + "(" + elements + (values == null ? "" : ", " + values) + ")";
+        return elements == null || form == Form.PAIR
+                ? name
+                : name + "(" + elements + (values == null ? "" : ", " + values) + ")";
     }
 
     /** The elements of an array, for the function of {@link ReplyDecoder#arrayOf}. Immutable. */
     public static final class Elements {
-        private final List<RespValue> elements;
+        private final Children children;
+        private final int first;
+        private final int size;
 
-        Elements(List<RespValue> elements) {
-            this.elements = elements;
+        Elements(Children children, int first, int size) {
+            this.children = children;
+            this.first = first;
+            this.size = size;
         }
 
         /** {@return the number of elements} */
         public int size() {
-            return elements.size();
+            return size;
         }
 
         /**
@@ -301,7 +387,7 @@ public final class ReplyDecoder<T> {
                 throw new IllegalStateException("The reply has an array of " + size()
                         + " elements where the decoder expects at least " + (index + 1L) + ".");
             }
-            return (E) ValueConverter.convert(elements.get(index), decoder, false);
+            return (E) children.get(first + Objects.checkIndex(index, size), decoder);
         }
     }
 }

@@ -1,10 +1,13 @@
 package io.clusterwire.resp;
 
+import static io.clusterwire.resp.Conversions.UNREAD;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.ref.WeakReference;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -21,16 +24,28 @@ import org.jspecify.annotations.Nullable;
  * <p>This class reads ahead, so use one instance for all replies of a connection. It never closes the stream. No byte is lost if the stream throws, so a
  * read can be retried after a {@code SocketTimeoutException}. Not thread-safe.
  *
- * <p>A long string is collected in the array that becomes its result. That array is allocated when a sixteenth of the
- * string has arrived, so an announced length alone allocates nothing.
+ * <p><b>Memory.</b> An incomplete reply waits in a buffer, so that any method or decoder can continue with it. Beyond
+ * 16 MiB, or at a long string, it is kept as values instead. A long string is collected in the array that becomes its
+ * result. That array is allocated when a sixteenth of the string has arrived, so an announced length alone allocates
+ * nothing. Between replies, an instance keeps less than 100 KiB.
  */
 public final class ReplyStream {
-    private static final int CAPACITY = 16 << 10;
+    /** Bytes that are read at a time, and the first capacity of the buffer. */
+    private static final int PIECE = 16 << 10;
+    /** The capacity that the buffer keeps between replies. */
+    private static final int KEPT_CAPACITY = 64 << 10;
+    /** The longest reply that waits in the buffer. */
+    private static final int MAX_WAITING = 16 << 20;
+
     private static final int MAX_CAPACITY = Integer.MAX_VALUE - 8;
 
     private final InputStream source;
     private final RespReader reader;
-    private ByteBuf buffer = allocate(CAPACITY);
+    private ByteBuf buffer = allocate(PIECE);
+    /** The buffer before it grew beyond {@link #KEPT_CAPACITY}, or the same one. */
+    private ByteBuf small = buffer;
+    /** The buffer of the last long reply, unless it has been collected. */
+    private WeakReference<ByteBuf> large = new WeakReference<>(null);
 
     /**
      * Creates a reader with the default limits that discards pushes.
@@ -79,17 +94,26 @@ public final class ReplyStream {
      */
     @SuppressWarnings("unchecked") // The decoder determines the type.
     public <T> @Nullable T read(ReplyDecoder<T> decoder) throws IOException {
-        Object result = reader.decode(buffer, decoder);
-        while (result == ItemReader.NEED_MORE) {
-            if (buffer.readableBytes() >= CAPACITY) {
-                result = reader.items.decode(buffer, decoder, true);
-            }
-            if (result == ItemReader.NEED_MORE) {
+        try {
+            Object result = reader.decode(buffer, decoder);
+            while (result == UNREAD) {
+                if (isTooLongToWait()) {
+                    reader.items.consumeIncomplete(buffer);
+                }
                 fill();
                 result = reader.decode(buffer, decoder);
             }
+            return (T) result;
+        } finally {
+            shrink();
         }
-        return (T) result;
+    }
+
+    /** A long string is most of the bytes that wait. Keeping them in the buffer would double its memory. */
+    private boolean isTooLongToWait() {
+        int waiting = buffer.readableBytes();
+        int incomplete = waiting - reader.partial.built;
+        return waiting >= MAX_WAITING || (incomplete >= KEPT_CAPACITY && incomplete > waiting / 2);
     }
 
     /**
@@ -103,33 +127,48 @@ public final class ReplyStream {
      * @throws RespException if the bytes are not RESP or exceed a limit; close the connection
      */
     public RespValue readPushOrReply() throws IOException {
-        RespValue item = reader.items.nextValue(buffer);
-        while (item == null) {
+        Object item = reader.items.nextValue(buffer);
+        while (item == UNREAD) {
             fill();
             item = reader.items.nextValue(buffer);
         }
-        return item;
+        shrink();
+        return (RespValue) item;
     }
 
     private void fill() throws IOException {
         int waiting = buffer.readableBytes();
-        if (waiting == buffer.capacity()) {
-            // Only a line is never consumed in parts. Doubling keeps the copying linear.
-            if (waiting == MAX_CAPACITY) {
-                throw reader.fail(RespException.Kind.LIMIT_REPLY, buffer, 0, "at most " + MAX_CAPACITY + " bytes");
-            }
-            buffer = allocate((int) Math.min(2L * waiting, MAX_CAPACITY)).writeBytes(buffer);
-        } else if (waiting < CAPACITY && buffer.capacity() > CAPACITY) {
-            buffer = allocate(CAPACITY).writeBytes(buffer);
-        } else if (waiting == 0 || !buffer.isWritable()) {
-            buffer.discardReadBytes();
+        buffer.discardReadBytes();
+        if (!buffer.isWritable()) {
+            grow();
         }
-        if (buffer.writeBytes(source, buffer.writableBytes()) < 0) {
-            long received = waiting + reader.items.keptBytes();
+        if (buffer.writeBytes(source, Math.min(PIECE, buffer.writableBytes())) < 0) {
+            long received = waiting + reader.partial.consumed;
             throw new EOFException(
                     received == 0
                             ? "The stream ended before the reply."
                             : "The stream ended after " + received + " bytes of the reply.");
+        }
+    }
+
+    /** Doubling keeps the copying linear. Only a line can exceed {@link #MAX_WAITING}. */
+    private void grow() {
+        if (buffer.capacity() == MAX_CAPACITY) {
+            throw reader.fail(RespException.Kind.LIMIT_REPLY, buffer, 0, "at most " + MAX_CAPACITY + " bytes");
+        }
+        int capacity = (int) Math.min(2L * buffer.capacity(), MAX_CAPACITY);
+        ByteBuf last = large.get();
+        buffer = (last != null && last.capacity() >= capacity ? last.clear() : allocate(capacity)).writeBytes(buffer);
+        if (buffer.capacity() <= KEPT_CAPACITY) {
+            small = buffer;
+        } else {
+            large = new WeakReference<>(buffer);
+        }
+    }
+
+    private void shrink() {
+        if (buffer.capacity() > KEPT_CAPACITY && buffer.readableBytes() <= PIECE) {
+            buffer = small.clear().writeBytes(buffer);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.clusterwire.resp;
 
+import static io.clusterwire.resp.Conversions.UNREAD;
+
 import io.clusterwire.resp.internal.Words;
 import io.netty.buffer.ByteBuf;
 import java.util.Objects;
@@ -44,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Not thread-safe. Source: RESP3 specification 1.6, and replies of servers from Redis 3.0 to Valkey 9.1.
  */
-public final class RespReader extends ReplyReader {
+public final class RespReader extends ShortcutReader {
     /** Depth at the start of the last token. */
     private int depth;
 
@@ -121,7 +123,7 @@ public final class RespReader extends ReplyReader {
     @SuppressWarnings("unchecked") // The decoder determines the type.
     public <T> @Nullable T read(ByteBuf in, ReplyDecoder<T> decoder) {
         Object result = decode(in, decoder);
-        if (result == ItemReader.NEED_MORE) {
+        if (result == UNREAD) {
             items.rewind();
             restartItem();
             throw incomplete(in);
@@ -142,18 +144,19 @@ public final class RespReader extends ReplyReader {
     @SuppressWarnings("unchecked") // The decoder determines the type.
     public <T> boolean tryRead(ByteBuf in, ReplyDecoder<T> decoder, Consumer<? super @Nullable T> action) {
         Object result = decode(in, decoder);
-        if (result == ItemReader.NEED_MORE) {
+        if (result == UNREAD) {
             return false;
         }
         action.accept((T) result);
         return true;
     }
 
-    /** {@return the result for the next reply, or {@link ItemReader#NEED_MORE}} */
+    /** {@return the result for the next reply, or {@link Conversions#UNREAD} if more bytes are needed} */
     @Nullable
     Object decode(ByteBuf in, ReplyDecoder<?> decoder) {
-        Object result = readWhole(in, decoder.plain);
-        return result == Conversions.UNREAD ? items.decode(in, decoder, false) : decoder.finish(result);
+        int start = Words.readerIndex(in);
+        Object result = readReply(in, decoder.plain);
+        return result == UNREAD ? items.decode(in, decoder) : decoder.finish(decoder.plain, result, in, start);
     }
 
     static IllegalArgumentException incomplete(ByteBuf in) {

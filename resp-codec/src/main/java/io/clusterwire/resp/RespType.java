@@ -75,6 +75,11 @@ public enum RespType {
         return BY_TOKEN[token];
     }
 
+    /** {@return whether RESP2 has a type with this first byte} */
+    static boolean isResp2(int head) {
+        return head == '$' || head == '*' || head == ':' || head == '+' || head == '-';
+    }
+
     /** {@return whether it is one of the three nulls} */
     public boolean isNull() {
         return this == NULL || this == NULL_BULK_STRING || this == NULL_ARRAY;

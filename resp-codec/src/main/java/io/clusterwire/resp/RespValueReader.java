@@ -37,9 +37,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@link ReplyStream} reads values from a blocking socket.
  */
-public final class RespValueReader extends ReplyReader {
+public final class RespValueReader extends ShortcutReader {
     private final Consumer<? super RespValue> pushes;
-    private final ValueAssembler assembler = new ValueAssembler(this, ReplyDecoder.VALUE);
 
     /**
      * Creates a reader with the default limits.
@@ -75,12 +74,12 @@ public final class RespValueReader extends ReplyReader {
     @Override
     public void reset() {
         super.reset();
-        assembler.reset();
+        partial.reset();
     }
 
     /** {@return whether the bytes consumed so far end between two replies or pushes} */
     public boolean isBetweenItems() {
-        return assembler.isBetweenItems();
+        return partial.consumed == 0;
     }
 
     /**
@@ -91,15 +90,15 @@ public final class RespValueReader extends ReplyReader {
      * @throws RespException if the bytes are not RESP or exceed a limit
      */
     public @Nullable RespValue next(ByteBuf in) {
-        Object reply = readWhole(in, ReplyDecoder.VALUE);
-        return reply == Conversions.UNREAD ? assemble(in) : (RespValue) reply;
+        Object reply = readReply(in, ReplyDecoder.VALUE);
+        return reply == Conversions.UNREAD ? resume(in) : (RespValue) reply;
     }
 
-    private @Nullable RespValue assemble(ByteBuf in) {
-        RespValue item = assembler.next(in);
+    private @Nullable RespValue resume(ByteBuf in) {
+        RespValue item = nextValue(in, ReplyDecoder.VALUE);
         while (item != null && item.type() == RespType.PUSH) {
             pushes.accept(item);
-            item = assembler.next(in);
+            item = nextValue(in, ReplyDecoder.VALUE);
         }
         return item;
     }

@@ -35,7 +35,7 @@ final class ShortStrings {
     @Nullable
     Object ofArray(byte[] bytes, int from, int length, ReplyDecoder<?> decoder) {
         int end = (length + Long.BYTES - 1) & -Long.BYTES;
-        if (length > BY_WORDS || end > bytes.length - from || decoder == ReplyDecoder.NOTHING) {
+        if (length > BY_WORDS || end > bytes.length - from || decoder == ReplyDecoder.LAYOUT) {
             return Conversions.ofText(RespType.BULK_STRING, bytes, from, length, decoder);
         }
         byte[] copy = stage;
@@ -61,14 +61,6 @@ final class ShortStrings {
         Object result = result(copy, length, decoder == ReplyDecoder.STRING ? allBits(copy, length) : 0, decoder);
         // Checking this earlier would wait for the copy.
         return Words.isCrLf(copy, length) ? result : Conversions.UNREAD;
-    }
-
-    /** Does the same as {@link #ofBuffer} for {@link ReplyDecoder#BYTES}. */
-    Object bytes(ByteBuf in, int index, int length, int available) {
-        byte[] copy = stage;
-        BufferCopy.read(in, index, copy, Math.min(available, Words.copyLength(length + 2)));
-        byte[] own = firstBytes(copy, length);
-        return Words.isCrLf(copy, length) ? own : Conversions.UNREAD;
     }
 
     /** JDK 25 does not always inline {@code Arrays.copyOf}. */

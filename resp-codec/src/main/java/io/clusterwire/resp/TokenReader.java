@@ -32,18 +32,25 @@ abstract class TokenReader extends ScalarReader {
     private static final int PAYLOAD = 1;
     private static final int STREAMED_STRING = 2;
     private static final int ATTRIBUTE = 3;
+    private static final int PARTIAL_REPLY = 4;
 
     final Nesting nesting = new Nesting();
 
     private boolean resp3 = true;
+    /** The limit of {@link #nesting}, which is lower for a token inside a {@link PartialReply}. */
+    private int maxDepth;
 
-    /** 0 for most tokens, or what the next one continues: a payload, a streamed string, or an attribute, whose value has not started. */
+    /**
+     * 0 for most tokens, or what the next one continues: a payload, a streamed string, an attribute whose value has not
+     * started, or a {@link PartialReply}.
+     */
     private int state;
     /** Bytes of the streamed string up to the next token. */
     private long streamedLength;
 
     TokenReader(RespLimits limits) {
         super(limits);
+        maxDepth = limits.depth();
     }
 
     void setProtocol(int version) {
@@ -57,6 +64,7 @@ abstract class TokenReader extends ScalarReader {
     void restartItem() {
         super.restartItem();
         nesting.reset();
+        maxDepth = limits.depth();
         state = 0;
         streamedLength = 0;
     }
@@ -81,6 +89,34 @@ abstract class TokenReader extends ScalarReader {
         return next;
     }
 
+    /**
+     * Reads one token for a {@link PartialReply}, which counts the children of aggregates itself.
+     *
+     * @param parent the innermost of {@code depth} open values
+     * @param isDescribed whether an attribute waits for its value
+     */
+    final int readInside(@Nullable OpenValue parent, int depth, boolean isDescribed, ByteBuf in, int start) {
+        if (state != PAYLOAD && state != STREAMED_STRING) {
+            nesting.reset();
+            if (parent != null && parent.size == STREAMED) {
+                nesting.continueStreamed(parent.type.wireByte(), parent.count);
+            }
+            maxDepth = limits.depth() - depth + nesting.depth();
+            state = isDescribed ? ATTRIBUTE : 0;
+        }
+        return read(in, null, 0, start, in.writerIndex());
+    }
+
+    /** {@return whether only this class can read on, because it has read a part of a string or of a long line} */
+    final boolean isInString() {
+        return state == PAYLOAD || state == STREAMED_STRING || searched > 0;
+    }
+
+    /** Makes {@link #endsItem} false while a {@link PartialReply} waits. */
+    final void pause() {
+        state = state == 0 ? PARTIAL_REPLY : state;
+    }
+
     private int readToken(ByteBuf in, byte @Nullable [] array, int offset, int start, int end) {
         // Fast path for most tokens: integers, and strings and arrays whose length or count has up to four digits.
         long word = Words.upToEight(in, array, offset, start, end - start);
@@ -93,7 +129,7 @@ abstract class TokenReader extends ScalarReader {
         if (!Words.isHeader(word) || next > end || !hasRoomForHeaders) {
             return readAny(in, start, end);
         }
-        if (head == '$'
+        if (Words.isBulkHeader(word)
                 && count <= limits.bulk()
                 && count <= end - next - 2
                 && Words.isCrLf(in, array, offset, next + count)) {
@@ -107,7 +143,7 @@ abstract class TokenReader extends ScalarReader {
 
     /** Keeps {@link #readToken} below the 325 bytes of code that HotSpot inlines. */
     private int openArray(ByteBuf in, int start, int end, int count, int next) {
-        if (count == 0 || count > limits.elements() || nesting.depth() >= limits.depth()) {
+        if (count == 0 || count > limits.elements() || nesting.depth() >= maxDepth) {
             return readAny(in, start, end);
         }
         type = '*';
@@ -121,7 +157,7 @@ abstract class TokenReader extends ScalarReader {
             return INCOMPLETE;
         }
         int head = in.getByte(start);
-        if (!resp3 && "+-:$*".indexOf(head) < 0) {
+        if (!resp3 && !RespType.isResp2(head)) {
             throw fail(Kind.TYPE, in, start, "a type of RESP2");
         }
         return switch (head) {
@@ -222,7 +258,7 @@ abstract class TokenReader extends ScalarReader {
         if (number > limits.elements() / each) {
             throw fail(Kind.LIMIT_COUNT, in, start, "at most " + limits.elements() / each);
         }
-        if (number != NULL && nesting.depth() >= limits.depth()) {
+        if (number != NULL && nesting.depth() >= maxDepth) {
             throw fail(Kind.LIMIT_DEPTH, in, start, "at most " + limits.depth() + " levels");
         }
         if (head == '>' && (number == 0 || !isPushKind(in, next))) {

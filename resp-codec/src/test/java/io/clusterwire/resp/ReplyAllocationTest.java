@@ -18,11 +18,13 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Decoding allocates the result, and next to nothing else. */
 class ReplyAllocationTest {
@@ -78,6 +80,28 @@ class ReplyAllocationTest {
         assertThat(streamed(bulk(length), VALUE)).isLessThan(length * 11L / 10);
         assertThat(streamed("*2\r\n" + bulk(length).repeat(2), listOf(BYTES))).isLessThan(length * 22L / 10);
         assertThat(streamed(bulk(length), STRING)).isLessThan(length * 21L / 10);
+    }
+
+    /** A collection may take the buffer of the last reply, so the lowest of several counts is compared. */
+    @ParameterizedTest
+    @ValueSource(ints = {700, 10_000, 100_000})
+    void shouldReadALongListFromAStreamForTheCostOfItsResult(int count) {
+        String reply = "*" + count + "\r\n" + bulk(16).repeat(count);
+        byte[] bytes = reply.getBytes(UTF_8);
+        long fromStream = LongStream.range(0, 4)
+                .map(attempt -> streamed(reply, listOf(STRING)))
+                .min()
+                .orElseThrow();
+        long fromArray = Allocation.bytesOf(() -> kept = listOf(STRING).decode(bytes));
+        assertThat(fromStream).isLessThan(fromArray * 13 / 10);
+    }
+
+    @Test
+    void shouldBuildNoTreeForARecord() {
+        byte[] reply = ("*2\r\n:1\r\n*1000\r\n" + bulk(16).repeat(1000)).getBytes(UTF_8);
+        ReplyDecoder<Long> first = ReplyDecoder.arrayOf(array -> array.get(0, LONG));
+        first.decode(reply);
+        assertThat(Allocation.bytesOf(() -> kept = first.decode(reply))).isLessThan(reply.length * 13L / 10);
     }
 
     @Test

@@ -55,6 +55,14 @@ public final class Lines {
         return word & (controls ^ (controls - 1));
     }
 
+    /** {@return the bytes of the null that a word starts with, including its CR LF; 0 if there is none} */
+    public static int nullLength(long word) {
+        if ((byte) word == '$' || (byte) word == '*') {
+            return (int) (word >>> Byte.SIZE) == ('-' | '1' << 8 | Words.CR_LF << 16) ? 5 : 0;
+        }
+        return (word & 0xff_ffff) == ('_' | Words.CR_LF << 8) ? 3 : 0;
+    }
+
     private static int firstByte(long bits) {
         return Long.numberOfTrailingZeros(bits) >>> 3;
     }

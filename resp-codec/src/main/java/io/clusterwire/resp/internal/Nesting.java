@@ -64,6 +64,12 @@ public final class Nesting {
         push(newType | STREAMED, UNCOUNTED);
     }
 
+    /** Opens such a value, whose header and some children have been read elsewhere. */
+    public void continueStreamed(int newType, int children) {
+        openStreamed(newType);
+        missing -= 1L + children;
+    }
+
     private void push(int newType, long children) {
         if (pushDepth > depth) {
             pushDepth = 0;

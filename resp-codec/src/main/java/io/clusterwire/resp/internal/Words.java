@@ -124,6 +124,11 @@ public final class Words {
         return (short) (word >>> (Byte.SIZE + bits)) == CR_LF && bits > 0 && ((byte) digits != 0 || bits == Byte.SIZE);
     }
 
+    /** {@return whether a word starts with the {@link #isHeader header} of a bulk string} */
+    public static boolean isBulkHeader(long word) {
+        return (byte) word == '$' && isHeader(word);
+    }
+
     /**
      * {@return the length or count in a word that {@link #isHeader}} The next token waits for this number, so it does
      * not depend on that check.

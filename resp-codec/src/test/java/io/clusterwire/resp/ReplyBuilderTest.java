@@ -1,12 +1,11 @@
 package io.clusterwire.resp;
 
 import static io.clusterwire.resp.Conversions.UNREAD;
-import static io.clusterwire.resp.TokenComparison.DECODERS;
-import static io.clusterwire.resp.TokenComparison.assertSameOutcome;
-import static io.clusterwire.resp.TokenComparison.byTokens;
-import static io.clusterwire.resp.TokenComparison.outcome;
+import static io.clusterwire.resp.EntryPoints.DECODERS;
+import static io.clusterwire.resp.EntryPoints.outcome;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.clusterwire.testing.BufferShape;
 import io.netty.buffer.ByteBuf;
@@ -14,6 +13,7 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.buffer.UnpooledDirectByteBuf;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -22,27 +22,27 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The replies that servers usually send are read in one step. Results do not show that, because the tokens give the
- * same ones, only several times more slowly. A space in a sample stands for CR LF.
+ * The builder does not stop in the replies that servers usually send. Results do not show that, because the tokens give
+ * the same ones, only more slowly. A space in a sample stands for CR LF.
  */
-class WholeReaderTest {
+class ReplyBuilderTest {
     private static final List<BufferShape> SHAPES =
             List.of(BufferShape.HEAP, BufferShape.HEAP_SLICE, BufferShape.DIRECT);
 
     static Stream<String> shortReplies() {
-        return Stream.of(("+OK;+QUEUED;+none;+;+Background;+12;-ERR;_;#t;#f;$-1;*-1;,1.10;,-inf;:0;:1;:12345;:123456"
+        return Stream.of(("+OK;+QUEUED;+none;+;+Background;+12;_;#t;#f;$-1;*-1;,1.10;,-inf;:0;:1;:12345;:123456"
                                 + ";:1234567;:12345678;:-1;:-123456789012345;:1234567890123456;:-9223372036854775807"
                                 + ";$0 ;$1 1;$3 1.5;$9 123456789;$20 -9223372036854775808;*0;%0;~1 $1 a;*2 $1 a $0 "
-                                + ";*3 +OK :1 _;*2 +a -ERR;%1 $1 k $1 v;%1 +k *1 +v;*2 *2 +a +1 *2 +b +2;*1 *1 $1 a"
+                                + ";*3 +OK :1 _;%1 $1 k $1 v;%1 +k *1 +v;*2 *2 +a +1 *2 +b +2;*1 *1 $1 a"
                                 + ";*2 *2 +a +1 +b;*2 *2 +a +1 *1 +b")
                         .split(";", -1))
-                .map(WholeReaderTest::wire);
+                .map(ReplyBuilderTest::wire);
     }
 
     /** Lengths around those of a header, of a short string and of the window. */
     static Stream<String> longReplies() {
         return IntStream.of(62, 63, 64, 65, 254, 255, 256, 2040, 2049, 9999, 10_000)
-                .mapToObj(WholeReaderTest::bulk)
+                .mapToObj(ReplyBuilderTest::bulk)
                 .flatMap(bulk -> Stream.of(bulk, wire("*2") + bulk + bulk));
     }
 
@@ -77,7 +77,20 @@ class WholeReaderTest {
     @Test
     void shouldEnforceTheLimitOfANumberWithLeadingZeros() {
         String reply = wire("*1 :" + "0".repeat(20) + "1");
-        assertSameOutcome(reply, reply.length(), BufferShape.HEAP, RespLimits.DEFAULT.withNumber(20), 3);
+        assertSameOutcome(reply, BufferShape.HEAP, RespLimits.DEFAULT.withNumber(20));
+    }
+
+    @ParameterizedTest
+    @MethodSource("shortReplies")
+    void shouldEnforceTheLimitOfAReply(String reply) {
+        RespLimits limits = RespLimits.DEFAULT.withReply(reply.length() - 1);
+        for (ReplyDecoder<?> decoder : DECODERS) {
+            ByteBuf in = BufferShape.HEAP.of(reply.getBytes(ISO_8859_1));
+            assertThatExceptionOfType(RespException.class)
+                    .isThrownBy(() -> new RespReader(limits).read(in, decoder))
+                    .matches(e -> e.kind() == RespException.Kind.LIMIT_REPLY && e.offset() == limits.reply());
+            in.release();
+        }
     }
 
     /** The copy would double their time. */
@@ -117,7 +130,7 @@ class WholeReaderTest {
     void shouldCountTheLevelOfPairs() {
         for (String reply : List.of(wire("*1 *2 +a +b"), wire("*1 *2 +a *1 +b"))) {
             for (int depth = 1; depth <= 3; depth++) {
-                assertSameOutcome(reply, reply.length(), BufferShape.HEAP, RespLimits.DEFAULT.withDepth(depth), 3);
+                assertSameOutcome(reply, BufferShape.HEAP, RespLimits.DEFAULT.withDepth(depth));
             }
         }
     }
@@ -129,8 +142,8 @@ class WholeReaderTest {
             if (reply.charAt(at) != 'x') {
                 String damaged = reply.substring(0, at) + "z" + reply.substring(at + 1);
                 for (BufferShape shape : List.of(BufferShape.HEAP, BufferShape.DIRECT)) {
-                    assertSameOutcome(reply, at, shape, RespLimits.DEFAULT, 3);
-                    assertSameOutcome(damaged, reply.length(), shape, RespLimits.DEFAULT, 3);
+                    assertSameOutcome(reply.substring(0, at), shape, RespLimits.DEFAULT);
+                    assertSameOutcome(damaged, shape, RespLimits.DEFAULT);
                 }
                 assertArrayIsLikeBuffer(reply.substring(0, at));
                 assertArrayIsLikeBuffer(damaged);
@@ -150,21 +163,32 @@ class WholeReaderTest {
         }
     }
 
+    private static void assertSameOutcome(String text, BufferShape shape, RespLimits limits) {
+        Random random = new Random(1);
+        for (ReplyDecoder<?> decoder : List.of(
+                ReplyDecoder.STRING, ReplyDecoder.LONG, ReplyDecoder.VALUE, ReplyDecoder.listOf(ReplyDecoder.BYTES))) {
+            new EntryPoints(text, limits, 3).assertSameOutcome(decoder, shape, random);
+        }
+    }
+
+    /** The builder stops only if the reply does not fit the decoder, or if a key of type VALUE could be a pair. */
     private static void assertOneStep(String reply, String after, RespLimits limits, int protocol) {
-        byte[] padded = ("." + reply + ".").getBytes(ISO_8859_1);
+        RespValue value = new TokenTree(reply.getBytes(ISO_8859_1), limits, protocol).reply();
         for (BufferShape shape : SHAPES) {
             ByteBuf in = shape.of((reply + after).getBytes(ISO_8859_1));
-            RespReader reader = new RespReader(limits).protocol(protocol);
-            assertThat(reader.readWhole(in, ReplyDecoder.NOTHING)).as(reply).isNull();
             for (ReplyDecoder<?> decoder : DECODERS) {
-                Object expected = outcome(() -> byTokens(new RespReader(), in.readerIndex(0), decoder.plain));
-                boolean fits = !(expected instanceof TokenComparison.Refusal);
-                assertThat(outcome(() -> reader.readWhole(in.readerIndex(0), decoder.plain)))
-                        .as("%s of %s from %s", decoder, reply, shape)
-                        .isEqualTo(fits ? expected : UNREAD);
-                assertThat(in.readerIndex()).isEqualTo(fits ? reply.length() : 0);
-                assertThat(outcome(() -> WholeReader.readOnly(padded, 1, reply.length(), decoder.plain)))
-                        .isEqualTo(fits ? expected : UNREAD);
+                ReplyDecoder<?> plain = decoder.plain;
+                RespReader reader = new RespReader(limits).protocol(protocol);
+                Object read = outcome(() -> reader.readReply(in.readerIndex(0), plain));
+                assertThat(in.readerIndex()).isEqualTo(read == UNREAD ? 0 : reply.length());
+                Object expected = outcome(() -> ValueConverter.REPEATED.convert(value, decoder.base));
+                if (plain == ReplyDecoder.LAYOUT) {
+                    assertThat(read).as(reply).isNotEqualTo(UNREAD);
+                } else if (read != UNREAD || plain.elements != ReplyDecoder.VALUE || plain.values == null) {
+                    assertThat(read)
+                            .as("%s of %s from %s", decoder, reply, shape)
+                            .isEqualTo(expected instanceof EntryPoints.Refusal ? UNREAD : expected);
+                }
             }
             in.release();
         }

@@ -1,0 +1,120 @@
+package io.clusterwire.resp;
+
+import static io.clusterwire.resp.ValueConverter.mismatch;
+
+import io.clusterwire.resp.OpenValue.Form;
+import io.clusterwire.resp.ReplyDecoder.Elements;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The children of a complete aggregate, as values or as bytes. This class has all rules for pairs, which let one
+ * decoder read the forms of RESP2 and RESP3.
+ */
+abstract class Children {
+    private final RespType type;
+    private final boolean isStreamed;
+    private final int size;
+
+    Children(RespType type, boolean isStreamed, int size) {
+        this.type = type;
+        this.isStreamed = isStreamed;
+        this.size = size;
+    }
+
+    /** {@return the result of a decoder for a child} */
+    abstract @Nullable Object get(int index, ReplyDecoder<?> decoder);
+
+    /** {@return the children of a child; null if it is no aggregate} */
+    abstract @Nullable Children aggregate(int index);
+
+    /** {@return whether a plain decoder takes an aggregate child by child} A streamed one has a negative size. */
+    static boolean isCollected(ReplyDecoder<?> decoder, RespType type, int size) {
+        Form form = decoder.form;
+        if (form == Form.PAIR) {
+            return isPair(type, size);
+        }
+        return form == Form.VALUES
+                || form == Form.LAYOUT
+                || (form != Form.NONE && size >= 0 && !keysMayBePairs(decoder, type));
+    }
+
+    static boolean isPair(RespType type, int size) {
+        return type == RespType.ARRAY && size == 2;
+    }
+
+    /** {@return whether an aggregate is an array of pairs for a decoder if its first child is a pair} */
+    static boolean firstPairDecides(ReplyDecoder<?> decoder, RespType type) {
+        return type == RespType.ARRAY
+                && (decoder.form == Form.LIST || decoder.form == Form.MAP)
+                && decoder.ofChild(0).isScalar();
+    }
+
+    /** A pair can itself be a key of type VALUE. So an array has pairs for such a map only if it has nothing else. */
+    private static boolean keysMayBePairs(ReplyDecoder<?> decoder, RespType type) {
+        return type == RespType.ARRAY
+                && decoder.form == Form.MAP
+                && decoder.ofChild(0).base.givesValue();
+    }
+
+    /** {@return the result of a decoder of aggregates} */
+    final @Nullable Object convert(ReplyDecoder<?> withFunctions) {
+        ReplyDecoder<?> decoder = withFunctions.base;
+        if (decoder.isArray()) {
+            return withFunctions.finish(new Elements(this, 0, size));
+        }
+        if (decoder.form == Form.LIST && decoder.ofChild(0).isArray() && (type.isPairs() || startsWithScalar())) {
+            return withFunctions.finish(grouped(decoder));
+        }
+        if (decoder.form == Form.PAIR && !isPair()) {
+            throw notAPair(decoder);
+        }
+        int deciding = keysMayBePairs(decoder, type) ? size : firstPairDecides(decoder, type) ? Math.min(1, size) : 0;
+        OpenValue results = new OpenValue(null, arePairs(deciding) ? decoder.pairs() : decoder, type, size, size, 0);
+        for (int i = 0; i < size; i++) {
+            results.add(get(i, results.decoder.ofChild(i)), 0);
+        }
+        return withFunctions.finish(results.result());
+    }
+
+    private boolean isPair() {
+        return !isStreamed && isPair(type, size);
+    }
+
+    /** {@return whether the first children are pairs; false for none} */
+    private boolean arePairs(int count) {
+        for (int i = 0; i < count; i++) {
+            Children child = aggregate(i);
+            if (child == null || !child.isPair()) {
+                return false;
+            }
+        }
+        return count > 0;
+    }
+
+    private boolean startsWithScalar() {
+        RespValue first = size > 0 && aggregate(0) == null ? (RespValue) get(0, ReplyDecoder.VALUE) : RespScalar.NULL;
+        return first != null && !first.isNull() && !first.isError();
+    }
+
+    /** {@return the results of {@code arrayOf} for each key with its value} */
+    private List<@Nullable Object> grouped(ReplyDecoder<?> decoder) {
+        requireEven(size, decoder);
+        List<@Nullable Object> results = new ArrayList<>(size / 2);
+        for (int i = 0; i < size; i += 2) {
+            results.add(decoder.ofChild(0).finish(new Elements(this, i, 2)));
+        }
+        return results;
+    }
+
+    static IllegalStateException notAPair(ReplyDecoder<?> decoder) {
+        return mismatch("an array of pairs and other values", decoder);
+    }
+
+    static void requireEven(int count, ReplyDecoder<?> decoder) {
+        if (count % 2 != 0) {
+            throw mismatch("an odd number of elements", decoder);
+        }
+    }
+}

@@ -1,0 +1,251 @@
+package io.clusterwire.resp;
+
+import static io.clusterwire.resp.Conversions.UNREAD;
+
+import io.clusterwire.resp.internal.BufferCopy;
+import io.clusterwire.resp.internal.DoubleParser;
+import io.clusterwire.resp.internal.Lines;
+import io.clusterwire.resp.internal.Words;
+import io.netty.buffer.ByteBuf;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the result for a reply by recursion over an array, and can stop before any token.
+ *
+ * <p>It stops, with {@link Conversions#UNREAD}, before a token that is incomplete, malformed or near a limit, that does
+ * not fit the decoder, or that is unusual, such as a push, an attribute or an error. Each open aggregate then saves
+ * itself while the stack unwinds, and {@link PartialReply} continues at that token. A whole reply of usual tokens
+ * therefore allocates only its result.
+ */
+final class ReplyBuilder extends InputWindow {
+    /** The builder stops at every so many levels of nesting, which bounds the recursion. */
+    private static final int LEVELS = 16;
+    /** The header of an array of two, the first byte in the lowest bits. */
+    private static final int PAIR = '*' | '2' << 8 | Words.CR_LF << 16;
+
+    private final int maxDepth;
+    private final int safeLength;
+    /** Null if only one reply is read, for which its arrays are not worth allocating. */
+    private final @Nullable ShortStrings strings;
+
+    boolean resp3 = true;
+
+    /** Index in the buffer of the first byte of the reply. */
+    private int replyStart;
+    /** The aggregates that were open at the last stop, the outermost first. */
+    private @Nullable OpenValue saved;
+
+    ReplyBuilder(RespLimits limits, @Nullable ShortStrings strings) {
+        this.strings = strings;
+        maxDepth = limits.depth();
+        safeLength = safeLength(limits);
+    }
+
+    /** {@return the length of a line or string, and the number of children, up to which a token exceeds no limit} */
+    static int safeLength(RespLimits limits) {
+        int safe = Math.min(Math.min(limits.bulk(), limits.line()), limits.elements());
+        safe = limits.doubleLine() < Lines.LONGEST ? Math.min(safe, limits.doubleLine()) : safe;
+        return limits.number() < Conversions.LONGEST_INTEGER ? Math.min(safe, limits.number()) : safe;
+    }
+
+    /** Says at which index in the buffer the current reply starts. */
+    void replyStartsAt(int index) {
+        replyStart = index;
+        saved = null;
+    }
+
+    /** {@return the bytes of the reply that have been read} */
+    int replyLength() {
+        return index() - replyStart;
+    }
+
+    /** {@return the aggregates that were open at the last stop, the outermost first} They are returned only once. */
+    @Nullable
+    OpenValue takeSaved() {
+        OpenValue outermost = saved;
+        saved = null;
+        return outermost;
+    }
+
+    /**
+     * Reads the value at the position.
+     *
+     * @param bytes the array of the window
+     * @param decoder a decoder without functions
+     * @param depth how many aggregates are open
+     */
+    @Nullable
+    Object value(ByteBuf in, byte[] bytes, ReplyDecoder<?> decoder, int depth) {
+        int start = at;
+        long word = Lines.word(bytes, start);
+        int next = start + Words.headerLength(word);
+        if (Words.isBulkHeader(word) && next <= limit) {
+            return string(in, bytes, next, Words.headerNumber(word), decoder, depth);
+        }
+        if ((byte) word == ':') {
+            // :<1 to 7 digits>\r\n
+            long digits = Words.digits(word >>> Byte.SIZE);
+            int count = Words.digitCount(digits);
+            next = start + count + 3;
+            if (count > 0 && count <= safeLength && next <= limit && Words.isCrLf(bytes, next - 2)) {
+                return movedTo(next, Conversions.ofInteger(Words.number(digits, count), decoder));
+            }
+        } else if ((byte) word == '*' && Words.isHeader(word) && next <= limit) {
+            return aggregate(in, bytes, next, Words.headerNumber(word), decoder, depth);
+        } else if ((byte) word == '$' && Lines.nullLength(word) > 0 && start + 5 <= limit && safeLength > 1) {
+            return movedTo(start + 5, Conversions.ofNull('$', decoder));
+        }
+        return anyValue(in, bytes, decoder, depth);
+    }
+
+    private @Nullable Object anyValue(ByteBuf in, byte[] bytes, ReplyDecoder<?> decoder, int depth) {
+        int next = Lines.end(bytes, at, limit);
+        while (next < 0) {
+            if (limit - at > Lines.LONGEST || !copyMore(in, bytes, 2 * (limit - at))) {
+                return UNREAD;
+            }
+            next = Lines.end(bytes, at, limit);
+        }
+        int head = bytes[at];
+        if (next - at - 3 > safeLength || !(resp3 || RespType.isResp2(head))) {
+            return UNREAD;
+        }
+        boolean isCounted = head == '*' || head == '%' || head == '$' || head == '~';
+        int count = isCounted ? Lines.count(bytes, at, next) : Lines.NO_COUNT;
+        if (count < 0) {
+            return movedTo(next, line(bytes, at, next, decoder));
+        }
+        return head == '$'
+                ? string(in, bytes, next, count, decoder, depth)
+                : aggregate(in, bytes, next, head == '%' ? 2L * count : count, decoder, depth);
+    }
+
+    /** Moves the position after a token, unless its result is {@link Conversions#UNREAD}. Returns the result. */
+    private @Nullable Object movedTo(int next, @Nullable Object result) {
+        if (result != UNREAD) {
+            at = next;
+        }
+        return result;
+    }
+
+    /** Reads the children of the aggregate whose header ends at {@code next}. */
+    private @Nullable Object aggregate(
+            ByteBuf in, byte[] bytes, int next, long count, ReplyDecoder<?> expected, int depth) {
+        if (next + Integer.BYTES > limit && copyMore(in, bytes, 0)) {
+            return value(in, bytes, expected, depth); // The first child may be a pair.
+        }
+        RespType type = RespType.ofToken(bytes[at]);
+        int size = (int) count;
+        boolean startsWithPair = (int) Lines.word(bytes, next) == PAIR && size > 0 && next + Integer.BYTES <= limit;
+        ReplyDecoder<?> decoder =
+                startsWithPair && Children.firstPairDecides(expected, type) ? expected.pairs() : expected;
+        OpenValue.Form form = decoder.form;
+        if (count > Math.min(safeLength, OpenValue.capacity(end - next, depth))
+                || depth >= maxDepth
+                || depth % LEVELS == LEVELS - 1
+                || !Children.isCollected(decoder, type, size)
+                || (form == OpenValue.Form.MAP && size % 2 != 0)) {
+            return UNREAD;
+        }
+        at = next;
+        readAhead = (int) Math.min(SIZE, Math.max(readAhead, USUAL_CHILD * count));
+        Object children = OpenValue.newChildren(decoder, type, size, size, replyLength());
+        Object previous = null;
+        for (int i = 0; i < size; i++) {
+            Object child = value(in, bytes, decoder.ofChild(i), depth + 1);
+            if (child == UNREAD) {
+                saved = new OpenValue(saved, decoder, type, size, children, i, previous);
+                return UNREAD;
+            }
+            OpenValue.put(form, children, i, previous, child, replyLength());
+            previous = child;
+        }
+        return OpenValue.result(decoder, type, size, children);
+    }
+
+    /** {@return the result for a value that consists of the line from {@code start} to {@code next}} */
+    static @Nullable Object line(byte[] bytes, int start, int next, ReplyDecoder<?> decoder) {
+        int head = bytes[start];
+        int length = next - start - 3;
+        if (head == ':') {
+            long number = Lines.integer(bytes, start + 1, length);
+            return number == Lines.NO_INTEGER || length > Conversions.LONGEST_INTEGER
+                    ? UNREAD
+                    : Conversions.ofInteger(number, decoder);
+        }
+        if (head != '+') {
+            return otherLine(bytes, start, length, decoder);
+        }
+        int status = Statuses.find(Lines.word(bytes, start));
+        return status < 0 ? Conversions.ofStatus(bytes, start + 1, length, decoder) : Statuses.result(status, decoder);
+    }
+
+    private static @Nullable Object otherLine(byte[] bytes, int start, int length, ReplyDecoder<?> decoder) {
+        int from = start + 1;
+        if (bytes[start] == ',') {
+            long bits = DoubleParser.parse(bytes, from, from + length);
+            return bits == DoubleParser.INVALID
+                    ? UNREAD
+                    : Conversions.ofDouble(Double.longBitsToDouble(bits), bytes, from, length, decoder);
+        }
+        if (bytes[start] == '#' && length == 1 && (bytes[from] == 't' || bytes[from] == 'f')) {
+            return Conversions.ofBoolean(bytes[from] == 't', decoder);
+        }
+        return Lines.nullLength(Lines.word(bytes, start)) > 0 ? Conversions.ofNull(bytes[start], decoder) : UNREAD;
+    }
+
+    /** Reads the payload of the bulk string whose header ends at {@code from}. */
+    private @Nullable Object string(
+            ByteBuf in, byte[] bytes, int from, int length, ReplyDecoder<?> decoder, int depth) {
+        if (length > limit - from - 2 || length > safeLength) {
+            return stringAfterLimit(in, bytes, from, length, decoder, depth);
+        }
+        if (!Words.isCrLf(bytes, from + length)) {
+            return UNREAD;
+        }
+        if (decoder == ReplyDecoder.LAYOUT) {
+            return movedTo(from + length + 2, null);
+        }
+        // Names of fields repeat in nested aggregates. The arrays of a SPELLED_VALUE are handed out, so none is shared.
+        return movedTo(
+                from + length + 2,
+                strings == null
+                        ? Conversions.ofText(RespType.BULK_STRING, bytes, from, length, decoder)
+                        : decoder == ReplyDecoder.VALUE && depth > 1 && length <= Long.BYTES
+                                ? strings.shared(Lines.word(bytes, from), length)
+                                : strings.ofArray(bytes, from, length, decoder));
+    }
+
+    private @Nullable Object stringAfterLimit(
+            ByteBuf in, byte[] bytes, int from, int length, ReplyDecoder<?> decoder, int depth) {
+        if (length > end - from - 2 || length > safeLength) {
+            return UNREAD;
+        }
+        if (length <= ShortStrings.LONGEST) {
+            copyMore(in, bytes, from - at + length + 2);
+            return value(in, bytes, decoder, depth);
+        }
+        Object result = copyString(in, origin + from, length, decoder);
+        if (result != UNREAD) {
+            seek(origin + from + length + 2);
+        }
+        return result;
+    }
+
+    /** Copies a bulk string from a buffer without an array, and not through the window. Its CR LF has arrived. */
+    @Nullable
+    Object copyString(ByteBuf in, int index, int length, ReplyDecoder<?> decoder) {
+        if (in.getShortLE(index + length) != Words.CR_LF) {
+            return UNREAD;
+        }
+        if (decoder == ReplyDecoder.LAYOUT) {
+            return null;
+        }
+        byte[] copy = decoder.keepsBytes() ? new byte[length] : scratch(length);
+        BufferCopy.read(in, index, copy, length);
+        if (decoder.keepsBytes()) {
+            return decoder == ReplyDecoder.BYTES ? copy : RespText.owning(RespType.BULK_STRING, copy);
+        }
+        return Conversions.ofText(RespType.BULK_STRING, copy, 0, length, decoder);
+    }
+}

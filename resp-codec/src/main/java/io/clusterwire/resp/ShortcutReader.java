@@ -1,0 +1,194 @@
+package io.clusterwire.resp;
+
+import static io.clusterwire.resp.Conversions.UNREAD;
+
+import io.clusterwire.resp.internal.Lines;
+import io.clusterwire.resp.internal.Words;
+import io.netty.buffer.ByteBuf;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts each reply, for {@link RespReader} and {@link RespValueReader}.
+ *
+ * <p>A reply that is one short string, integer, status or null is read here, from its first eight bytes. Setting up
+ * {@link ReplyBuilder} would double its time ({@code ReadTrafficBenchmark}).
+ */
+abstract class ShortcutReader extends TokenReader {
+    private final ShortStrings strings = new ShortStrings();
+    private final ReplyBuilder builder;
+    private final int maxReply;
+    private final int safeLength;
+
+    final PartialReply partial;
+
+    ShortcutReader(RespLimits limits) {
+        super(limits);
+        builder = new ReplyBuilder(limits, strings);
+        partial = new PartialReply(this, builder);
+        maxReply = (int) Math.min(limits.reply(), Integer.MAX_VALUE);
+        safeLength = Math.min(ReplyBuilder.safeLength(limits), maxReply);
+    }
+
+    @Override
+    final void setProtocol(int version) {
+        super.setProtocol(version);
+        builder.resp3 = version == 3;
+    }
+
+    @Override
+    final void failed() {
+        partial.dropResults();
+    }
+
+    /** {@return the result for a part of an array that is one short string or line, or {@link Conversions#UNREAD}} */
+    static @Nullable Object readShort(byte[] bytes, int from, int length, ReplyDecoder<?> decoder) {
+        long word = Lines.word(bytes, from);
+        int end = from + length;
+        if (Words.isBulkHeader(word)) {
+            int count = Words.headerNumber(word);
+            return Words.headerLength(word) + count + 2 == length && Words.isCrLf(bytes, end - 2)
+                    ? Conversions.ofText(RespType.BULK_STRING, bytes, end - 2 - count, count, decoder)
+                    : UNREAD;
+        }
+        return Lines.end(bytes, from, end) == end ? ReplyBuilder.line(bytes, from, end, decoder) : UNREAD;
+    }
+
+    /**
+     * Starts a call, and consumes the next reply. If the result is {@link Conversions#UNREAD}, nothing is consumed, and
+     * {@link #partial} has what was built.
+     *
+     * @param decoder a decoder without functions
+     */
+    final @Nullable Object readReply(ByteBuf in, ReplyDecoder<?> decoder) {
+        int start = Words.readerIndex(in);
+        if (!beginItem(start)) {
+            return UNREAD;
+        }
+        return decoder == ReplyDecoder.LONG ? readInteger(in, start) : readShort(in, start, decoder, true);
+    }
+
+    /** Starts a call, and consumes the next reply if it has a shortcut. */
+    final boolean skipShort(ByteBuf in) {
+        int start = Words.readerIndex(in);
+        return beginItem(start) && readShort(in, start, ReplyDecoder.LAYOUT, false) != UNREAD;
+    }
+
+    /** Starts a call. Returns false if a part of the next reply has been read. */
+    private boolean beginItem(int start) {
+        if (start == itemStart) {
+            return true;
+        }
+        begin(start);
+        return endsItem() && searched == 0;
+    }
+
+    /** Unlike {@link #readShort}, this is small enough to be inlined ({@code ReadTrafficBenchmark}, integer). */
+    private @Nullable Object readInteger(ByteBuf in, int start) {
+        int available = Math.min(Words.writerIndex(in) - start, safeLength);
+        byte[] array = Words.array(in);
+        long word = Words.upToEight(in, array, Words.offset(in, array), start, available);
+        Object result = (byte) word == ':' ? integer(in, array, start, available, word, ReplyDecoder.LONG) : UNREAD;
+        return result == UNREAD ? readShort(in, start, ReplyDecoder.LONG, true) : result;
+    }
+
+    private @Nullable Object readShort(ByteBuf in, int start, ReplyDecoder<?> decoder, boolean orBuild) {
+        int available = Math.min(Words.writerIndex(in) - start, safeLength);
+        byte[] array = in.hasArray() ? in.array() : null;
+        int from = array == null ? start : in.arrayOffset() + start;
+        long word = array == null ? Words.upToEight(in, null, 0, start, available) : Lines.word(array, from);
+        Object result = UNREAD;
+        int length = 0;
+        if (Words.isBulkHeader(word)) {
+            // $<1 to 4 digits>\r\n<payload>\r\n
+            int count = Words.headerNumber(word);
+            int line = Words.headerLength(word);
+            length = line + count + 2;
+            if (length <= available && array == null) {
+                result = count <= ShortStrings.LONGEST && decoder != ReplyDecoder.LAYOUT
+                        ? strings.ofBuffer(in, start + line, count, available - line, decoder)
+                        : builder.copyString(in, start + line, count, decoder);
+            } else if (length <= available && array != null && Words.isCrLf(array, from + line + count)) {
+                result = strings.ofArray(array, from + line, count, decoder);
+            }
+        } else if ((byte) word == '+') {
+            int status = Statuses.find(word);
+            length = status < 0 ? 0 : Statuses.length(status);
+            if (status >= 0 && length <= available && Words.isCrLf(in, word, start, length - 2)) {
+                result = Statuses.result(status, decoder);
+            }
+        } else if ((byte) word == ':') {
+            Object number = integer(in, array, start, available, word, decoder);
+            if (number != UNREAD) {
+                return number;
+            }
+        } else {
+            length = Lines.nullLength(word);
+            if (length > 0 && length <= available && (builder.resp3 || (byte) word != '_')) {
+                result = Conversions.ofNull((byte) word, decoder);
+            }
+        }
+        return result == UNREAD && orBuild
+                ? build(in, array, start, word, decoder)
+                : consumed(in, array, start + length, result);
+    }
+
+    // :[-]<1 to 15 digits>\r\n
+    private @Nullable Object integer(
+            ByteBuf in, byte @Nullable [] array, int start, int available, long word, ReplyDecoder<?> decoder) {
+        int first = (byte) (word >>> Byte.SIZE) == '-' ? 2 : 1;
+        long digits = Words.digits(word >>> (first * Byte.SIZE));
+        int count = Words.digitCount(digits);
+        long value = Words.number(digits, count);
+        int cr = first + count;
+        if (cr == Long.BYTES && available > cr) {
+            digits = Words.digits(Words.upToEight(in, array, Words.offset(in, array), start + cr, available - cr));
+            value = Words.append(value, digits, Words.digitCount(digits));
+            cr += Words.digitCount(digits);
+        }
+        return count > 0 && cr + 2 <= available && Words.isCrLf(in, word, start, cr)
+                ? consumed(in, array, start + cr + 2, Conversions.ofInteger(first == 1 ? value : -value, decoder))
+                : UNREAD;
+    }
+
+    private @Nullable Object build(ByteBuf in, byte @Nullable [] array, int start, long word, ReplyDecoder<?> decoder) {
+        int available = Math.min(Words.writerIndex(in) - start, maxReply);
+        builder.replyStartsAt(start);
+        byte[] bytes = builder.open(in, start, available, Words.isHeader(word) ? Words.headerNumber(word) : 0);
+        Object result = builder.value(in, bytes, decoder, 0);
+        if (result == UNREAD) {
+            partial.takeOver(builder, decoder);
+        }
+        return consumed(in, array, builder.index(), result);
+    }
+
+    /** Consumes the bytes before {@code next}, unless the result is {@link Conversions#UNREAD}. Returns the result. */
+    private @Nullable Object consumed(ByteBuf in, byte @Nullable [] array, int next, @Nullable Object result) {
+        if (result != UNREAD) {
+            consume(in, array, next);
+            itemStart = next;
+        }
+        return result;
+    }
+
+    /**
+     * Consumes the next reply or push, or what has arrived of it.
+     *
+     * @param decoder VALUE or SPELLED_VALUE, unless the reply has been started
+     * @return null if more bytes are needed
+     */
+    final @Nullable RespValue nextValue(ByteBuf in, ReplyDecoder<RespValue> decoder) {
+        int start = in.readerIndex();
+        begin(start);
+        partial.decoder = decoder;
+        Object item = partial.resume(in, inParts);
+        int next = start + partial.built;
+        consume(in, next);
+        partial.consumed += partial.built;
+        partial.built = 0;
+        checkLength(in, next - partial.consumed, item == UNREAD ? in.writerIndex() : next);
+        if (item != UNREAD && !partial.isInside()) {
+            partial.reset();
+        }
+        return item == UNREAD ? null : (RespValue) item;
+    }
+}
