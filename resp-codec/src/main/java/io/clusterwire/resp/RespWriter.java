@@ -3,12 +3,11 @@ package io.clusterwire.resp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.resp.internal.BufferCopy;
+import io.clusterwire.resp.internal.CommandBytes;
 import io.clusterwire.resp.internal.OutputWindow;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -36,16 +35,14 @@ import java.util.List;
  * The JVM option {@code --sun-misc-unsafe-memory-access=allow} avoids that.
  */
 public final class RespWriter extends CommandWriter {
-    /** Bytes for the header and line ends of a command or an argument. */
-    private static final int FRAMING = 16;
-
     private int protocol = 2;
 
     /** Creates a writer for protocol 2; {@link #wrap} sets its buffer. */
     public RespWriter() {}
 
     /**
-     * Writes a command to a stream with one call of {@code write}, and flushes the stream. {@link ReplyStream} reads the reply.
+     * Writes a command to a stream with one call of {@code write}, and flushes the stream. {@link ReplyStream} reads
+     * the reply. It allocates the encoded words and an array of the command's size.
      *
      * @param out the stream, such as that of a socket
      * @param words the name of the command and its arguments, written as UTF-8
@@ -53,11 +50,16 @@ public final class RespWriter extends CommandWriter {
      * @throws IOException if the stream throws it
      */
     public static void writeCommand(OutputStream out, String... words) throws IOException {
-        writeCommand(out, Arrays.stream(words).map(word -> word.getBytes(UTF_8)).toList());
+        byte[][] encoded = new byte[words.length][];
+        for (int i = 0; i < words.length; i++) {
+            encoded[i] = words[i].getBytes(UTF_8);
+        }
+        CommandBytes.writeAndFlush(out, encoded);
     }
 
     /**
-     * Writes a command of bytes to a stream with one call of {@code write}, and flushes the stream.
+     * Writes a command of bytes to a stream with one call of {@code write}, and flushes the stream. It allocates an
+     * array of the command's size.
      *
      * @param out the stream, such as that of a socket
      * @param words the name of the command and its arguments
@@ -65,14 +67,7 @@ public final class RespWriter extends CommandWriter {
      * @throws IOException if the stream throws it
      */
     public static void writeCommand(OutputStream out, List<byte[]> words) throws IOException {
-        long capacity = FRAMING;
-        for (byte[] word : words) {
-            capacity += (long) FRAMING + word.length;
-        }
-        ByteBuf bytes = Unpooled.buffer(Math.toIntExact(capacity));
-        new RespWriter().wrap(bytes).command(words.toArray(new byte[0][]));
-        bytes.readBytes(out, bytes.readableBytes());
-        out.flush();
+        CommandBytes.writeAndFlush(out, words.toArray(new byte[words.size()][]));
     }
 
     @Override
