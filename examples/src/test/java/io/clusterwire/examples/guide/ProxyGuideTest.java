@@ -31,12 +31,22 @@ class ProxyGuideTest {
                 # name      arity  flags           first last step
                 cache.mget  -2     readonly        1     -1   1
                 queue|take  4      write,blocking  2     2    1
+                cache.run   -3     write,numkeys=2
                 """);
         CommandRouting declared = new CommandRouting(commands);
         assertThat(declared.route("QUEUE".getBytes(UTF_8), "TAKE".getBytes(UTF_8), new byte[] {'b'}, new byte[] {'0'}))
                 .isEqualTo(CommandRouting.Target.SLOT);
         assertThat(declared.slot()).isEqualTo(3300);
         assertThat(declared.use()).isEqualTo(CommandRouting.Use.BLOCKING);
+        assertThat(declared.route(
+                        RespRequest.of("CACHE.RUN", "f", "1", "b", "a").arguments()))
+                .isEqualTo(CommandRouting.Target.SLOT);
+        assertThat(declared.slot()).isEqualTo(3300);
+        assertThat(declared.route(
+                        RespRequest.of("CACHE.RUN", "f", "2", "b", "a").arguments()))
+                .isEqualTo(CommandRouting.Target.CROSS_SLOT);
+        assertThat(declared.route(RespRequest.of("CACHE.RUN", "f", "0", "b").arguments()))
+                .isEqualTo(CommandRouting.Target.ANY_NODE);
     }
 
     @Test

@@ -88,6 +88,32 @@ class CommandKeysIT {
         assertThat(differences).isEmpty();
     }
 
+    @Test
+    void declaredCountsOfKeysAgreeWithServers() throws IOException {
+        Random random = new Random(60);
+        CommandCursor declared = new CommandCursor(CommandTable.builtIn().declaring("""
+                eval        -3 no_mandatory_keys,numkeys=2
+                zunionstore -4 write,numkeys=2 1 1 1
+                lmpop       -4 write,numkeys=1
+                """));
+        try (Connection connection = LiveServers.connect(LIVE.cluster().node(0))) {
+            for (String name : List.of("eval", "zunionstore", "lmpop")) {
+                List<String[]> generated = Stream.generate(() -> generate(random, name, -4))
+                        .limit(TRIES)
+                        .toList();
+                List<String> told = ask(connection, generated);
+                for (int i = 0; i < TRIES; i++) {
+                    // A declaration always allows a count of 0. Of these commands, only EVAL does.
+                    if (name.equals("eval") || !generated.get(i)[name.equals("lmpop") ? 1 : 2].equals("0")) {
+                        compare(declared, generated.get(i), told.get(i));
+                    }
+                }
+                assertThat(told).as(name).anyMatch(keys -> keys.contains(", "));
+            }
+        }
+        assertThat(differences).isEmpty();
+    }
+
     private void compare(CommandCursor cursor, String[] words, String reply) {
         // All servers execute PFMERGE without a source, but GETKEYS of Valkey 9.1 and Redis 7.0 refuses it.
         String told =

@@ -186,7 +186,8 @@ public final class CommandCursor {
                 return command.isScript() ? 0 : BAD_ARGUMENTS;
             }
         }
-        return keyCount == 0 && specs.length > 0 && !specs[0].notKey() ? BAD_ARGUMENTS : keyCount;
+        boolean needsKey = specs.length > 0 && !specs[0].notKey() && !specs[0].allowsZero();
+        return keyCount == 0 && needsKey ? BAD_ARGUMENTS : keyCount;
     }
 
     /** Adds an argument to the keys, and returns their number. */

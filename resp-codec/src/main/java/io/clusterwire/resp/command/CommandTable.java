@@ -83,12 +83,19 @@ public final class CommandTable {
      * cache.mget  -2 readonly       1 -1 1
      * cache.mset  -3 write,denyoom  1 -1 2
      * queue|take   4 write,blocking 2  2 1
+     * cache.run   -3 write,numkeys=2
+     * cache.union -4 write,numkeys=2 1 1 1
      * </pre>
      *
      * <p>A bar joins a command and its subcommand. The arity is the number of arguments with the name, or negative for
      * at least so many; the table does not check it. A negative last key counts from the end of the arguments. The
      * flags {@code readonly}, {@code write} and {@code blocking} are reported by {@link CommandInfo}. With {@code
-     * movablekeys}, the keys are {@linkplain CommandCursor#UNKNOWN_KEYS unknown}. Other flags have no effect.
+     * no_mandatory_keys}, the command is a {@linkplain CommandInfo#isScript script}.
+     *
+     * <p>The flag {@code numkeys=2} says that argument 2 is a count of keys, which follow it, as in EVAL. The count may
+     * be 0. With {@code numkeys=2/3}, every third argument is a key. These keys are added to those of the last three
+     * columns. With {@code movablekeys} and no count, the keys are {@linkplain CommandCursor#UNKNOWN_KEYS unknown}.
+     * Other flags have no effect.
      *
      * @param declarations the lines; blank ones and those that start with {@code #} are ignored
      * @return a new table

@@ -1,5 +1,7 @@
 package io.clusterwire.resp.command;
 
+import io.clusterwire.resp.command.internal.Declaration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -29,9 +31,18 @@ import org.jspecify.annotations.Nullable;
  * @param step distance between two keys, 1 or more
  * @param limit 0 for none
  * @param notKey whether the arguments are not keys
+ * @param allowsZero whether the number of keys may be 0; only declarations say so, and the text does not show it
  */
-record KeySpec(@Nullable String word, int begin, boolean counted, int last, int step, int limit, boolean notKey) {
-    static final KeySpec UNKNOWN = new KeySpec(null, 0, false, 0, 1, 0, false);
+record KeySpec(
+        @Nullable String word,
+        int begin,
+        boolean counted,
+        int last,
+        int step,
+        int limit,
+        boolean notKey,
+        boolean allowsZero) {
+    static final KeySpec UNKNOWN = new KeySpec(null, 0, false, 0, 1, 0, false, false);
 
     private static final Pattern TEXT =
             Pattern.compile("(?:([A-Z]+)@(-?\\d+)|(\\d+))(?:(#)|\\.\\.(-?\\d+))?(?:/(\\d+))?(?:%(\\d+))?(!)?");
@@ -49,7 +60,8 @@ record KeySpec(@Nullable String word, int begin, boolean counted, int last, int 
                 number(m.group(5), 0),
                 number(m.group(6), 1),
                 number(m.group(7), 0),
-                m.group(8) != null);
+                m.group(8) != null,
+                false);
     }
 
     /** A specification with these components, or {@link #UNKNOWN} if they would not describe any keys. */
@@ -57,15 +69,28 @@ record KeySpec(@Nullable String word, int begin, boolean counted, int last, int 
             @Nullable String word, int begin, boolean counted, int last, int step, int limit, boolean notKey) {
         return step < 1 || limit < 0 || (word == null && begin < 0)
                 ? UNKNOWN
-                : new KeySpec(word, begin, counted, last, step, limit, notKey);
+                : new KeySpec(word, begin, counted, last, step, limit, notKey, false);
     }
 
     /** The keys of a command that is described by its flags, its first and last key, and their distance. */
     static List<KeySpec> ofRange(List<String> flags, int first, int last, int step) {
-        if (flags.contains("movablekeys")) {
-            return List.of(UNKNOWN);
+        List<KeySpec> specs = new ArrayList<>();
+        if (first != 0) {
+            specs.add(of(null, first, false, last < 0 ? last : last - first, step, 0, false));
         }
-        return first == 0 ? List.of() : List.of(of(null, first, false, last < 0 ? last : last - first, step, 0, false));
+        List<KeySpec> counts = flags.stream()
+                .filter(flag -> flag.startsWith(Declaration.KEY_COUNT_PREFIX))
+                .map(KeySpec::ofCount)
+                .toList();
+        specs.addAll(counts);
+        return counts.isEmpty() && flags.contains("movablekeys") ? List.of(UNKNOWN) : specs;
+    }
+
+    private static KeySpec ofCount(String flag) {
+        Matcher m = Declaration.KEY_COUNT.matcher(flag);
+        return m.matches()
+                ? new KeySpec(null, number(m.group(1), 0), true, 0, number(m.group(2), 1), 0, false, true)
+                : UNKNOWN;
     }
 
     private static int number(@Nullable String digits, int otherwise) {
@@ -86,6 +111,9 @@ record KeySpec(@Nullable String word, int begin, boolean counted, int last, int 
         long end;
         if (counted) {
             int keys = first < count ? command.number((int) first) : -1;
+            if (keys == 0 && allowsZero) {
+                return true;
+            }
             first++;
             end = keys < 0 ? -1 : first + ((long) keys - 1) * step + 1;
         } else if (last >= 0) {

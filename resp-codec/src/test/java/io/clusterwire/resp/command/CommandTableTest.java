@@ -235,6 +235,36 @@ class CommandTableTest {
     }
 
     @Test
+    void aDeclaredCommandCanHaveACountOfKeys() {
+        CommandTable table = CommandTable.builtIn().declaring("""
+                run -3 write,NumKeys=2
+                pairs -2 write,movablekeys,numkeys=1/2
+                union -3 write,numkeys=2 1 1 1
+                job|run -3 readonly,numkeys=2
+                script.run -3 no_mandatory_keys,numkeys=2
+                """);
+        assertThat(keys(table, "RUN f 2 a b x")).isEqualTo("a b");
+        assertThat(keys(table, "RUN f 0")).isEmpty();
+        assertThat(keys(table, "RUN f 0 x")).isEmpty();
+        for (String invalid : List.of("RUN f", "RUN f 2 a", "RUN f -1 a", "RUN f x a", "RUN f 99999999999 a")) {
+            assertThat(keys(table, invalid)).as(invalid).isEqualTo("" + CommandCursor.BAD_ARGUMENTS);
+        }
+        assertThat(keys(table, "PAIRS 2 a 1 b 2 EX 5")).isEqualTo("a b");
+        assertThat(keys(table, "UNION d 2 a b WEIGHTS 1 2")).isEqualTo("d a b");
+        assertThat(keys(table, "UNION d 0")).isEqualTo("d");
+        assertThat(keys(table, "JOB RUN 1 a x")).isEqualTo("a");
+        assertThat(new CommandCursor(table)
+                        .read(CommandCursorTest.words("RUN f 1 a"))
+                        .countArgument())
+                .isEqualTo(2);
+        assertThat(info(table, "run").isScript()).isFalse();
+        assertThat(info(table, "script.run").isScript()).isTrue();
+        for (String rest : List.of("", " 0", " 1 a b", " 2 a b", " 3 a b", " x a")) {
+            assertThat(keys(table, "SCRIPT.RUN f" + rest)).isEqualTo(keys(table, "EVAL f" + rest));
+        }
+    }
+
+    @Test
     void aCommandAndItsSubcommandsAreDeclaredInAnyOrder() {
         CommandTable none = CommandTable.builtIn();
         for (CommandTable table : List.of(
@@ -254,6 +284,11 @@ class CommandTableTest {
                 "mine 2 1 1 1",
                 "mine 2 write 2 1 1",
                 "mine 2 write 1 1 0",
+                "mine 2 numkeys=",
+                "mine 2 write,numkeys=0",
+                "mine 2 numkeys=-1",
+                "mine 2 numkeys=1/0",
+                "mine 2 numkeys=99999999999",
                 "mine| 2",
                 "|mine 2",
                 "mine|a|b 3",

@@ -2,6 +2,7 @@ package io.clusterwire.resp.command.internal;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * One line of the notation that {@link io.clusterwire.resp.command.CommandTable#declaring} describes.
@@ -14,6 +15,12 @@ import java.util.Locale;
  * @param step distance between keys
  */
 public record Declaration(String name, int arity, List<String> flags, int firstKey, int lastKey, int step) {
+    /** Starts the flag that says where the count of keys is. */
+    public static final String KEY_COUNT_PREFIX = "numkeys=";
+
+    /** The whole flag. Its groups are the position of the count and, if given, the distance between the keys. */
+    public static final Pattern KEY_COUNT = Pattern.compile(KEY_COUNT_PREFIX + "([1-9]\\d{0,8})(?:/([1-9]\\d{0,8}))?");
+
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     /**
@@ -65,6 +72,13 @@ public record Declaration(String name, int arity, List<String> flags, int firstK
                     hasKeys ? Integer.parseInt(words[4]) : 0,
                     hasKeys ? Integer.parseInt(words[5]) : 0);
             check(read.name, read.arity, read.firstKey, read.lastKey, read.step);
+            for (String flag : read.flags) {
+                if (flag.startsWith(KEY_COUNT_PREFIX)
+                        && !KEY_COUNT.matcher(flag).matches()) {
+                    throw new IllegalArgumentException("command: " + line
+                            + " (expected: numkeys=position or numkeys=position/step, each 1 or more)");
+                }
+            }
             return read;
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException(invalid, e);
