@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes small pieces into a buffer with few calls of the buffer, because each call checks bounds and reference count.
  *
- * <p>Pieces go into the array of the destination if it has one, otherwise into an array of this class that is appended when it is full or on
- * {@link #commit()}. Pieces that do not fit are appended at once.
+ * <p>Pieces go into the array of the destination if it has one, otherwise into an array of this class that is appended
+ * when it is full or on {@link #commit()}. Pieces that do not fit are appended at once.
  *
  * <p>The destination must not be used otherwise between {@link #open()} and {@link #commit()}.
  */
@@ -18,7 +18,7 @@ public final class OutputWindow {
     /** Free bytes that every piece needs besides its payload: for a header and CR LF, or for a number with both. */
     private static final int MARGIN = IntegerPrinter.MAX_HEADER_LENGTH + DoublePrinter.MAX_LENGTH + 2;
 
-    /** For fewer characters, a loop is faster than the {@link TextEncoder}. */
+    /** For fewer characters, a loop is faster than the {@link TextEncoder} (WriteTrafficBenchmark, kind get). */
     private static final int SHORT_TEXT = 32;
 
     private final byte[] stage = new byte[Words.copyLength(STAGE)];
@@ -27,14 +27,19 @@ public final class OutputWindow {
     private int at;
     /** Index after the last free byte. */
     private int end = STAGE;
-    /** Index in {@link #bytes} of the first byte of the destination; for {@link #stage}, its writer index. */
+    /** Where the destination starts in its own array; while {@link #stage} is used, the destination's writer index. */
     private int offset;
 
     private @Nullable ByteBuf out;
     private @Nullable TextEncoder encoder;
 
+    /** Sets the destination. The array of an earlier one is no longer referenced. */
+    @SuppressWarnings("ReferenceEquality")
     public void destination(ByteBuf destination) {
-        out = destination;
+        if (out != destination) {
+            out = destination;
+            bytes = stage;
+        }
     }
 
     /** {@return the destination} */
@@ -51,6 +56,7 @@ public final class OutputWindow {
         ByteBuf destination = destination();
         if (destination.hasArray()) {
             byte[] array = destination.array();
+            // Storing a reference costs a write barrier of the garbage collector (WriteCommandBenchmark, command ping).
             if (bytes != array) {
                 bytes = array;
             }

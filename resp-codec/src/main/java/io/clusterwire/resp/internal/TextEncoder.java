@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
  *
  * <p>The JDK's vectorized routines copy the characters and encode them as long as they are ASCII. The rest is encoded
  * here, because the JDK's UTF-8 encoder is not vectorized for it, and takes a third longer than this loop.
+ * WriteTrafficBenchmark measures both parts, as the kinds {@code ascii} and {@code chinese}.
  */
 final class TextEncoder {
     /** Characters in the longest chunk. */
@@ -57,7 +58,8 @@ final class TextEncoder {
             }
         }
         int count = end - from;
-        // Stops before the first other character. What it makes of older characters in the last block is ignored.
+        // The encoder stops before the first character that is not ASCII. It gets whole blocks, so that its branches
+        // are predictable (WriteTrafficBenchmark, kind ascii). Its output for the characters after count is ignored.
         ascii.encode(in.clear().limit(Math.min(chars.length, Words.inBlocks(count))), out.clear(), false);
         int done = out.position();
         return done >= count ? count : encodeRest(chars, done, count, bytes);

@@ -125,7 +125,7 @@ abstract class PausableDecoder extends ChannelDuplexHandler {
                 reallocate(context, (long) buffer.readableBytes() + in.readableBytes());
             }
             buffer.writeBytes(in);
-        } catch (RuntimeException | OutOfMemoryError e) {
+        } catch (RuntimeException | Error e) {
             fail(context, e);
         } finally {
             in.release();
@@ -163,7 +163,7 @@ abstract class PausableDecoder extends ChannelDuplexHandler {
             } else if (buffer.capacity() > LARGE && buffer.readableBytes() < buffer.capacity() / 8) {
                 reallocate(context, buffer.readableBytes());
             }
-        } catch (RuntimeException | OutOfMemoryError e) {
+        } catch (RuntimeException | Error e) {
             fail(context, e);
         } finally {
             decoding = false;

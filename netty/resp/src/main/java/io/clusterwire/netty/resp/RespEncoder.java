@@ -62,9 +62,9 @@ public final class RespEncoder extends ChannelOutboundHandlerAdapter {
                 writer.wrap(out).command(request.arguments());
                 encoded = out;
             }
-        } catch (RuntimeException | OutOfMemoryError e) {
+        } catch (RuntimeException | Error e) {
             out.release();
-            writer.reset();
+            writer.reset().wrap(Unpooled.EMPTY_BUFFER);
             promise.tryFailure(e);
             // A void promise reports its failure to the pipeline itself.
             if (!promise.isVoid()) {
@@ -72,6 +72,7 @@ public final class RespEncoder extends ChannelOutboundHandlerAdapter {
             }
             return;
         }
+        writer.wrap(Unpooled.EMPTY_BUFFER); // Otherwise an idle encoder keeps the array of its last message.
         context.write(encoded, promise);
     }
 

@@ -86,9 +86,12 @@ public final class RespRequestDecoder extends PausableDecoder {
             }
         }
         if (words > 0 && reader.isHttp(in)) {
-            System.getLogger(RespRequestDecoder.class.getPackageName())
-                    .log(Level.DEBUG, "closing {0}: the peer sends HTTP", context.channel());
-            context.channel().close();
+            try {
+                System.getLogger(RespRequestDecoder.class.getPackageName())
+                        .log(Level.DEBUG, "closing {0}: the peer sends HTTP", context.channel());
+            } finally {
+                context.channel().close(); // The logger is the application's code, and may throw.
+            }
             discardInput();
             return null;
         }
