@@ -21,15 +21,21 @@ import org.jspecify.annotations.Nullable;
  * aof      = *(command / "#" annotation CR LF)
  * </pre>
  *
- * <p>The snapshot (RDB) is passed on, not parsed. Every command is returned, also PING, SELECT, MULTI, EXEC and {@code
- * REPLCONF GETACK}. The reader sends nothing: the caller sends {@code REPLCONF ACK offset} every second while the
- * reader {@link #isStreaming}.
+ * <p>The snapshot (RDB) is passed on; its keys are not parsed. Every command is returned, also PING, SELECT, MULTI,
+ * EXEC and {@code REPLCONF GETACK}. The reader sends nothing: the caller sends {@code REPLCONF ACK offset} every second
+ * while the reader {@link #isStreaming}.
+ *
+ * <p>A stream does not always start with SELECT, so take the database of a write from {@link #database()}. To resume
+ * after a lost connection, keep {@link #replicationId()}, {@link #committedOffset()} and {@link #committedDatabase()}.
  *
  * <p>An incomplete item is not consumed: call {@link #next} when more bytes have arrived, with the same buffer or with
  * another one that continues the stream at its reader index. No buffer is retained. A call that does not suit the state
  * throws {@link IllegalStateException} and changes nothing. Use one reader for each PSYNC or file. Not thread-safe.
  */
 public final class ReplicationReader {
+    /** Result of {@link #database()} and {@link #committedDatabase()} if the input does not say which it is. */
+    public static final int UNKNOWN_DATABASE = -1;
+
     /** What {@link #next} has read. More may be added. */
     public enum Event {
         /** Nothing: the next item is incomplete. */
@@ -59,6 +65,7 @@ public final class ReplicationReader {
     private static final Pattern CONTINUE = Pattern.compile("\\+CONTINUE(?: (\\S+).*)? *");
 
     private final RespRequestReader requests;
+    private final StreamContext context = new StreamContext();
     private final int maxLine;
     private State state;
     private String id;
@@ -72,7 +79,7 @@ public final class ReplicationReader {
 
     private long offset;
     private long committed;
-    private boolean inTransaction;
+    private boolean hasStarted;
     private int index;
     private int length;
 
@@ -130,6 +137,24 @@ public final class ReplicationReader {
     }
 
     /**
+     * Sets the database that is selected where this reader starts, because no SELECT follows {@code +CONTINUE}. A full
+     * resynchronization replaces the value.
+     *
+     * @param database the {@link #committedDatabase()} of the earlier reader, which may be {@link #UNKNOWN_DATABASE}
+     * @return this reader
+     * @throws IllegalArgumentException if it is another negative number
+     * @throws IllegalStateException if {@link #next} has returned an event other than {@link Event#NEED_MORE}
+     */
+    public ReplicationReader startInDatabase(int database) {
+        if (database < UNKNOWN_DATABASE) {
+            throw new IllegalArgumentException("database: " + database + " (expected: 0 or more, or -1 if unknown)");
+        }
+        require(!hasStarted, "Set the database before the first event is read.");
+        context.startIn(database);
+        return this;
+    }
+
+    /**
      * Reads the next item.
      *
      * @param in its reader index moves over the item, and over the empty lines and the snapshot header before it
@@ -154,6 +179,7 @@ public final class ReplicationReader {
                 found = frame != null ? snapshot(frame, in) : in.isReadable() ? item(in) : Event.NEED_MORE;
             }
             waiting = found == Event.NEED_MORE ? in.readableBytes() : 0;
+            hasStarted |= found != Event.NEED_MORE;
             event = found;
             return found;
         } catch (RespException e) {
@@ -247,6 +273,7 @@ public final class ReplicationReader {
             return Event.NEED_MORE;
         }
         consume(in, snapshot.markerLength());
+        context.startIn(snapshot.streamDatabase());
         frame = null;
         state = State.STREAM;
         return Event.SNAPSHOT_END;
@@ -273,17 +300,9 @@ public final class ReplicationReader {
         position += length;
         offset += length;
         waiting = 0;
-        inTransaction = inTransaction ? !isNamed(in, "exec") && !isNamed(in, "discard") : isNamed(in, "multi");
-        committed = inTransaction ? committed : offset;
+        context.apply(requests, in);
+        committed = context.inTransaction() ? committed : offset;
         return Event.COMMAND;
-    }
-
-    private boolean isNamed(ByteBuf in, String name) {
-        boolean same = requests.argumentLength(0) == name.length();
-        for (int i = 0; same && i < name.length(); i++) {
-            same = (in.getByte(requests.argumentIndex(0) + i) | 0x20) == name.charAt(i);
-        }
-        return same;
     }
 
     private void consume(ByteBuf in, int bytes) {
@@ -324,8 +343,8 @@ public final class ReplicationReader {
             String missing = state == State.REPLY ? "the reply to PSYNC" : "the snapshot";
             throw new RespException(Kind.TRUNCATED, position + waiting, "truncated input: " + missing + " ends early");
         }
-        if (inTransaction || waiting > 0) {
-            String problem = inTransaction ? "MULTI without EXEC" : "an incomplete command or annotation";
+        if (context.inTransaction() || waiting > 0) {
+            String problem = context.inTransaction() ? "MULTI without EXEC" : "an incomplete command or annotation";
             throw new RespException(
                     Kind.TRUNCATED,
                     position - (offset - committed),
@@ -368,6 +387,29 @@ public final class ReplicationReader {
     public long committedOffset() {
         require(isStreaming(), "No offset is committed until CONTINUE or the end of the snapshot.");
         return committed;
+    }
+
+    /**
+     * {@return the database of the last command, or {@link #UNKNOWN_DATABASE}} It is the one that the last SELECT has
+     * named. Before the first SELECT, it comes from the field {@code repl-stream-db} in the first 64 KiB of the
+     * snapshot, or without a snapshot from {@link #startInDatabase}. After an invalid SELECT, it is unknown.
+     *
+     * @throws IllegalStateException unless the reader {@link #isStreaming}
+     */
+    public int database() {
+        require(isStreaming(), "No database is selected until CONTINUE or the end of the snapshot.");
+        return context.database();
+    }
+
+    /**
+     * {@return the database that is selected at {@link #committedOffset()}, or {@link #UNKNOWN_DATABASE}} It differs
+     * from {@link #database()} after a SELECT in an open transaction. Give it to {@link #startInDatabase} to resume.
+     *
+     * @throws IllegalStateException unless the reader {@link #isStreaming}
+     */
+    public int committedDatabase() {
+        require(isStreaming(), "No database is selected until CONTINUE or the end of the snapshot.");
+        return context.committedDatabase();
     }
 
     /**

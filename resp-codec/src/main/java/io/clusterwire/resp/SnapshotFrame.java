@@ -16,6 +16,8 @@ final class SnapshotFrame {
     /** Horspool's search: how far it moves on, by the last byte of the place that it has compared. */
     private final byte[] shifts = new byte[256];
 
+    private final SnapshotHeader header = new SnapshotHeader();
+
     private long left;
 
     private SnapshotFrame(byte[] marker, long length) {
@@ -27,18 +29,22 @@ final class SnapshotFrame {
         }
     }
 
-    /** Returns null if the line is not the header of a snapshot. */
-    static @Nullable SnapshotFrame of(String header) {
-        if (header.startsWith(MARKER_PREFIX) && header.length() == MARKER_PREFIX.length() + MARKER_LENGTH) {
-            return new SnapshotFrame(header.substring(MARKER_PREFIX.length()).getBytes(ISO_8859_1), 0);
+    /** Returns null if the line does not announce a snapshot. */
+    static @Nullable SnapshotFrame of(String line) {
+        if (line.startsWith(MARKER_PREFIX) && line.length() == MARKER_PREFIX.length() + MARKER_LENGTH) {
+            return new SnapshotFrame(line.substring(MARKER_PREFIX.length()).getBytes(ISO_8859_1), 0);
         }
-        return header.matches("\\$\\d{1,18}")
-                ? new SnapshotFrame(new byte[0], Long.parseLong(header.substring(1)))
-                : null;
+        return line.matches("\\$\\d{1,18}") ? new SnapshotFrame(new byte[0], Long.parseLong(line.substring(1))) : null;
     }
 
     /** Returns how many of the readable bytes certainly belong to the snapshot. The caller must consume them. */
     int nextPart(ByteBuf in) {
+        int length = partLength(in);
+        header.add(in, in.readerIndex(), length);
+        return length;
+    }
+
+    private int partLength(ByteBuf in) {
         if (marker.length == 0) {
             int part = (int) Math.min(left, in.readableBytes());
             left -= part;
@@ -59,6 +65,11 @@ final class SnapshotFrame {
 
     int markerLength() {
         return marker.length;
+    }
+
+    /** Returns the database in which the stream after the snapshot starts. Call it at the end of the snapshot. */
+    int streamDatabase() {
+        return header.streamDatabase();
     }
 
     private boolean isMarkerAt(ByteBuf in, int index) {

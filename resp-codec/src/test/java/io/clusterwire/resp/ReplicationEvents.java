@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 /** Lists what a {@link ReplicationReader} returns, in a form that does not depend on how the bytes arrive. */
 final class ReplicationEvents {
     final ReplicationReader reader;
+    /** The database and the committed database after each event, from CONTINUE or the end of the snapshot on. */
+    final List<String> databases = new ArrayList<>();
+
     private final List<String> events = new ArrayList<>();
     private final StringBuilder snapshot = new StringBuilder();
 
@@ -54,6 +57,9 @@ final class ReplicationEvents {
 
     private void add(String event) {
         events.add(event + " @" + Long.toUnsignedString(reader.offset()));
+        if (reader.isStreaming()) {
+            databases.add(reader.database() + "/" + reader.committedDatabase());
+        }
     }
 
     /** The events, and the error if the input is malformed or cannot end here. */

@@ -20,6 +20,7 @@ final class ReplicationFuzz implements FuzzTarget {
                         ReplicationReaderTest.DISK_BASED,
                         ReplicationReaderTest.DISKLESS,
                         ReplicationReaderTest.AOF,
+                        ReplicationDatabaseTest.ALL_ENCODINGS,
                         "-LOADING x\r\n+CONTINUE\r\n" + ReplicationReaderTest.SET)
                 .map(seed -> seed.getBytes(ISO_8859_1))
                 .toList();
@@ -39,6 +40,6 @@ final class ReplicationFuzz implements FuzzTarget {
     private static List<String> read(byte[] input, Supplier<ReplicationReader> readers, Delivery delivery) {
         ReplicationEvents events = new ReplicationEvents(readers.get());
         delivery.deliver(input, events::read);
-        return events.end();
+        return Stream.concat(events.end().stream(), events.databases.stream()).toList();
     }
 }

@@ -38,7 +38,7 @@ class ReplicationReaderAllocationTest {
     @EnumSource(BufferShape.class)
     void inAnyBuffer(BufferShape shape) {
         measure(ReplicationReader.ofAof(), shape, AOF);
-        measure(after("+CONTINUE\r\n"), shape, "\n" + SET);
+        measure(after("+CONTINUE\r\n"), shape, "\n" + ReplicationDatabaseTest.command("SELECT 12") + SET);
         measure(after("+FULLRESYNC id 0\r\n$999999999999\r\n"), shape, "x".repeat(100));
         measure(after("+FULLRESYNC id 0\r\n$EOF:" + MARKER + "\r\n"), shape, "x".repeat(100));
     }

@@ -254,6 +254,8 @@ class ReplicationReaderTest {
                 ReplicationReader::offset,
                 ReplicationReader::committedOffset,
                 ReplicationReader::replicationId,
+                ReplicationReader::database,
+                ReplicationReader::committedDatabase,
                 ReplicationReader::command,
                 ReplicationReader::index,
                 ReplicationReader::length,
