@@ -16,8 +16,11 @@ import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Follows a primary as a replica does. The arguments are its host, its port, and the file for its snapshot. */
+/** Follows a server as a replica does. The arguments are its host, its port, and the file for its snapshot. */
 final class FollowPrimary {
+    /** The most bytes of one read. */
+    private static final int READ = 1 << 16;
+
     private FollowPrimary() {}
 
     public static void main(String[] arguments) throws IOException {
@@ -25,10 +28,10 @@ final class FollowPrimary {
                 OutputStream snapshot = new FileOutputStream(arguments[2])) {
             OutputStream out = socket.getOutputStream();
             RespWriter.writeCommand(out, "REPLCONF", "capa", "eof", "capa", "psync2");
-            RespWriter.writeCommand(out, "REPLCONF", "version", "9.1.0"); // for Valkey's newest RDB format
+            RespWriter.writeCommand(out, "REPLCONF", "version", "9.1.0");
             ReplyStream replies = new ReplyStream(socket.getInputStream());
             replies.read(ReplyDecoder.STRING);
-            replies.read(); // Redis refuses the version
+            replies.read(); // Redis refuses the version, which does no harm.
             RespWriter.writeCommand(out, "PSYNC", "?", "-1");
             ReplicationReader reader = ReplicationReader.afterPsync("?", -1);
             ByteBuf in = Unpooled.buffer();
@@ -36,20 +39,18 @@ final class FollowPrimary {
             for (int received = 0; received >= 0; ) {
                 switch (reader.next(in)) {
                     case SNAPSHOT -> in.getBytes(reader.index(), snapshot, reader.length());
-                    case COMMAND -> {
-                        List<String> words = Stream.of(reader.command().copyArguments(in))
-                                .map(word -> new String(word, UTF_8))
-                                .toList();
-                        if (!words.get(0).matches("(?i)PING|REPLCONF")) {
-                            System.out.println(reader.offset() + " " + words);
-                        }
-                    }
+                    case COMMAND -> print(reader, in);
                     case NEED_MORE -> {
                         if (reader.isStreaming()) {
                             RespWriter.writeCommand(out, "REPLCONF", "ACK", "" + reader.committedOffset());
                         }
+                        if (!in.discardSomeReadBytes().isReadable()) {
+                            in.capacity(2 * READ); // Free the memory of a large value.
+                        } else if (!in.isWritable(READ)) {
+                            in.ensureWritable(READ + in.readableBytes()); // Doubling keeps the cost linear.
+                        }
                         try {
-                            received = in.discardSomeReadBytes().writeBytes(socket.getInputStream(), 65536);
+                            received = in.writeBytes(socket.getInputStream(), READ);
                         } catch (SocketTimeoutException idle) {
                             // Acknowledge again, or the primary closes the connection.
                         }
@@ -58,6 +59,21 @@ final class FollowPrimary {
                 }
             }
             reader.requireComplete();
+        }
+    }
+
+    /** Prints the offset and the words of a write, and its database unless that is 0. */
+    private static void print(ReplicationReader reader, ByteBuf in) {
+        List<String> words = Stream.of(reader.command().copyArguments(in))
+                .map(word -> new String(word, UTF_8))
+                .toList();
+        String database = switch (reader.database()) {
+            case 0 -> "";
+            case ReplicationReader.UNKNOWN_DATABASE -> " in an unknown database";
+            default -> " in database " + reader.database();
+        };
+        if (!words.get(0).matches("(?i)PING|REPLCONF")) {
+            System.out.println(reader.offset() + " " + words + database);
         }
     }
 }

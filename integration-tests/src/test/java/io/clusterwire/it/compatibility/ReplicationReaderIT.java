@@ -60,18 +60,7 @@ class ReplicationReaderIT {
         server.call("CONFIG", "SET", "repl-diskless-sync-delay", "2", "rdb-key-save-delay", diskless ? "0" : "2000000");
         server.call("SET", "before", LARGE);
         Path output = copy.resolve("output");
-        Process program = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        "io.clusterwire.examples.guide.FollowPrimary",
-                        "127.0.0.1",
-                        "" + server.port(),
-                        copy.resolve("dump.rdb").toString())
-                .redirectOutput(output.toFile())
-                .redirectError(copy.resolve("errors").toFile())
-                .start();
+        Process program = startProgram(server, copy);
         try {
             PlainClient.await(() -> server.call("INFO", "replication").text().contains("state=online"));
             server.call("SET", "a", "1");
@@ -99,26 +88,96 @@ class ReplicationReaderIT {
         assertThat(snapshot[snapshot.length - 9]).isEqualTo((byte) 0xff);
     }
 
+    private static Process startProgram(LoneServer source, Path copy) throws IOException {
+        return new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        "io.clusterwire.examples.guide.FollowPrimary",
+                        "127.0.0.1",
+                        "" + source.port(),
+                        copy.resolve("dump.rdb").toString())
+                .redirectOutput(copy.resolve("output").toFile())
+                .redirectError(copy.resolve("errors").toFile())
+                .start();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"no", "yes"})
+    void behindAReplicaTheSnapshotNamesTheDatabase(String diskless, @TempDir Path other, @TempDir Path copy)
+            throws Exception {
+        try (LoneServer replica = LoneServer.standalone(other)) {
+            replica.call("CONFIG", "SET", "repl-diskless-sync", diskless, "repl-diskless-sync-delay", "0");
+            replica.call("REPLICAOF", "127.0.0.1", "" + server.port());
+            PlainClient.await(() -> replica.call("INFO").text().contains("master_link_status:up"));
+            server.call("SELECT", "3");
+            server.call("SET", "before", "1");
+            PlainClient.await(() -> replica.call("INFO").text().contains("db3:keys=1"));
+
+            ReplicationReader reader = ReplicationReader.afterPsync("?", -1);
+            follow(replica, reader, "?", -1, Event.SNAPSHOT_END);
+            assertThat(reader.database()).isEqualTo(3);
+
+            Process program = startProgram(replica, copy);
+            try {
+                PlainClient.await(() -> replica.call("INFO", "stats").text().contains("sync_full:2")
+                        && replica.call("INFO", "replication").text().contains("state=online"));
+                server.call("SET", "after", "2");
+                PlainClient.await(() -> Files.readString(copy.resolve("output")).contains("\n"));
+                assertThat(Files.readAllLines(copy.resolve("output")))
+                        .containsExactly(info("master_repl_offset") + " [SET, after, 2] in database 3");
+            } finally {
+                program.destroyForcibly().waitFor();
+            }
+            assertThat(Files.readString(other.resolve("log")))
+                    .contains(diskless.equals("yes") ? "target: replicas sockets" : "target: disk");
+        }
+    }
+
+    @Test
+    void aContinuedStreamKeepsItsDatabase() throws Exception {
+        ReplicationReader reader = ReplicationReader.afterPsync("?", -1);
+        follow(server, reader, "?", -1, Event.SNAPSHOT_END);
+        server.call("SELECT", "3");
+        // Only the first write has a SELECT before it.
+        for (int commands : new int[] {2, 1}) {
+            server.call("SET", "a", "1");
+            String id = reader.replicationId();
+            long offset = reader.committedOffset() + 1;
+            reader = ReplicationReader.afterPsync(id, offset).startInDatabase(reader.committedDatabase());
+            assertThat(follow(server, reader, id, offset, Event.COMMAND))
+                    .startsWith(Event.CONTINUE)
+                    .hasSize(1 + commands);
+            assertThat(reader.database()).isEqualTo(3);
+        }
+    }
+
     @Test
     void aStreamContinuesAtItsCommittedOffset() throws Exception {
         ReplicationReader first = ReplicationReader.afterPsync("?", -1);
-        assertThat(follow(first, "?", -1, Event.SNAPSHOT_END)).startsWith(Event.FULL_RESYNC);
+        assertThat(follow(server, first, "?", -1, Event.SNAPSHOT_END)).startsWith(Event.FULL_RESYNC);
         server.call("SET", "a", "1");
         String end = info("master_repl_offset");
         long next = first.committedOffset() + 1;
         ReplicationReader second = ReplicationReader.afterPsync(first.replicationId(), next);
-        assertThat(follow(second, first.replicationId(), next, Event.COMMAND))
+        assertThat(follow(server, second, first.replicationId(), next, Event.COMMAND))
                 .startsWith(Event.CONTINUE, Event.COMMAND, Event.COMMAND);
         assertThat(second.replicationId()).isEqualTo(info("master_replid"));
         assertThat(second.committedOffset()).hasToString(end);
     }
 
     /** Reads up to an event at the current offset of the server. */
-    private List<Event> follow(ReplicationReader reader, String id, long offset, Event last) throws IOException {
+    private List<Event> follow(LoneServer source, ReplicationReader reader, String id, long offset, Event last)
+            throws IOException {
         long end = Long.parseLong(info("master_repl_offset"));
         List<Event> events = new ArrayList<>();
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), source.port())) {
             socket.setSoTimeout(60_000);
+            RespWriter.writeCommand(socket.getOutputStream(), "REPLCONF", "capa", "eof", "capa", "psync2");
+            assertThat(socket.getInputStream().readNBytes(5))
+                    .asString(ISO_8859_1)
+                    .isEqualTo("+OK\r\n");
             RespWriter.writeCommand(socket.getOutputStream(), "PSYNC", id, Long.toString(offset));
             ByteBuf in = Unpooled.buffer();
             for (Event event = Event.NEED_MORE; event != last || reader.offset() < end; ) {
@@ -162,6 +221,23 @@ class ReplicationReaderIT {
             assertThatThrownBy(cut::requireComplete)
                     .hasFieldOrPropertyWithValue("offset", Files.size(aof(copy, "appendonly.aof")));
         }
+    }
+
+    @Test
+    void aFolderWithoutRdbPreambleIsReadInTheOrderOfItsManifest() throws Exception {
+        server.call("SELECT", "3");
+        server.call("SET", "a", "1");
+        server.call("CONFIG", "SET", "aof-use-rdb-preamble", "no", "appendfsync", "always", "appendonly", "yes");
+        PlainClient.await(() -> info("aof_rewrite_in_progress").equals("0"));
+        server.call("DEL", "a");
+        List<String> read = new ArrayList<>();
+        for (String line : Files.readAllLines(aof(folder, ".manifest"))) {
+            String[] words = line.split(" ", -1); // file NAME seq N type T
+            ReplicationReader reader = ReplicationReader.ofAof();
+            List<String> items = items(reader, Files.readAllBytes(aof(folder, words[1])));
+            read.add(words[5] + " " + items + " " + reader.database());
+        }
+        assertThat(read).containsExactly("b [SELECT, SET] 3", "i [SELECT, DEL] 3");
     }
 
     private static List<String> items(ReplicationReader reader, byte[] file) {
