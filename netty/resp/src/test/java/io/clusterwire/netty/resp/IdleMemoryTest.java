@@ -21,11 +21,11 @@ class IdleMemoryTest {
     @Test
     void anEncoder() {
         assertKeepsLittle(new RespEncoder(), pipeline -> {
-            // The writer works in the array of a heap buffer.
+            // The writer works in the array of a heap buffer, if that has some space left.
             pipeline.channel.config().setAllocator(new AbstractByteBufAllocator() {
                 @Override
                 protected ByteBuf newHeapBuffer(int capacity, int max) {
-                    return Unpooled.buffer(capacity, max);
+                    return Unpooled.buffer(capacity + 1024, max);
                 }
 
                 @Override
