@@ -33,6 +33,7 @@ public final class ClientOptions {
     private List<List<String>> optionalSetup = List.of();
     private int connections = 1;
     private ReadRule readRule = ReadRule.PRIMARY;
+    private boolean spreadsReads;
     private @Nullable String zone;
     private ResendRule resendRule = ResendRule.SAME_REPLY;
     private boolean retriesWithoutKill;
@@ -57,6 +58,7 @@ public final class ClientOptions {
         optionalSetup = other.optionalSetup;
         connections = other.connections;
         readRule = other.readRule;
+        spreadsReads = other.spreadsReads;
         zone = other.zone;
         resendRule = other.resendRule;
         retriesWithoutKill = other.retriesWithoutKill;
@@ -255,6 +257,22 @@ public final class ClientOptions {
      */
     public ClientOptions withReadRule(ReadRule newReadRule) {
         return with(changed -> changed.readRule = Objects.requireNonNull(newReadRule, "newReadRule"));
+    }
+
+    /** {@return whether the replicas of a slot take turns when the client reads that slot often} */
+    public boolean spreadsReads() {
+        return spreadsReads;
+    }
+
+    /**
+     * {@return these options with or without spreading the reads of a hot slot} With it, clients start at different
+     * replicas, and the next replica of equal preference takes over after 32 reads of a slot within a second. A later
+     * read may then return an older value than an earlier one. It has no effect under {@link ReadRule#PRIMARY}.
+     *
+     * @param newSpreadsReads the default is false
+     */
+    public ClientOptions withSpreadReads(boolean newSpreadsReads) {
+        return with(changed -> changed.spreadsReads = newSpreadsReads);
     }
 
     /**

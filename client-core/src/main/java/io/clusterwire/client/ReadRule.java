@@ -2,7 +2,8 @@ package io.clusterwire.client;
 
 /**
  * Which nodes of a shard serve reads, in order of preference. Replicas may return old values. A client reads a slot
- * from one replica, unless it does so more than 32 times in a second: then the replicas of equal preference take turns.
+ * from one replica, so values do not go backwards unless that replica fails or the replicas of the shard change.
+ * {@link ClientOptions#withSpreadReads} gives that up to spread the reads of a hot slot.
  *
  * <p>The cursor of HSCAN, SSCAN and ZSCAN is valid at one node only. These commands go to the primary, or under
  * {@link #REPLICA_ONLY} to the same replica while it is usable.

@@ -36,7 +36,7 @@ public final class NodeChoice {
     /** The node for plain subscriptions, which every node accepts. */
     private @Nullable Node subscriptions;
 
-    /** The reads of each slot in the current second; empty until a shard has several replicas. */
+    /** The reads of each slot in the current second; empty until reads are spread. */
     private int[] reads = new int[0];
 
     private long second;
@@ -128,10 +128,8 @@ public final class NodeChoice {
         return usable == null ? nodes.get(first % nodes.size()) : usable;
     }
 
-    /**
-     * The same replica each time for a slot, so that later reads do not return older values, unless the slot is hot.
-     */
-    private int firstReplica(int slot) {
+    /** Returns the position of the replica whose turn it is, if reads are spread. */
+    private int nextTurn(int slot) {
         if (reads.length == 0) {
             reads = new int[SlotHash.SLOT_COUNT];
             offset = random.nextInt(SlotHash.SLOT_COUNT);
@@ -161,7 +159,7 @@ public final class NodeChoice {
         Node best = shard.primary();
         int rank = options.readRule() == ReadRule.REPLICA_ONLY ? Integer.MAX_VALUE : rank(best, true);
         List<Node> replicas = shard.replicas();
-        int first = replicas.size() > 1 ? firstReplica(slot) : 0;
+        int first = replicas.size() > 1 && options.spreadsReads() ? nextTurn(slot) : slot;
         for (int i = 0; i < replicas.size(); i++) {
             Node replica = replicas.get((first + i) % replicas.size());
             int other = rank(replica, false);

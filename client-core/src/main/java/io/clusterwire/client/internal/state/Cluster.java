@@ -7,6 +7,7 @@ import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotTable;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -181,6 +182,8 @@ public final class Cluster {
                 replicas.add(node);
             }
         }
+        // Nodes list the replicas in any order. The reads of a slot must not move to another replica because of that.
+        replicas.sort(Comparator.comparing(Node::toString));
         Node primary = node(reported.get(0).endpoint(), reportedBy, MOST_NODES);
         // The address of a primary may be hidden. Whoever reported it redirects to it.
         return new Shard(primary == null ? reportedBy : primary, List.copyOf(replicas));

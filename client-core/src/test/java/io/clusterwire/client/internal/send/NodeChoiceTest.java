@@ -68,6 +68,20 @@ class NodeChoiceTest {
         assertEquals(expected, reader(shard, rule, () -> 0).get());
     }
 
+    /** Protects programs of release 6f4746a. */
+    @Test
+    void readsAHotSlotFromOneReplicaByDefault() {
+        ClientOptions options = ClientOptions.DEFAULT.withReadRule(ReadRule.REPLICA_PREFERRED);
+        Set<String> used = new HashSet<>();
+        for (int seed = 0; seed < 5; seed++) {
+            Stream.generate(reader(threeReplicas(), options, new SplittableRandom(seed), false))
+                    .limit(500)
+                    .forEach(used::add);
+        }
+        assertEquals(1, used.size());
+    }
+
+    /** Protects programs of release 34a38a9, which set the option. */
     @Test
     void spreadsOnlyAHotSlotOverItsReplicas() {
         Supplier<String> read = reader(threeReplicas(), ReadRule.REPLICA_PREFERRED, new SplittableRandom(1));
@@ -118,8 +132,12 @@ class NodeChoiceTest {
     }
 
     private Supplier<String> reader(Shard shard, ReadRule rule, RandomGenerator random, boolean hasCursor) {
-        cluster.owners().reassign(SLOT, shard);
         ClientOptions options = ClientOptions.DEFAULT.withReadRule(rule).withZone("near");
+        return reader(shard, options.withSpreadReads(true), random, hasCursor);
+    }
+
+    private Supplier<String> reader(Shard shard, ClientOptions options, RandomGenerator random, boolean hasCursor) {
+        cluster.owners().reassign(SLOT, shard);
         Call call = new Calls(options, timers).internal(Unpooled.EMPTY_BUFFER, null, Timers.NEVER);
         call.address(SLOT, null);
         call.allowReplica(true);
