@@ -17,6 +17,8 @@ import java.util.stream.IntStream;
  * <ul>
  *   <li>A command for healthy shards has its reply after about a second. If only a replica fails, all shards are
  *       healthy, but a script that a silent replica has received stays there.
+ *   <li>Such a script delays the later commands of its slot until it has been silent for 7 seconds: until then, a
+ *       healthy replica that runs a slow script looks the same.
  *   <li>A subscription works again 10 seconds after the fault. Without a fault, it misses no message and keeps their order.
  *   <li>A half-open connection delays a read for about 10 seconds at most.
  * </ul>
@@ -36,6 +38,7 @@ final class Outage {
     /** The documented second, and a quarter of a second for each of the checks that lead to it. */
     private static final long LONGEST_DELAY = 1_500;
 
+    private static final long SCRIPT_DELAY = 7_500;
     private static final long RESUBSCRIPTION = 10_000;
     private static final long HALF_OPEN_DELAY = 12_500;
     private static final String CHANNEL = "news";
@@ -203,10 +206,23 @@ final class Outage {
                         || (fault == Fault.SILENT && cluster.hasScript(victim, call));
         boolean isLate = fault == Fault.HALF_OPEN
                 ? delay > HALF_OPEN_DELAY && (cluster.wasSentToHalfOpen(call) || !needs(keys, victim))
-                : delay > LONGEST_DELAY && !needsFailing;
+                : delay > LONGEST_DELAY && !needsFailing && !endsWithScript(call, keys);
         if (isLate) {
             violations.add("delayed for " + delay + " ms after " + fault + " of " + victim + ": " + call);
         }
+    }
+
+    /** Whether a command has waited only for an earlier script of its slot at the silent replica, and not for long. */
+    private boolean endsWithScript(Submitted call, List<String> keys) {
+        return fault == Fault.SILENT
+                && call.hasEnded()
+                && cluster.submitted.subList(0, cluster.submitted.indexOf(call)).stream()
+                        .filter(script -> cluster.hasScript(victim, script))
+                        .filter(script -> call.endedAt <= script.submittedAt + SCRIPT_DELAY)
+                        .map(script ->
+                                SimulatedData.keys(script.commands().get(0)).get(0))
+                        .anyMatch(own ->
+                                keys.stream().anyMatch(key -> SimulatedData.slotOf(key) == SimulatedData.slotOf(own)));
     }
 
     private boolean needs(List<String> keys, String server) {

@@ -18,6 +18,8 @@ import io.clusterwire.client.internal.state.Silence;
 import io.clusterwire.client.internal.state.Timers;
 import io.clusterwire.client.internal.state.Traits;
 import io.clusterwire.client.internal.state.Trouble;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Watches the silence of each connection, and reports it to the health of its node. A slow command and a dead
@@ -39,7 +41,13 @@ public final class Liveness {
     /** Silence after which a seed is left for the next address of its name. */
     private static final long SEED_SILENCE = 3_000;
 
+    /** Silence after which a node that runs a script has replied BUSY. By default, servers do so after 5 seconds. */
+    private static final long BUSY_SILENCE = 7_000;
+
     private static final long INTERVAL = 1_000;
+
+    /** A command with less time than this could not wait for the next check and still get its reply. */
+    private static final long LAST_CHANCE = INTERVAL + 500;
     /** A spare connection is closed after this time. */
     private static final long SPARE_TIME = 30_000;
     /** Commands of this length together are sent within {@link #SILENCE}, on any line. */
@@ -173,6 +181,7 @@ public final class Liveness {
         if (late >= NodeHealth.FAILING_AFTER) {
             silence.setOverdue(true);
             resends.moveAway(link);
+            checkStayingReads(link, late);
         }
         if (link.isClosed()) {
             return;
@@ -186,6 +195,29 @@ public final class Liveness {
             connections.close(link, Link.End.SILENT, link.describeSilence(now));
         } else {
             timers.schedule(link, now + INTERVAL - late % INTERVAL);
+        }
+    }
+
+    /**
+     * Keeps a dead replica from stopping a slot. A replica that runs a slow script is as silent as a dead one, until it
+     * starts to refuse other connections with BUSY. Later commands cannot simply go on meanwhile: a replica that has
+     * only paused would show their writes to the script.
+     */
+    private void checkStayingReads(Link link, long late) {
+        long now = timers.now();
+        List<Call> reads = Resends.stayingReads(link);
+        if (late >= SILENCE - INTERVAL
+                && reads.stream().anyMatch(read -> read.traits().isScript())) {
+            ping(link.node(), null, INTERVAL - 1); // It has ended when the next one needs its connection.
+        }
+        if (link.node().health().wasBusyAfter(now - BUSY_SILENCE)) {
+            return;
+        }
+        for (Call read : reads) {
+            Call next = order.nextWaiting(read.slot());
+            if (next != null && (late >= BUSY_SILENCE || next.deadline() <= now + LAST_CHANCE)) {
+                resends.overtake(read, link);
+            }
         }
     }
 
@@ -208,7 +240,7 @@ public final class Liveness {
         for (Call call : link.unanswered()) {
             boolean isAwaited = !call.isAbandoned() && (!call.traits().isInternal() || !cluster.isKnown());
             if (isAwaited && call.deadline() == Timers.NEVER && call.isOrdered()) {
-                // It may block for ever, but not the PING before it: its slot waits for that.
+                // A blocking command has no deadline, but its slot waits for the reply to the PING before it.
                 last = Math.max(last, since + usualTimeout);
             } else if (isAwaited) {
                 // After the deadline, so that the caller gets a timeout.
@@ -262,10 +294,13 @@ public final class Liveness {
     public void probe(Link link) {
         long now = timers.now();
         if (link.silence().claimProbe(now)) {
-            ReplyHandler alive = (call, reply) -> link.silence().answered(now);
-            Call probe = calls.internal(CommandParser.encode("PING"), alive, now + SILENCE);
-            probe.traits().require(Link.Use.EXCLUSIVE);
-            dispatcher.sendOnce(probe, link.node());
+            ping(link.node(), (call, reply) -> link.silence().answered(now), SILENCE);
         }
+    }
+
+    private void ping(Node node, @Nullable ReplyHandler handler, long timeout) {
+        Call ping = calls.internal(CommandParser.encode("PING"), handler, timers.now() + timeout);
+        ping.traits().require(Link.Use.EXCLUSIVE);
+        dispatcher.sendOnce(ping, node);
     }
 }

@@ -95,7 +95,8 @@ public final class Resends {
 
     /**
      * Sends the calls of an overdue connection to other nodes that can serve them. The connection stays open. A read
-     * that was written moves only once, because it may be slow on every node.
+     * that was written moves only once, because it may be slow on every node. A script that was written stays, because
+     * an endless one would stop the next node too.
      */
     void moveAway(Link link) {
         Trouble trouble = link.describeSilence(timers.now());
@@ -103,17 +104,20 @@ public final class Resends {
         for (Call call : link.withdraw(moves, trouble, this::standIn)) {
             dispatcher.sendAgain(call, timers.now());
         }
-        if (!link.node().isPrimary()) {
-            // A script stays, because an endless one would stop the next node too. It must not stop its slot instead.
-            for (Call call : link.unanswered()) {
-                if (call.isMovable()
-                        && call.mayUseReplica()
-                        && call.isOrdered()
-                        && order.nextWaiting(call.slot()) != null) {
-                    endings.abort(call, Trouble.OVERTAKEN.after(trouble));
-                }
-            }
-        }
+    }
+
+    /** {@return the reads that a replica owes and that later commands of their slots must not overtake} */
+    static List<Call> stayingReads(Link link) {
+        return link.node().isPrimary()
+                ? List.of()
+                : link.unanswered().stream()
+                        .filter(call -> call.isMovable() && call.mayUseReplica() && call.isOrdered())
+                        .toList();
+    }
+
+    /** Fails a read that stays at a silent replica, so that the later commands of its slot go on. */
+    void overtake(Call read, Link link) {
+        endings.abort(read, Trouble.OVERTAKEN.after(link.describeSilence(timers.now())));
     }
 
     private boolean isHarmless(Call call) {

@@ -18,6 +18,7 @@ import io.clusterwire.client.internal.state.Timers;
 import io.clusterwire.client.internal.state.Trouble;
 import io.clusterwire.client.internal.wire.Confirmations;
 import io.clusterwire.client.internal.wire.ReplyFrame;
+import io.clusterwire.resp.ErrorReply;
 import io.clusterwire.resp.Push;
 import io.clusterwire.resp.RespException;
 import io.clusterwire.resp.RespLimits;
@@ -215,6 +216,9 @@ public final class Inbox {
             if (!expected.confirm()) {
                 return Item.NONE;
             }
+        }
+        if (reply.hasCode(ErrorReply.BUSY)) {
+            from.node().health().busy(timers.now());
         }
         if (!from.isReady()) {
             connections.greeted(from, reply);

@@ -36,6 +36,7 @@ public final class NodeHealth {
     private long absentAt = NONE;
 
     private long lastSignAt = NONE;
+    private long busyAt = NONE;
     private int overdueLinks;
     /** No connection is opened before this time. */
     private long retryAt = NONE;
@@ -79,6 +80,15 @@ public final class NodeHealth {
     /** The address refuses connections, or has a node that is not in this cluster. */
     public void absent(long now) {
         absentAt = now;
+    }
+
+    /** The node has replied BUSY: it lives, and runs a script. */
+    public void busy(long now) {
+        busyAt = now;
+    }
+
+    public boolean wasBusyAfter(long time) {
+        return busyAt > time;
     }
 
     /** The node is loading, or has lost its primary. */
