@@ -84,8 +84,10 @@ import org.jspecify.annotations.Nullable;
  * before each transaction or session command that uses it. If another client runs SCRIPT FLUSH, the next EVALSHA gets NOSCRIPT and is retried with
  * EVAL. If a later command for the same slot was executed meanwhile, the EVALSHA fails as overtaken instead.
  *
- * <p>An error that a script returns is its reply. The exception is an error with the exact text of a server's refusal, or of a redirection for the
- * slot of the script: the core then retries the script.
+ * <p>An error that a script returns is its reply. A script is retried after an error with the exact text of a
+ * server's refusal, such as BUSY, LOADING or MASTERDOWN, or of a redirection for its slot. That does not apply if the
+ * text is part of the arguments or of a source that the core knows. A script must not produce such a text in any other
+ * way, or it runs again.
  *
  * <p>SCRIPT KILL and FUNCTION KILL go to all primaries, and to each replica that owes this client the reply to a script. For another replica, use
  * {@link CallOptions#withNode}. These commands and CLIENT UNPAUSE use their own connection.

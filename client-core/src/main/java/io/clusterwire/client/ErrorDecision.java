@@ -6,6 +6,7 @@ import io.clusterwire.resp.ErrorReply;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * What a client does after an error reply. Each constant says whether the command may have been executed, whether the
@@ -62,24 +63,40 @@ public enum ErrorDecision {
     /** The first words of an error, and the decision. The first match counts. */
     private record Rule(String words, ErrorDecision decision) {}
 
-    /** The whole texts with which servers refuse to start a script. Other texts with these codes are a script's own. */
-    private static final String[] SCRIPT_REFUSALS = {
-        "TRYAGAIN Multiple keys request during rehashing of slot",
-        "TRYAGAIN Slot is being trimmed",
-        "CLUSTERDOWN The cluster is down",
-        "CLUSTERDOWN The cluster is down and only accepts read commands",
-        "CLUSTERDOWN Hash slot not served",
-        "LOADING Redis is loading the dataset in memory",
-        "LOADING Valkey is loading the dataset in memory",
-        "NOSCRIPT No matching script",
-        "NOSCRIPT No matching script. Please use EVAL",
-        "NOAUTH Authentication required",
-        "ERR max number of clients reached",
-        "ERR max number of clients + cluster connections reached",
-    };
+    /**
+     * The whole texts, without a final period, with which servers refuse to start a script; %s is the name of the
+     * server. Other texts with these codes are a script's own. So is "READONLY You can't write against a read only
+     * replica", which a script that has started also gets from {@code redis.pcall}.
+     */
+    private static final String[] SCRIPT_REFUSALS = Stream.of(
+                    "TRYAGAIN Multiple keys request during rehashing of slot",
+                    "TRYAGAIN Slot is being trimmed",
+                    "CLUSTERDOWN The cluster is down",
+                    "CLUSTERDOWN The cluster is down and only accepts read commands",
+                    "CLUSTERDOWN Hash slot not served",
+                    "LOADING %s is loading the dataset in memory",
+                    "BUSY %s is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE",
+                    "BUSY %s is busy running a script. You can only call FUNCTION KILL or SHUTDOWN NOSAVE",
+                    "BUSY %s is busy running a module command",
+                    "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'",
+                    "MASTERDOWN Link with MASTER is down, replica-serve-stale-data is set to 'no' and 'allow-stale'"
+                            + " flag is not set on the script",
+                    "READONLY Can not run script with write flag on readonly replica",
+                    "NOSCRIPT No matching script",
+                    "NOSCRIPT No matching script. Please use EVAL",
+                    "NOAUTH Authentication required",
+                    "ERR max number of clients reached",
+                    "ERR max number of clients + cluster connections reached",
+                    // Kvrocks
+                    "TRYAGAIN Can't write to slot being migrated which is in write forbidden phase",
+                    "CLUSTERDOWN The cluster is not initialized",
+                    "LOADING kvrocks is restoring the db from backup",
+                    "MASTERDOWN Link with MASTER is down and slave-serve-stale-data is set to 'no'")
+            .flatMap(text -> Stream.of("Redis", "Valkey", "KeyDB", "Dragonfly").map(text::formatted))
+            .distinct()
+            .toArray(String[]::new);
 
-    /** Errors that a node returns before it executes anything. */
-    private static final Rule[] BEFORE_EXECUTION = {
+    private static final Rule[] RULES = {
         new Rule(ErrorReply.MOVED, FOLLOW),
         new Rule(ErrorReply.ASK, FOLLOW_ASKING),
         new Rule(ErrorReply.TRYAGAIN, RETRY),
@@ -89,10 +106,6 @@ public enum ErrorDecision {
         new Rule(ErrorReply.NOSCRIPT, SEND_SCRIPT),
         new Rule(ErrorReply.NOAUTH, AUTHENTICATE),
         new Rule("ERR max number of clients", RECONNECT),
-    };
-
-    /** Errors that a script can return too. */
-    private static final Rule[] OTHERS = {
         new Rule(ErrorReply.BUSY, RETRY),
         new Rule(ErrorReply.MASTERDOWN, RETRY_ELSEWHERE),
         new Rule(ErrorReply.READONLY, REROUTE),
@@ -141,7 +154,7 @@ public enum ErrorDecision {
      */
     public static ErrorDecision of(ByteBuf in, int index, int length, boolean script) {
         if (script) {
-            ErrorDecision decision = find(BEFORE_EXECUTION, in, index, length);
+            ErrorDecision decision = find(in, index, length);
             boolean redirects = decision == FOLLOW || decision == FOLLOW_ASKING;
             boolean refused = redirects ? endsWithPort(in, index, length) : isScriptRefusal(in, index, length);
             return refused ? decision : REPORT_MAYBE_EXECUTED;
@@ -151,8 +164,7 @@ public enum ErrorDecision {
             ErrorDecision decision = of(in, index + cause, length - cause, false);
             return decision == REPORT_MAYBE_EXECUTED ? REPORT : decision;
         }
-        ErrorDecision decision = find(BEFORE_EXECUTION, in, index, length);
-        return decision == REPORT_MAYBE_EXECUTED ? find(OTHERS, in, index, length) : decision;
+        return find(in, index, length);
     }
 
     /**
@@ -186,8 +198,8 @@ public enum ErrorDecision {
         return false;
     }
 
-    private static ErrorDecision find(Rule[] rules, ByteBuf in, int index, int length) {
-        for (Rule rule : rules) {
+    private static ErrorDecision find(ByteBuf in, int index, int length) {
+        for (Rule rule : RULES) {
             if (ErrorReply.hasCode(in, index, length, rule.words)) {
                 return rule.decision;
             }

@@ -65,6 +65,31 @@ class ErrorDecisionTest {
         assertThat(decide(error, false)).isEqualTo(expected);
     }
 
+    /** The texts are those of the servers' sources. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.",
+                "BUSY Valkey is busy running a script. You can only call FUNCTION KILL or SHUTDOWN NOSAVE.",
+                "BUSY KeyDB is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.",
+                "BUSY Valkey is busy running a module command.",
+                "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.",
+                "MASTERDOWN Link with MASTER is down and slave-serve-stale-data is set to 'no'.",
+                "MASTERDOWN Link with MASTER is down, replica-serve-stale-data is set to 'no' and 'allow-stale' flag"
+                        + " is not set on the script.",
+                "READONLY Can not run script with write flag on readonly replica",
+                "LOADING Dragonfly is loading the dataset in memory",
+                "LOADING KeyDB is loading the dataset in memory",
+                "LOADING kvrocks is restoring the db from backup",
+                "TRYAGAIN Can't write to slot being migrated which is in write forbidden phase",
+                "CLUSTERDOWN The cluster is not initialized"
+            })
+    void retriesAScriptThatHasNotStartedAsAPlainCommand(String error) {
+        assertThat(decide(error, true)).isEqualTo(decide(error, false)).matches(decision -> !decision.mayBeExecuted());
+        assertThat(decide(error + " script: 4ca2, on @user_script:1.", true).mayBeExecuted())
+                .isTrue();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"MOVEDX 1 a:1", "ASKINGX", "moved 1 a:1", "", " MOVED 1 a:1", "QUOTA exceeded"})
     void unknownCodesAreReportedAsMaybeExecuted(String error) {

@@ -25,12 +25,15 @@ import io.clusterwire.nodes.reply.Redirect;
 import io.clusterwire.nodes.reply.RedirectCursor;
 import io.clusterwire.resp.ErrorReply;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /** Acts on error replies that are not for the caller: follows redirections, and sends commands again that a node could not execute. */
 public final class ErrorReplies {
+    /** Only the start of a refusal is searched for in a script, whose source may escape or split the rest. */
+    private static final int COMPARED_LENGTH = 24;
 
     private final Timers timers;
     private final RandomGenerator random;
@@ -87,6 +90,9 @@ public final class ErrorReplies {
         }
         ErrorDecision decision =
                 ErrorDecision.of(error, index, length, call.traits().isScript());
+        if (call.traits().isScript() && !decision.mayBeExecuted() && mayHaveMade(call, error.slice(index, length))) {
+            decision = ErrorDecision.REPORT_MAYBE_EXECUTED;
+        }
         if (decision.isTopologyStale() && decision != ErrorDecision.FOLLOW) {
             topology.stale(link.node(), timers.now());
         }
@@ -116,6 +122,15 @@ public final class ErrorReplies {
             case SEND_SCRIPT -> !sendScript(call, link);
             default -> !retry(call, link.node(), decision);
         };
+    }
+
+    /** A script that contains the words of a refusal, or gets them as an argument, may have returned them itself. */
+    private static boolean mayHaveMade(Call call, ByteBuf error) {
+        ByteBuf words = error.slice(0, Math.min(error.readableBytes(), COMPARED_LENGTH));
+        return Stream.concat(
+                        Stream.of(call.command()),
+                        call.traits().scripts().stream().map(Scripts.Script::load))
+                .anyMatch(text -> ByteBufUtil.indexOf(words, text) >= 0);
     }
 
     /** A script without keys is never redirected. Only its error shows that the node has lost its role or the slot. */
