@@ -138,10 +138,7 @@ public final class Connections {
             link.advance();
             link.silence().restart(timers.now());
             if (link.node().id() != null) {
-                link.greeting()
-                        .expect(
-                                identity.known(),
-                                link.node().losses() > 0 || link.node().health().trouble() != null);
+                link.greeting().expect(identity.known());
             }
             Call first = link.firstUnwritten();
             if (first != null && first.traits().interrupts() && first.session() == null) {
@@ -161,6 +158,9 @@ public final class Connections {
             close(link, Link.End.REFUSED, Trouble.temporary(link.node() + " is no member of the cluster any more"));
         } else if (result == Greeting.Result.READY || result == Greeting.Result.UNKNOWN_NODE) {
             ready(link);
+        } else if (result == Greeting.Result.UNCHECKED && link.calls().allMatch(Connections::needsNoMember)) {
+            ready(link);
+            drain(link);
         } else if (result != Greeting.Result.UNFINISHED) {
             boolean isFinal = result == Greeting.Result.REFUSED && greeting.uses(credentials.current());
             String text = link.node() + " refuses the connection: " + greeting.refusal();
@@ -170,6 +170,14 @@ public final class Connections {
                     isFinal ? new Trouble(Reason.REFUSED_CONNECTION, text) : Trouble.temporary(text));
         }
         links.offer(link);
+    }
+
+    /** A probe, or a command such as INFO or SHUTDOWN for which the caller has named the address. */
+    private static boolean needsNoMember(Call call) {
+        return call.node() != null
+                && call.slot() == Call.NO_SLOT
+                && call.traits().use() != Link.Use.SUBSCRIPTIONS
+                && (call.handler() == null || call.traits().isInternal());
     }
 
     private void ready(Link link) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes sure that a server does not execute the writes of a lost connection later, by closing that connection there.
  * CLIENT KILL names both its number and its address: after a restart, the number alone may be that of another client.
- * If the server reports no number or takes only one filter, it names the address alone.
+ * It names the address alone if the server reports no number, takes only one filter, or joins the filters with OR.
  */
 final class Fence extends Timer implements Timer.Action, ReplyHandler {
     private static final long INTERVAL = 100;

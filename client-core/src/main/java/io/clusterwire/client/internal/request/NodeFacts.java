@@ -4,6 +4,9 @@ import io.clusterwire.client.internal.state.Cluster;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.wire.ReplyFrame;
 import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.Problem;
+import io.clusterwire.nodes.Reading;
 import io.clusterwire.nodes.TopologyException;
 import io.clusterwire.nodes.reply.SlotTableReader;
 import io.clusterwire.nodes.text.NodesTextReader;
@@ -12,6 +15,7 @@ import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.slot.SlotSet;
 import io.clusterwire.slot.SlotTable;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 record NodeFacts(SlotSet slots, int stamp) {
     private static final Pattern RUN_ID = Pattern.compile("run_id:(\\w+)");
+    private static final Set<String> HARMLESS =
+            Set.of(Problem.BAD_NODE_ID, Problem.BAD_PRIMARY_ID, Problem.UNKNOWN_FLAG, Problem.UNKNOWN_AUX);
 
     /** {@return what identifies the process} Without the right to run INFO, each lost connection may be a restart. */
     static String run(RespValue info, Node node) {
@@ -37,15 +43,11 @@ record NodeFacts(SlotSet slots, int stamp) {
         if (reply.isError() || !(reply.bare() instanceof RespText text)) {
             return null;
         }
-        try {
-            return NodesTextReader.NODES
-                    .parse(text.toByteArray())
-                    .myself()
-                    .map(myself -> of(myself, run))
-                    .orElse(null);
-        } catch (TopologyException e) {
-            return null;
-        }
+        // Ids may have any form, as in a refresh. CLUSTER SLOTS would not show the slots that migrate.
+        Reading<ClusterView> reading = NodesTextReader.NODES.parseLenient(text.toByteArray());
+        return reading.problems().stream().allMatch(problem -> HARMLESS.contains(problem.code()))
+                ? reading.value().myself().map(myself -> of(myself, run)).orElse(null)
+                : null;
     }
 
     private static NodeFacts of(ClusterNode myself, String run) {

@@ -2,7 +2,6 @@ package io.clusterwire.client.internal.state;
 
 import io.clusterwire.nodes.Endpoint;
 import io.clusterwire.nodes.SlotEntry;
-import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotTable;
 import java.net.InetSocketAddress;
@@ -166,9 +165,8 @@ public final class Cluster {
     void identify(List<SlotEntry.Node> reported, Node reportedBy) {
         for (SlotEntry.Node entry : reported) {
             Node node = node(entry.endpoint(), reportedBy, 0);
-            NodeId id = entry.id();
-            if (node != null && id != null) {
-                node.identify(id);
+            if (node != null) {
+                node.identify(entry.id());
             }
         }
     }

@@ -69,7 +69,7 @@ public final class Identity {
     /** A node keeps its id when it is reset and joins another cluster, so its own id counts only if it is the only one. */
     private boolean isOwn(Set<NodeId> reported, Node node) {
         return known.isEmpty()
-                || known.containsAll(reported)
+                || (!reported.isEmpty() && known.containsAll(reported))
                 || reported.stream()
                         .anyMatch(id -> known.contains(id) && (known.size() == 1 || !Objects.equals(id, node.id())));
     }

@@ -62,7 +62,7 @@ public final class Node {
         return id;
     }
 
-    void identify(NodeId reported) {
+    void identify(@Nullable NodeId reported) {
         id = reported;
     }
 

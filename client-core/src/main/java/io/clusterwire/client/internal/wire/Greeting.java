@@ -5,20 +5,22 @@ import io.clusterwire.client.ErrorDecision;
 import io.clusterwire.client.ReadRule;
 import io.clusterwire.nodes.SlotEntry;
 import io.clusterwire.nodes.TopologyException;
-import io.clusterwire.nodes.reply.ReplyReader;
+import io.clusterwire.nodes.reply.SlotTableReader;
 import io.clusterwire.resp.ErrorReply;
 import io.clusterwire.resp.HelloReply;
 import io.clusterwire.resp.HelloRequest;
+import io.clusterwire.resp.RespException;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespType;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespWriter;
 import io.clusterwire.slot.NodeId;
+import io.clusterwire.slot.SlotTable;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -27,18 +29,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The commands at the start of a connection: HELLO with credentials and name, or AUTH, CLIENT SETNAME and CLIENT ID where the server does not know
- * HELLO; then the database, READONLY, the commands of the host, and CLIENT INFO for the address that CLIENT KILL needs.
+ * HELLO; then the database, READONLY, the setup commands, and CLIENT INFO for the address that CLIENT KILL needs.
  */
 public final class Greeting {
     public enum Result {
         UNFINISHED,
         READY,
-        /** The server has no room. Connect again later. */
+        /** The server has no room, or has not shown that it is a member. Connect again later. */
         BUSY,
         /** The server does not accept the options; {@link #refusal()} is its error. */
         REFUSED,
         /** The node may belong to another cluster; {@link #topology()} shows whether it does. The greeting is over. */
-        UNKNOWN_NODE
+        UNKNOWN_NODE,
+        /** The node runs a script or loads its data, and cannot say which cluster it is in. The greeting is over. */
+        UNCHECKED
     }
 
     /** What happens with the reply to a command. */
@@ -56,8 +60,6 @@ public final class Greeting {
     }
 
     private static final Pattern ADDRESS = Pattern.compile("(?:^| )addr=(\\S+)");
-
-    private static final Pattern NODE_ID = Pattern.compile("[0-9a-f]{40}");
 
     private ClientOptions options = ClientOptions.DEFAULT;
     private final ByteBuf output = Unpooled.buffer();
@@ -77,18 +79,12 @@ public final class Greeting {
     private @Nullable String refusal;
 
     private Set<NodeId> members = Set.of();
-    private boolean needsProof;
     private boolean hasKnownId;
-    private @Nullable List<List<SlotEntry.Node>> topology;
+    private final List<List<SlotEntry.Node>> topology = new ArrayList<>();
 
-    /**
-     * Checks that the node is one of these members, with CLUSTER MYID and, for another id, with CLUSTER SLOTS.
-     *
-     * @param isSuspect whether to use CLUSTER SLOTS also if CLUSTER MYID is refused
-     */
-    public void expect(Set<NodeId> ids, boolean isSuspect) {
+    /** Checks that the node is one of these members, with CLUSTER MYID or else with CLUSTER SLOTS. */
+    public void expect(Set<NodeId> ids) {
         members = ids;
-        needsProof = isSuspect;
     }
 
     /** Only authenticates, because a node that runs a script refuses the rest. The connection is fit for SCRIPT KILL alone. */
@@ -116,7 +112,7 @@ public final class Greeting {
 
     /** {@return the nodes of each shard that a node with an unknown id has reported} */
     public List<List<SlotEntry.Node>> topology() {
-        return Objects.requireNonNull(topology);
+        return topology;
     }
 
     /** The node has accepted other credentials since. */
@@ -134,7 +130,7 @@ public final class Greeting {
         }
     }
 
-    /** {@return the number that the server gave the connection; -1 if it is unknown} */
+    /** {@return the id of the connection for CLIENT KILL; -1 if it is unknown, or is not safe to use there} */
     public long connectionId() {
         return connectionId;
     }
@@ -183,7 +179,7 @@ public final class Greeting {
         if (purpose == Purpose.NODE_ID) {
             checkId(reply);
         } else if (purpose == Purpose.TOPOLOGY) {
-            readTopology(reply);
+            return readTopology(reply); // Always the last command.
         } else if (error == null) {
             if (!read(reply, purpose)) {
                 refusal = "unexpected reply " + reply;
@@ -213,27 +209,36 @@ public final class Greeting {
             setUp = true;
             setUp();
         }
-        return !unanswered.isEmpty() ? Result.UNFINISHED : topology == null ? Result.READY : Result.UNKNOWN_NODE;
+        return unanswered.isEmpty() ? Result.READY : Result.UNFINISHED;
     }
 
+    /** Servers differ in the form of their ids, so any text may be one. Some have no CLUSTER MYID. */
     private void checkId(RespValue reply) {
-        String id = !reply.isError() && reply.bare() instanceof RespText text ? text.text() : "";
-        boolean isId = NODE_ID.matcher(id).matches();
-        hasKnownId = isId && members.contains(NodeId.parse(id));
-        if (isId ? !hasKnownId : needsProof) {
+        hasKnownId = !reply.isError()
+                && reply.bare() instanceof RespText text
+                && members.contains(NodeId.of(text.toByteArray()));
+        if (!hasKnownId) {
             command(Purpose.TOPOLOGY, "CLUSTER", "SLOTS");
         }
     }
 
-    private void readTopology(RespValue reply) {
+    /** Reads the reply as a refresh does. A node whose reply cannot be read has not shown that it is a member. */
+    private Result readTopology(RespValue reply) {
+        ErrorReply error = ErrorReply.of(reply);
+        if (error != null) {
+            refusal = "CLUSTER SLOTS: " + error;
+            return isTemporary(error) ? Result.UNCHECKED : Result.BUSY;
+        }
+        ByteBuf bytes = Unpooled.buffer();
+        new RespWriter().wrap(bytes).value(reply);
+        SlotTableReader<Boolean> reader = new SlotTableReader<>(topology::add);
+        reader.begin(new SlotTable<Boolean>().draft());
         try {
-            topology = reply.isError()
-                    ? null
-                    : ReplyReader.SLOTS.read(reply).stream()
-                            .map(SlotEntry::nodes)
-                            .toList();
-        } catch (TopologyException e) {
-            topology = null; // It proves nothing. The next refresh reports an invalid topology.
+            reader.read(bytes);
+            return Result.UNKNOWN_NODE;
+        } catch (TopologyException | RespException e) {
+            refusal = "invalid reply to CLUSTER SLOTS: " + e.getMessage();
+            return Result.BUSY;
         }
     }
 
@@ -255,14 +260,19 @@ public final class Greeting {
             connectionId = reply.type() == RespType.INTEGER ? reply.longValue() : -1;
             describes = connectionId >= 0;
         } else if (purpose == Purpose.ADDRESS) {
-            Matcher found = ADDRESS.matcher(reply.bare() instanceof RespText text ? text.text() : "");
+            String info = reply.bare() instanceof RespText text ? text.text() : "";
+            Matcher found = ADDRESS.matcher(info);
             address = found.find() ? found.group(1) : null;
+            if (info.contains(" namespace=")) {
+                // Kvrocks kills the connections that match any filter, so an id would end a stranger after a restart.
+                connectionId = -1;
+            }
         } else if (purpose == Purpose.HELLO) {
             try {
                 HelloReply facts = HelloReply.of(reply);
                 connectionId = facts.number("id");
                 // Kvrocks reports no id, and stays with RESP2 unless RESP3 is enabled.
-                resp3 = facts.number("proto") != 2;
+                resp3 = facts.find("proto") == null ? reply.type() == RespType.MAP : facts.number("proto") != 2;
                 describes = facts.find("proto") != null && (connectionId >= 0 || facts.find("server") != null);
                 zone = facts.text("availability_zone");
             } catch (IllegalArgumentException e) {
