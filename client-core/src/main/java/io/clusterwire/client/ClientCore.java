@@ -174,6 +174,7 @@ public final class ClientCore<C> {
         submit(call, text, now);
         if (text.capacity() > KEPT_LENGTH) {
             text = Unpooled.buffer();
+            writer.reset().wrap(text);
         }
     }
 

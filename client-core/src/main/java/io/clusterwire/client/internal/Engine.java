@@ -258,6 +258,7 @@ public final class Engine {
         Event event = links.next();
         if (event == Event.NONE && !isClosed()) {
             parts.refresh.plan(unfinished > 0);
+            parts.known.trimParsers();
         }
         return event;
     }

@@ -44,6 +44,7 @@ final class Parts {
     final Timers timers;
     final Links links = new Links();
     final Cluster cluster;
+    final KnownCommands known;
     final Sessions sessions;
     final Requests requests;
     final Counters counters = new Counters();
@@ -68,9 +69,9 @@ final class Parts {
         SplittableRandom random = new SplittableRandom(seed);
         cluster = new Cluster(seeds, options.connections());
         TopologyPolicy<Node, Shard> topology = new TopologyPolicy<>(cluster.owners(), Shard::primary, random, now);
-        KnownCommands known = new KnownCommands(options.commands());
+        known = new KnownCommands(options.commands());
         long timeout = options.timeout().toMillis();
-        Scripts scripts = new Scripts();
+        Scripts scripts = new Scripts(known.newParser());
 
         Identity identity = new Identity(timers, cluster);
         calls = new Calls(options, timers);

@@ -32,8 +32,12 @@ public final class CommandParser {
 
     private static final int LONGEST_NAME = 64;
 
-    private final RespRequestReader reader = new RespRequestReader();
+    /** After a command that ends beyond this index, {@link #trim} drops the buffer and the tables of arguments. */
+    private static final int KEPT_LENGTH = 256 << 10;
+
     private final Supplier<Known> known;
+    private RespRequestReader reader = new RespRequestReader();
+    private boolean hasReadLongCommand;
     private CommandTable table;
     private CommandRouting routing;
 
@@ -66,6 +70,7 @@ public final class CommandParser {
             throw new IllegalArgumentException("command: incomplete after " + in.readableBytes()
                     + " bytes (expected: one whole command, or all commands from MULTI to EXEC)");
         }
+        hasReadLongCommand |= in.readerIndex() > KEPT_LENGTH;
         Target target = route(in);
         if (target == Target.UNKNOWN && table != known.get().table()) {
             table = known.get().table();
@@ -73,6 +78,15 @@ public final class CommandParser {
             return route(in);
         }
         return target;
+    }
+
+    /** Frees the memory of a long command. The last command may not be described any more. */
+    public void trim() {
+        if (hasReadLongCommand) {
+            hasReadLongCommand = false;
+            reader = new RespRequestReader();
+            routing = new CommandRouting(table);
+        }
     }
 
     private Target route(ByteBuf in) {

@@ -40,6 +40,11 @@ public final class KeyHashes {
         return hash;
     }
 
+    /** {@return the bytes of the array} */
+    public long size() {
+        return (long) Long.BYTES * hashes.length;
+    }
+
     public int count() {
         return count;
     }

@@ -23,7 +23,7 @@ public final class Scripts {
     private static final int DIGEST_LENGTH = 40;
     private static final int PREFIX_LENGTH = 16;
 
-    private final CommandParser parser = new CommandParser();
+    private final CommandParser parser;
     private final Map<String, Script> byDigest = new LinkedHashMap<>();
     /** By the first 64 bits of the digest, for a look-up that allocates nothing. */
     private final LongObjectHashMap<List<Script>> byPrefix = new LongObjectHashMap<>();
@@ -40,6 +40,10 @@ public final class Scripts {
         public ByteBuf load() {
             return CommandParser.encode(List.of(new String(text, ISO_8859_1)), "SCRIPT", "LOAD");
         }
+    }
+
+    public Scripts(CommandParser parser) {
+        this.parser = parser;
     }
 
     /** Remembers the script of SCRIPT LOAD, and forgets all at SCRIPT FLUSH. Returns the script that it loads, if any. */

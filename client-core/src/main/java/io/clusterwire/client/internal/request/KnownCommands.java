@@ -7,10 +7,13 @@ import io.clusterwire.client.internal.state.Trouble;
 import io.clusterwire.resp.ErrorReply;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.command.CommandTable;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The commands of the options, and those that servers have described since. */
 public final class KnownCommands {
+    private final List<CommandParser> parsers = new ArrayList<>();
     private Known known;
 
     public KnownCommands(CommandTable table) {
@@ -18,9 +21,17 @@ public final class KnownCommands {
     }
 
     public CommandParser newParser() {
-        return new CommandParser(() -> known);
+        CommandParser parser = new CommandParser(() -> known);
+        parsers.add(parser);
+        return parser;
     }
 
+    /** Lets all parsers free the memory of long commands. */
+    public void trimParsers() {
+        for (int i = 0; i < parsers.size(); i++) {
+            parsers.get(i).trim();
+        }
+    }
     /** Adds the commands of a reply to COMMAND INFO. Returns why that is not possible, or null. */
     @Nullable
     Trouble learn(RespValue reply) {

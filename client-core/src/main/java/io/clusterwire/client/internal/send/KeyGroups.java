@@ -17,12 +17,15 @@ final class KeyGroups {
     /** Bounds the memory. A command whose keys have no room is a barrier. */
     private static final int MOST_KEYS = 1 << 16;
 
+    /** A table that has had more keys is not kept when it is empty. */
+    private static final int KEPT_KEYS = 1 << 13;
+
     private static final class Sums {
         long ofReads;
         long ofWrites;
     }
 
-    private final LongObjectHashMap<Sums> byKey = new LongObjectHashMap<>();
+    private LongObjectHashMap<Sums> byKey = new LongObjectHashMap<>();
     private final ArrayDeque<Sums> spare = new ArrayDeque<>();
 
     boolean hasRoom(KeyHashes keys) {
@@ -48,6 +51,10 @@ final class KeyGroups {
             if (sums.ofReads == 0 && sums.ofWrites == 0) {
                 spare.push(byKey.remove(keys.get(i)));
             }
+        }
+        if (byKey.isEmpty() && spare.size() > KEPT_KEYS) {
+            byKey = new LongObjectHashMap<>();
+            spare.clear();
         }
     }
 

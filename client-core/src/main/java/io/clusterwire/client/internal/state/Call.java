@@ -19,8 +19,11 @@ public final class Call extends Pending {
     public static final int NO_SLOT = -1;
 
     private static final int FIRST_LENGTH = 64;
-    /** Arrays up to this length are always kept for the next command. */
-    private static final int KEPT_LENGTH = 4096;
+    /** Up to this length, the array doubles when it grows. */
+    private static final int DOUBLED_LENGTH = 4096;
+
+    /** About the bytes of a call and its parts, without the array. */
+    private static final int OVERHEAD = 320;
 
     private final Traits traits = new Traits();
 
@@ -53,8 +56,11 @@ public final class Call extends Pending {
     /** Belongs to {@link Calls}: the node whose limit includes this call. */
     @Nullable
     Node countedAt;
-    /** The length of the long array that the last command has left; 0 for none. */
-    int kept;
+    /** Belongs to {@link CallPool}: the bytes that it has counted for this call. */
+    long pooledSize;
+
+    /** Belongs to {@link CallPool}: the position in its list. */
+    int poolIndex;
     /** Belongs to {@link Link}: replies that it still owes before the final one. */
     int skip;
     /** Belongs to {@link CallList}. */
@@ -88,22 +94,21 @@ public final class Call extends Pending {
     /** Copies a command of the given length from an index. */
     void copy(ByteBuf command, int index, int newLength) {
         if (bytes.length < newLength) {
-            bytes = new byte[Math.max(newLength, Math.min(2 * bytes.length, KEPT_LENGTH))];
+            bytes = new byte[Math.max(newLength, Math.min(2 * bytes.length, DOUBLED_LENGTH))];
             view = null;
         }
         command.getBytes(index, bytes, 0, newLength);
         length = newLength;
     }
 
-    /** Forgets all but the array. A long array is kept only if it fits into some room. */
-    void clear(long room) {
+    /** {@return about how many bytes of the heap the call takes} */
+    long size() {
+        return OVERHEAD + bytes.length + (keys == null ? 0 : keys.size());
+    }
+
+    /** Forgets all but the arrays. */
+    void clear() {
         moveTo(CallState.FREE);
-        if (bytes.length > Math.max(KEPT_LENGTH, room)) {
-            bytes = new byte[FIRST_LENGTH];
-            view = null;
-            keys = null;
-        }
-        kept = bytes.length > KEPT_LENGTH ? bytes.length : 0;
         hasReadKeys = false;
         traits.clear();
         deadline = Timers.NEVER;

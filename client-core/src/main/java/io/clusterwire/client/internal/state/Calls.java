@@ -38,13 +38,9 @@ public final class Calls {
     }
 
     private static final Scope[] SCOPES = Scope.values();
-    /** Long arrays are kept for later commands up to this total, because a new one costs more than the copy into it. */
-    private static final long MOST_KEPT = 4 << 20;
-
     private final ClientOptions options;
     private final Timers timers;
-    private final List<Call> all = new ArrayList<>();
-    private final ArrayDeque<Call> spare = new ArrayDeque<>();
+    private final CallPool pool;
     private final Set<Pending> jobs = new LinkedHashSet<>();
     private final ArrayDeque<End> ends = new ArrayDeque<>();
     private final int[] inScope = new int[SCOPES.length];
@@ -58,11 +54,11 @@ public final class Calls {
     private long sequence;
     private int count;
     private long bytes;
-    private long kept;
 
     public Calls(ClientOptions options, Timers timers) {
         this.options = options;
         this.timers = timers;
+        pool = new CallPool(timers);
     }
 
     /** {@return why there is no room for more calls and bytes, and for one more command at a node; null if there is} */
@@ -115,11 +111,7 @@ public final class Calls {
     }
 
     private Call take(ByteBuf command, int index, int length, long deadline) {
-        Call call = spare.poll();
-        if (call == null) {
-            call = new Call();
-            all.add(call);
-        }
+        Call call = pool.take();
         call.start(++sequence, deadline);
         call.copy(command, index, length);
 
@@ -172,7 +164,7 @@ public final class Calls {
 
     /** {@return the calls with a property, oldest first} Unused ones have no owner, no handler and no scope. */
     public List<Call> select(Predicate<Call> property) {
-        return all.stream()
+        return pool.all()
                 .filter(property)
                 .sorted(Comparator.comparingLong(call -> call.sequence()))
                 .toList();
@@ -305,10 +297,7 @@ public final class Calls {
         if (node != null) {
             node.countCalls(-1);
         }
-        kept -= call.kept;
-        call.clear(MOST_KEPT - kept);
-        kept += call.kept;
-        spare.push(call);
+        pool.release(call);
     }
 
     /** {@return the next end that the host does not know; null if there is none} */

@@ -21,7 +21,7 @@ class CommandParserTest {
     private static final String DIGEST_OF_X = "11f6ad8ec52a2984abaafd7c3b516503785c2072";
 
     private final CommandParser parser = new CommandParser();
-    private final Scripts scripts = new Scripts();
+    private final Scripts scripts = new Scripts(new CommandParser());
 
     private static ByteBuf command(String line) {
         ByteBuf command = Unpooled.buffer();

@@ -1,0 +1,66 @@
+package io.clusterwire.client.internal.state;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Reuses calls with their arrays, because a new array costs more than the copy into it. The memory that finished
+ * commands have left behind is bounded. It stays counted while a shorter command uses it.
+ */
+final class CallPool {
+    private static final long MOST_BYTES = 4 << 20;
+
+    private final Timers timers;
+    private final List<Call> all = new ArrayList<>();
+
+    /** The most recently used call comes first. */
+    private final ArrayDeque<Call> spare = new ArrayDeque<>();
+
+    private long bytes;
+
+    CallPool(Timers timers) {
+        this.timers = timers;
+    }
+
+    /** {@return the calls in use and the spare ones} */
+    Stream<Call> all() {
+        return all.stream();
+    }
+
+    Call take() {
+        Call call = spare.poll();
+        if (call == null) {
+            call = new Call();
+            call.poolIndex = all.size();
+            all.add(call);
+        }
+        return call;
+    }
+
+    void release(Call call) {
+        call.clear();
+        long size = call.size();
+        bytes += size - call.pooledSize;
+        call.pooledSize = size;
+        if (size > MOST_BYTES) {
+            discard(call);
+        } else {
+            spare.push(call);
+        }
+        while (bytes > MOST_BYTES && !spare.isEmpty()) {
+            discard(spare.removeLast());
+        }
+    }
+
+    private void discard(Call call) {
+        bytes -= call.pooledSize;
+        timers.cancel(call);
+        Call last = all.remove(all.size() - 1);
+        if (last != call) {
+            last.poolIndex = call.poolIndex;
+            all.set(last.poolIndex, last);
+        }
+    }
+}
