@@ -42,6 +42,7 @@ public final class ClientOptions {
     private int calls = 100_000;
     private int callsPerNode = 10_000;
     private long bytes = 256L << 20;
+    private boolean hasDefaultLoad = true;
     private RespLimits limits = RespLimits.DEFAULT;
     private CommandTable commands = CommandTable.builtIn();
     private int maxLinks = 10_000;
@@ -67,6 +68,7 @@ public final class ClientOptions {
         calls = other.calls;
         callsPerNode = other.callsPerNode;
         bytes = other.bytes;
+        hasDefaultLoad = other.hasDefaultLoad;
         limits = other.limits;
         commands = other.commands;
         maxLinks = other.maxLinks;
@@ -159,6 +161,11 @@ public final class ClientOptions {
     /** {@return how many bytes unfinished commands may have together} */
     public long bytes() {
         return bytes;
+    }
+
+    /** {@return whether {@link #withLoad} has not been used} A driver may then refuse a load that its heap cannot hold. */
+    public boolean hasDefaultLoad() {
+        return hasDefaultLoad;
     }
 
     /** {@return the limits for replies} */
@@ -347,6 +354,7 @@ public final class ClientOptions {
             changed.calls = (int) atLeast(1, newCalls, "calls");
             changed.callsPerNode = (int) atLeast(1, newCallsPerNode, "callsPerNode");
             changed.bytes = atLeast(1, newBytes, "bytes");
+            changed.hasDefaultLoad = false;
         });
     }
 

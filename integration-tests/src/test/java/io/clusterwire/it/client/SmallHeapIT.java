@@ -30,6 +30,7 @@ class SmallHeapIT {
     @RegisterExtension
     static final ClusterExtension LIVE = LiveServers.extension(1, 0);
 
+    /** Protects programs of release 34a38a9, which get OVERLOAD while a node hangs. */
     @Test
     void shouldFailOnlyTheCallsThatDoNotFit(@TempDir Path folder) throws Exception {
         Path output = folder.resolve("output");

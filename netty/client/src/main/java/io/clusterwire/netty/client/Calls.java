@@ -28,12 +28,18 @@ final class Calls {
     private final RespWriter writer = new RespWriter();
     private final ByteBuf scratch = Unpooled.buffer(SCRATCH);
 
+    /** What has ended since the last {@link #releaseEnded}. */
+    private int endedCalls;
+
+    private long endedBytes;
+
     Calls(ClientCore<Call<?>> core) {
         this.core = core;
     }
 
     void submit(Call<?> call, long now) {
         if (call.isWithdrawn()) {
+            countEnded(call);
             call.refuse(ClientException.cancelled(false));
             return;
         }
@@ -43,9 +49,12 @@ final class Calls {
             options = call.session == null ? call.options : call.session.bind(core, call.options);
             command = encode(call);
         } catch (ClientException e) {
+            countEnded(call);
             call.refuse(e);
             return;
         }
+        endedBytes -= command.readableBytes() - call.length;
+        call.length = command.readableBytes();
         add(call);
         core.submit(call, command, options, now);
     }
@@ -142,12 +151,27 @@ final class Calls {
         unfinished.clear();
     }
 
+    private void countEnded(Call<?> call) {
+        endedCalls += call.length > 0 ? 1 : 0;
+        endedBytes += call.length;
+    }
+
+    /** Reports the calls that have ended together, so that the queue's lock is not taken for each. */
+    void releaseEnded(InputQueue queue) {
+        if (endedCalls != 0 || endedBytes != 0) {
+            queue.release(endedCalls, endedBytes);
+            endedCalls = 0;
+            endedBytes = 0;
+        }
+    }
+
     private void add(Call<?> call) {
         call.index = unfinished.size();
         unfinished.add(call);
     }
 
     private void remove(Call<?> call) {
+        countEnded(call);
         Call<?> last = unfinished.remove(unfinished.size() - 1);
         if (last.index != call.index) {
             last.index = call.index;

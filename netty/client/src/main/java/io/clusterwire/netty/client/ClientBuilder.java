@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 public final class ClientBuilder {
     /** The limit of Linux. */
     private static final int LONGEST_KEEP_ALIVE = 32_767;
-    /** A few times what a short command needs with its future and its failure. */
-    private static final int HEAP_PER_CALL = 2048;
 
     Lookups.Resolver resolver = Lookups::resolve;
 
@@ -46,9 +44,12 @@ public final class ClientBuilder {
 
     /**
      * Sets timeouts, limits and the other options of the core. Credentials and a database in the addresses replace those given here.
-     * Unless {@link RespLimits#withReply} sets a limit, a reply may have an eighth of the maximum heap. The default
-     * limits of {@link ClientOptions#withLoad} are lowered to an eighth of the heap, and to one command for each 2 KiB
-     * of it.
+     * Unless {@link RespLimits#withReply} sets a limit, a reply may have an eighth of the maximum heap.
+     *
+     * <p>Limits that are set with {@link ClientOptions#withLoad} apply as they are. Without them, unfinished commands
+     * may always have an eighth of the maximum heap, with one command for each 2 KiB of it. Between that and the default
+     * limits, a call fails with {@code OVERLOAD} if the commands would take more than about half of the free heap.
+     * Before the first such failure of an overload, the client requests a garbage collection.
      *
      * @param newOptions the default is {@link ClientOptions#DEFAULT}
      * @return this builder
@@ -223,20 +224,10 @@ public final class ClientBuilder {
         return new ClusterClient(host, seeds.nodes(), options);
     }
 
-    /**
-     * Lowers the default limits, because a full heap would end the client. A reply or command needs up to three times
-     * its length.
-     */
-    static ClientOptions withinHeap(ClientOptions options, long heap) {
-        ClientOptions usual = ClientOptions.DEFAULT;
+    /** Lowers the default limit for replies, because a full heap would end the client. A reply needs three copies. */
+    private static ClientOptions withinHeap(ClientOptions options, long heap) {
         RespLimits limits = options.limits();
-        return options.withLimits(limits.reply() == usual.limits().reply() ? limits.withReply(heap / 8) : limits)
-                .withLoad(
-                        options.calls() == usual.calls()
-                                ? (int) Math.min(usual.calls(), heap / HEAP_PER_CALL)
-                                : options.calls(),
-                        options.callsPerNode(),
-                        options.bytes() == usual.bytes() ? Math.min(usual.bytes(), heap / 8) : options.bytes());
+        return limits.reply() == RespLimits.DEFAULT.reply() ? options.withLimits(limits.withReply(heap / 8)) : options;
     }
 
     private @Nullable Tls tlsSettings() {

@@ -41,6 +41,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Calls wait in a queue before the event loop, with the same total limits as {@link ClientOptions#withLoad}. If the client runs out of memory, it
  * closes, and all calls fail with that cause.
+ *
+ * <p>After any load within the default limits, an idle client keeps at most 20 MiB of heap for later commands and
+ * replies. Its connections, its subscriptions and the scripts that it remembers are extra.
  */
 public final class ClusterClient extends CommandSender implements ClusterCommands, AutoCloseable {
     private final List<InetSocketAddress> seeds;

@@ -221,6 +221,7 @@ final class Host {
             for (Event event = next(); event != Event.NONE; event = next()) {
                 execute(event);
             }
+            calls.releaseEnded(queue);
             if (core.isClosed()) {
                 stop(new ClientException(Reason.CLOSED, false, "the client is closed"));
             } else {

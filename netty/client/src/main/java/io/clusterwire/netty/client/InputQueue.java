@@ -12,6 +12,9 @@ final class InputQueue {
     private final int maxCalls;
     private final long maxBytes;
 
+    /** Null if the user has set the limits. */
+    private final @Nullable HeapGuard heap;
+
     private List<Object> inputs = new ArrayList<>();
     private int calls;
     private long bytes;
@@ -21,6 +24,7 @@ final class InputQueue {
     InputQueue(ClientOptions options) {
         maxCalls = options.calls();
         maxBytes = options.bytes();
+        heap = options.hasDefaultLoad() ? HeapGuard.ofJvm() : null;
     }
 
     /** Adds all calls or none. Returns null, or why they were not added. */
@@ -29,22 +33,42 @@ final class InputQueue {
             return refusal;
         }
         long total = bytes;
+        long longest = 0;
         for (int i = 0; i < more.size(); i++) {
             total += more.get(i).length;
+            longest = Math.max(longest, more.get(i).length);
         }
         if (more.size() > maxCalls - calls || total > maxBytes) {
             return new ClientException(
                     Reason.OVERLOAD,
                     false,
-                    (more.size() == 1 ? more.get(0).name() : "pipeline") + ": " + (calls + more.size())
+                    name(more) + ": " + (calls + more.size())
                             + " commands of " + total
                             + " bytes would wait for the event loop (expected: at most " + maxCalls + " and " + maxBytes
                             + "); wait for replies, or see ClientOptions.withLoad");
+        }
+        if (heap != null && !heap.admit(more.size(), total - bytes, longest)) {
+            return new ClientException(
+                    Reason.OVERLOAD,
+                    false,
+                    name(more) + ": the heap has no room for " + (total - bytes) + " more bytes of unfinished"
+                            + " commands; wait for replies, enlarge the heap, or see ClientOptions.withLoad");
         }
         calls += more.size();
         bytes = total;
         inputs.addAll(more);
         return null;
+    }
+
+    private static String name(List<? extends Call<?>> some) {
+        return some.size() == 1 ? some.get(0).name() : "pipeline";
+    }
+
+    /** Takes back the memory of offered calls that have ended. */
+    synchronized void release(int endedCalls, long endedBytes) {
+        if (heap != null) {
+            heap.release(endedCalls, endedBytes);
+        }
     }
 
     /** Adds an input, unless the queue has ended. */

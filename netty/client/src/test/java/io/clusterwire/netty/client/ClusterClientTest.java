@@ -237,17 +237,4 @@ class ClusterClientTest {
         assertThat(before.get().text()).isEqualTo("OK");
         assertThat(node.next("WATCH").channel()).isSameAs(node.next("UNWATCH").channel());
     }
-
-    @Test
-    void shouldLowerOnlyTheDefaultLimitsToTheHeap() {
-        ClientOptions small = ClientBuilder.withinHeap(ClientOptions.DEFAULT, 64 << 20);
-        assertThat(small.bytes()).isEqualTo(8 << 20);
-        assertThat(small.calls()).isEqualTo(32_768);
-        ClientOptions large = ClientBuilder.withinHeap(ClientOptions.DEFAULT, Long.MAX_VALUE);
-        assertThat(large.bytes()).isEqualTo(ClientOptions.DEFAULT.bytes());
-        assertThat(large.calls()).isEqualTo(ClientOptions.DEFAULT.calls());
-        ClientOptions given = ClientBuilder.withinHeap(ClientOptions.DEFAULT.withLoad(200_000, 5, 1 << 30), 64 << 20);
-        assertThat(given.bytes()).isEqualTo(1 << 30);
-        assertThat(given.calls()).isEqualTo(200_000);
-    }
 }

@@ -1,0 +1,140 @@
+package io.clusterwire.it.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.client.ClientOptions;
+import io.clusterwire.it.support.Live;
+import io.clusterwire.it.support.LiveServers;
+import io.clusterwire.netty.client.Batch;
+import io.clusterwire.netty.client.ClusterClient;
+import io.clusterwire.resp.ReplyDecoder;
+import io.clusterwire.testkit.ClusterExtension;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the client admits and keeps, in processes with a known heap. {@link SmallHeapIT} has nodes that hang. */
+@Live
+@Tag("long")
+class HeapUseIT {
+    @RegisterExtension
+    static final ClusterExtension LIVE = LiveServers.extension(1, 0);
+
+    @TempDir
+    private Path folder;
+
+    /** Protects programs of release 6f4746a. */
+    @Test
+    void shouldAcceptLoadsThatFitTheHeap() throws Exception {
+        run(LargeLoads.class, "-Xmx512m");
+    }
+
+    @Test
+    void shouldKeepLittleMemoryWhenIdle() throws Exception {
+        run(IdleAfterLoads.class, "-Xmx256m");
+    }
+
+    private void run(Class<?> program, String heap) throws Exception {
+        Path output = folder.resolve("output");
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        heap,
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        program.getName(),
+                        LIVE.cluster().node(0).toString())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            assertThat(process.waitFor(3, TimeUnit.MINUTES)).isTrue();
+            assertThat(process.exitValue()).as("%s", Files.readString(output)).isZero();
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    private static void fill(ClusterClient client, int commands, int length) {
+        Batch batch = new Batch();
+        for (int i = 0; i < commands; i++) {
+            batch.add(List.of("SET", "key", new byte[length]));
+        }
+        client.pipeline(batch).forEach(CompletableFuture::join);
+    }
+
+    static final class LargeLoads {
+        private LargeLoads() {}
+
+        public static void main(String[] arguments) {
+            try (ClusterClient client = ClusterClient.connect(arguments[0])) {
+                client.ready().join();
+                for (int round = 0; round < 2; round++) {
+                    fill(client, 8_000, 10_000);
+                    client.call(List.of("SET", "key", new byte[100_000_000])).join();
+                    fill(client, 8_000, 20_000);
+                }
+            }
+            // The guard would refuse this pipeline, because most of the heap is in use.
+            byte[][] used = new byte[3_900][100_000];
+            ClientOptions usual = ClientOptions.DEFAULT;
+            ClientOptions given = usual.withLoad(usual.calls(), usual.callsPerNode(), usual.bytes());
+            try (ClusterClient client =
+                    ClusterClient.builder(arguments[0]).options(given).connect()) {
+                client.ready().join();
+                Batch batch = new Batch();
+                String shared = "x".repeat(10_000);
+                IntStream.range(0, 7_000).forEach(i -> batch.add("SET", "key", shared));
+                client.pipeline(batch).forEach(CompletableFuture::join);
+            }
+            assertThat(used.length).isPositive();
+        }
+    }
+
+    static final class IdleAfterLoads {
+        private IdleAfterLoads() {}
+
+        public static void main(String[] arguments) {
+            try (ClusterClient client = ClusterClient.connect(arguments[0])) {
+                client.call("SET", "key", "x").join();
+                long before = used();
+                Random random = new Random(1);
+                List<Runnable> loads = List.of(
+                        () -> IntStream.range(0, 8).forEach(round -> fill(client, 9_000, random.nextInt(4_000))),
+                        () -> fill(client, 1, 30 << 20),
+                        () -> client.call(ReplyDecoder.BYTES, "GET", "key").join(),
+                        () -> client.call("GET", "key").join(),
+                        () -> client.call(manyKeys("DEL", "{a}", 1_000_000)).join(),
+                        () -> client.call(manyKeys("MGET", "{a}", 60_000)).join(),
+                        () -> client.call(manyKeys("MGET", "", 100_000)).join(),
+                        () -> client.transaction(new Batch().add(List.of("SET", "key", new byte[30 << 20])))
+                                .join());
+                for (int i = 0; i < loads.size(); i++) {
+                    loads.get(i).run();
+                    client.counters().join();
+                    assertThat(used() - before).as("after load %d", i).isLessThan(20 << 20);
+                }
+            }
+        }
+
+        private static List<String> manyKeys(String command, String prefix, int keys) {
+            List<String> words = new ArrayList<>(List.of(command));
+            IntStream.range(0, keys).forEach(key -> words.add(prefix + key));
+            return words;
+        }
+
+        private static long used() {
+            System.gc();
+            return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+        }
+    }
+}
