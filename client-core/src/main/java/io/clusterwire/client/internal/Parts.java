@@ -33,7 +33,7 @@ import io.clusterwire.client.internal.state.Identity;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.Shard;
 import io.clusterwire.client.internal.state.Timers;
-import io.clusterwire.client.internal.wire.ReplyStream;
+import io.clusterwire.client.internal.wire.ReplyFramer;
 import io.clusterwire.resp.RespLimits;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -64,7 +64,7 @@ final class Parts {
 
     Parts(ClientOptions given, List<InetSocketAddress> seeds, long seed, long now) {
         RespLimits limits = given.limits();
-        ClientOptions options = given.withLimits(limits.withReply(Math.min(limits.reply(), ReplyStream.LONGEST_REPLY)));
+        ClientOptions options = given.withLimits(limits.withReply(Math.min(limits.reply(), ReplyFramer.LONGEST_REPLY)));
         timers = new Timers(now);
         SplittableRandom random = new SplittableRandom(seed);
         cluster = new Cluster(seeds, options.connections());

@@ -91,8 +91,8 @@ public final class Endings {
         }
         giveUp(call, trouble);
         switch (call.state()) {
-            case LOOSE, QUEUED -> finish(call);
-            case DELAYED, HOMELESS -> {
+            case UNQUEUED, QUEUED -> finish(call);
+            case DELAYED, AWAITING_TOPOLOGY -> {
                 call.endDelay();
                 finish(call);
             }

@@ -62,7 +62,10 @@ public final class SlotOrder {
 
     /** {@return whether the command may be sent now; if not, it waits} */
     public boolean enter(Call call) {
-        if (queues[call.slot() + 1] == null && !call.isBarrier() && call.lane() == null && !hasSeveralKeys(call)) {
+        if (queues[call.slot() + 1] == null
+                && !call.isBarrier()
+                && call.connectionKey() == null
+                && !hasSeveralKeys(call)) {
             unanswered[call.slot() + 1]++;
             return true;
         }
@@ -81,13 +84,13 @@ public final class SlotOrder {
 
     private boolean isBlocked(SlotQueue queue, Call call) {
         return queue.isBlocked(call)
-                || (unanswered[call.slot() + 1] > 0 && queue.lane != call.lane())
+                || (unanswered[call.slot() + 1] > 0 && queue.connectionKey != call.connectionKey())
                 || (queue.hasGroupsFor(call)
                         && (call.keys(parser).count() == 0 || groups.splits(call, call.keys(parser))));
     }
 
     private void admit(SlotQueue queue, Call call) {
-        queue.lane = call.lane();
+        queue.connectionKey = call.connectionKey();
         // A session must not go on after a refused command, whatever keys the next one has.
         if (hasSeveralKeys(call)
                 && (call.asked() != null
@@ -220,7 +223,7 @@ public final class SlotOrder {
         }
         if (first != null) {
             // A refusal may end between two commands, so the first one goes alone.
-            first.makeBarrier(first.isBarrier() || first.isDoubtful());
+            first.makeBarrier(first.isBarrier() || first.isLikelyRefused());
         }
         queue.held = false;
         return true;
@@ -247,7 +250,7 @@ public final class SlotOrder {
             outlet.send(call);
         }
         if (unanswered[queue.slot + 1] == 0) {
-            queue.lane = null;
+            queue.connectionKey = null;
         }
         if (queue.isUnused() && queue.migratesUntil > timers.now()) {
             timers.schedule(queue, queue.migratesUntil);

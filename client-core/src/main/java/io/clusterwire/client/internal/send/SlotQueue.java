@@ -35,9 +35,9 @@ final class SlotQueue extends Timer implements Timer.Action {
     @Nullable
     Effects effects;
 
-    /** The {@link Call#lane} of the commands on their way. */
+    /** The {@link Call#connectionKey} of the commands on their way. */
     @Nullable
-    Object lane;
+    Object connectionKey;
 
     /** The queue waits for {@link SlotOrder#run}. */
     boolean awake;
@@ -61,7 +61,7 @@ final class SlotQueue extends Timer implements Timer.Action {
     boolean isUnused() {
         return !held
                 && waiting.first() == null
-                && lane == null
+                && connectionKey == null
                 && writeBarriers + readBarriers + writeGroups + readGroups == 0;
     }
 

@@ -59,7 +59,7 @@ public final class Attempts {
         return awaited;
     }
 
-    boolean isDoubtful() {
+    boolean isLikelyRefused() {
         return refusals > 0 || redirections > 1;
     }
 }

@@ -85,7 +85,7 @@ public final class Call extends Pending {
     }
 
     void start(long number, long failsAt) {
-        moveTo(CallState.LOOSE);
+        moveTo(CallState.UNQUEUED);
         sequence = number;
         deadline = failsAt;
         slot = NO_SLOT;
@@ -188,12 +188,12 @@ public final class Call extends Pending {
 
     /** Leaves the queue of its slot or of its connection. */
     void dequeue() {
-        moveTo(CallState.LOOSE);
+        moveTo(CallState.UNQUEUED);
     }
 
     /** Waits outside of all queues until a time; at {@link Timers#NEVER}, until the next topology. */
     public void delay(long until, Timers timers) {
-        moveTo(until == Timers.NEVER ? CallState.HOMELESS : CallState.DELAYED);
+        moveTo(until == Timers.NEVER ? CallState.AWAITING_TOPOLOGY : CallState.DELAYED);
         timers.schedule(this, Math.min(until, deadline));
     }
 
@@ -201,13 +201,13 @@ public final class Call extends Pending {
     public boolean endDelay() {
         boolean wasDelayed = isDelayed();
         if (wasDelayed) {
-            moveTo(CallState.LOOSE);
+            moveTo(CallState.UNQUEUED);
         }
         return wasDelayed;
     }
 
     public boolean isDelayed() {
-        return state == CallState.HOMELESS || state == CallState.DELAYED;
+        return state == CallState.AWAITING_TOPOLOGY || state == CallState.DELAYED;
     }
 
     /** Waits until the server cannot execute the lost attempt any more. */
@@ -216,7 +216,7 @@ public final class Call extends Pending {
     }
 
     public void endFencing() {
-        moveTo(CallState.LOOSE);
+        moveTo(CallState.UNQUEUED);
     }
 
     void enter(Link connection) {
@@ -371,8 +371,8 @@ public final class Call extends Pending {
     }
 
     /** {@return whether a node is likely to refuse the command again} */
-    public boolean isDoubtful() {
-        return attempts != null && attempts.isDoubtful();
+    public boolean isLikelyRefused() {
+        return attempts != null && attempts.isLikelyRefused();
     }
 
     @Override
@@ -381,7 +381,7 @@ public final class Call extends Pending {
     }
 
     /** {@return what stands for the connection of the next attempt; null for the ordinary one to the primary} */
-    public @Nullable Object lane() {
+    public @Nullable Object connectionKey() {
         if (traits.use() != Link.Use.ORDINARY) {
             return traits.isBlocking() ? this : session != null ? session : traits.use();
         }

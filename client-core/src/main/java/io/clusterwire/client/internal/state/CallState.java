@@ -1,17 +1,17 @@
 package io.clusterwire.client.internal.state;
 
-/** Where a {@link Call} is. It passes through {@link #LOOSE} between any two places, except when it is written. */
+/** Where a {@link Call} is. It passes through {@link #UNQUEUED} between any two places, except when it is written. */
 public enum CallState {
     /** Unused, and kept for a later command. */
     FREE,
     /** In no queue: new, answered, or between two of the other states. */
-    LOOSE,
+    UNQUEUED,
     /** In the queue of its slot. */
     QUEUED,
     /** Its timer sends it again. */
     DELAYED,
     /** The next topology sends it again. */
-    HOMELESS,
+    AWAITING_TOPOLOGY,
     /** On a connection, which has not written it. */
     UNWRITTEN,
     /** On a connection, which owes its reply. */
@@ -21,9 +21,9 @@ public enum CallState {
 
     boolean mayBecome(CallState next) {
         return switch (this) {
-            case LOOSE -> next != LOOSE && next != WRITTEN;
-            case UNWRITTEN -> next == LOOSE || next == WRITTEN;
-            case FREE, QUEUED, DELAYED, HOMELESS, WRITTEN, FENCING -> next == LOOSE;
+            case UNQUEUED -> next != UNQUEUED && next != WRITTEN;
+            case UNWRITTEN -> next == UNQUEUED || next == WRITTEN;
+            case FREE, QUEUED, DELAYED, AWAITING_TOPOLOGY, WRITTEN, FENCING -> next == UNQUEUED;
         };
     }
 }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.clusterwire.client.internal.wire.Confirmations;
 import io.clusterwire.client.internal.wire.Greeting;
-import io.clusterwire.client.internal.wire.ReplyStream;
+import io.clusterwire.client.internal.wire.ReplyFramer;
 import io.clusterwire.resp.RespLimits;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
@@ -67,7 +67,7 @@ public final class Link extends Timer {
     private final Use use;
     private final int place;
     private final Greeting greeting = new Greeting();
-    private final ReplyStream replies;
+    private final ReplyFramer replies;
     private final Silence silence;
     private final Queue<Call> unanswered = new ArrayDeque<>();
     private final Queue<Call> unwritten = new ArrayDeque<>();
@@ -85,7 +85,7 @@ public final class Link extends Timer {
         this.node = node;
         this.use = use;
         this.place = place;
-        replies = new ReplyStream(limits);
+        replies = new ReplyFramer(limits);
         silence = new Silence(node.health());
     }
 
@@ -152,7 +152,7 @@ public final class Link extends Timer {
         return greeting;
     }
 
-    public ReplyStream replies() {
+    public ReplyFramer replies() {
         return replies;
     }
 

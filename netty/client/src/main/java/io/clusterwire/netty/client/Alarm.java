@@ -5,7 +5,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Runs an action no later than a time of {@link Host#now()}. Used on the event loop. */
+/** Runs an action no later than a time of {@link Driver#now()}. Used on the event loop. */
 final class Alarm {
     private final EventLoop loop;
     private final Runnable action;
@@ -23,7 +23,7 @@ final class Alarm {
         if (deadline < dueAt) {
             cancel();
             dueAt = deadline;
-            timer = loop.schedule(this::ring, deadline - Host.now(), TimeUnit.MILLISECONDS);
+            timer = loop.schedule(this::ring, deadline - Driver.now(), TimeUnit.MILLISECONDS);
         }
     }
 

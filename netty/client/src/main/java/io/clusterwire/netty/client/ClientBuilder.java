@@ -207,9 +207,9 @@ public final class ClientBuilder {
                 mapping,
                 resolver,
                 credentials == null ? null : new CredentialsSource(credentials, credentialsInterval));
-        Host host;
+        Driver driver;
         try {
-            host = new Host(
+            driver = new Driver(
                     withinHeap(seeds.applyTo(options), Runtime.getRuntime().maxMemory()),
                     seeds.nodes(),
                     transport,
@@ -220,8 +220,8 @@ public final class ClientBuilder {
             transport.close();
             throw e;
         }
-        host.start();
-        return new ClusterClient(host, seeds.nodes(), options);
+        driver.start();
+        return new ClusterClient(driver, seeds.nodes(), options);
     }
 
     /** Lowers the default limit for replies, because a full heap would end the client. A reply needs three copies. */
@@ -253,7 +253,7 @@ public final class ClientBuilder {
         AtomicBoolean warned = new AtomicBoolean();
         return push -> {
             if (!warned.getAndSet(true)) {
-                Host.LOG.log(Level.WARNING, "pushes are discarded; set a listener with ClientBuilder.onPush");
+                Driver.LOG.log(Level.WARNING, "pushes are discarded; set a listener with ClientBuilder.onPush");
             }
         };
     }

@@ -50,8 +50,8 @@ public final class ClusterClient extends CommandSender implements ClusterCommand
     private final ClientOptions options;
     private final AtomicBoolean hasBeenReady = new AtomicBoolean();
 
-    ClusterClient(Host host, List<InetSocketAddress> seeds, ClientOptions options) {
-        super(host);
+    ClusterClient(Driver driver, List<InetSocketAddress> seeds, ClientOptions options) {
+        super(driver);
         this.seeds = seeds;
         this.options = options;
     }
@@ -115,7 +115,7 @@ public final class ClusterClient extends CommandSender implements ClusterCommand
      * @param slot 0 to 16383, otherwise {@link IndexOutOfBoundsException} is thrown
      */
     public Session session(int slot) {
-        return new Session(host, slot);
+        return new Session(driver, slot);
     }
 
     /**
@@ -144,22 +144,22 @@ public final class ClusterClient extends CommandSender implements ClusterCommand
      * are refused, and after {@link ClientOptions#timeout()} if no node answers. After one success, later calls send nothing.
      */
     public CompletableFuture<@Nullable Void> ready() {
-        return new Readiness(host, options, hasBeenReady).start();
+        return new Readiness(driver, options, hasBeenReady).start();
     }
 
     /** {@return the primaries that serve slots, for {@link CallOptions#withNode}} It waits for the first topology, and fails as {@link #ready()} without one. */
     public CompletableFuture<List<InetSocketAddress>> primaries() {
-        return host.awaitTopology(ClientCore::primaries);
+        return driver.awaitTopology(ClientCore::primaries);
     }
 
     /** {@return their replicas, for {@link CallOptions#withNode}} It waits and fails as {@link #primaries()}. */
     public CompletableFuture<List<InetSocketAddress>> replicas() {
-        return host.awaitTopology(ClientCore::replicas);
+        return driver.awaitTopology(ClientCore::replicas);
     }
 
     /** {@return a snapshot of the counters of the core} It fails if the client has been closed. */
     public CompletableFuture<ClientCounters> counters() {
-        return host.query(ClientCore::counters);
+        return driver.query(ClientCore::counters);
     }
 
     /**
@@ -169,7 +169,7 @@ public final class ClusterClient extends CommandSender implements ClusterCommand
      * @return a future that completes when all calls have ended
      */
     public CompletableFuture<@Nullable Void> closeAsync(Duration drainTime) {
-        return host.close(Objects.requireNonNull(drainTime, "drainTime"));
+        return driver.close(Objects.requireNonNull(drainTime, "drainTime"));
     }
 
     /**
@@ -180,7 +180,7 @@ public final class ClusterClient extends CommandSender implements ClusterCommand
     public void close() {
         Future<?> closed = closeAsync(options.timeout());
         try {
-            if (!host.loop.inEventLoop()) {
+            if (!driver.loop.inEventLoop()) {
                 closed.get();
             }
         } catch (InterruptedException e) {

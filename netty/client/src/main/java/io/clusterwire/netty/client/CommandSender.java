@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 abstract class CommandSender implements ClusterCommands {
     private static final Function<ClientCore<?>, RespValue> VALUE = ClientCore::replyValue;
 
-    final Host host;
+    final Driver driver;
 
-    CommandSender(Host host) {
-        this.host = host;
+    CommandSender(Driver driver) {
+        this.driver = driver;
     }
 
     /** Returns this object if it is a session. */
@@ -111,10 +111,10 @@ abstract class CommandSender implements ClusterCommands {
 
     private <T> Function<ClientCore<?>, @Nullable T> decoding(ReplyDecoder<T> decoder) {
         Objects.requireNonNull(decoder, "decoder");
-        return core -> host.replies.decode(core, decoder);
+        return core -> driver.replies.decode(core, decoder);
     }
 
-    private <T extends @Nullable Object> Call<T> send(
+    private <T extends @Nullable Object> CallFuture<T> send(
             CallOptions options, Object[] words, Function<ClientCore<?>, T> result) {
         Command command;
         try {
@@ -130,32 +130,32 @@ abstract class CommandSender implements ClusterCommands {
 
     private <T extends @Nullable Object> List<CompletableFuture<T>> sendAll(
             CallOptions options, Batch batch, Function<ClientCore<?>, T> result) {
-        List<Call<T>> calls = new ArrayList<>(batch.size());
+        List<CallFuture<T>> calls = new ArrayList<>(batch.size());
         for (Command command : batch.commands) {
             calls.add(newCall(options, List.of(command), result));
         }
-        host.submit(calls);
+        driver.submit(calls);
         return Collections.unmodifiableList(calls);
     }
 
-    private <T extends @Nullable Object> Call<T> newCall(
+    private <T extends @Nullable Object> CallFuture<T> newCall(
             CallOptions options, List<Command> commands, Function<ClientCore<?>, T> result) {
-        return new Call<>(host, asSession(), options, commands, result).observed();
+        return new CallFuture<>(driver, asSession(), options, commands, result).observed();
     }
 
-    private <T extends @Nullable Object> Call<T> submit(Call<T> call) {
-        host.submit(List.of(call));
+    private <T extends @Nullable Object> CallFuture<T> submit(CallFuture<T> call) {
+        driver.submit(List.of(call));
         return call;
     }
 
-    private <T extends @Nullable Object> Call<T> invalid(
+    private <T extends @Nullable Object> CallFuture<T> invalid(
             Command name, Function<ClientCore<?>, T> result, String message) {
         return refused(name, result, new ClientException(Reason.UNSUPPORTED, false, message));
     }
 
-    private <T extends @Nullable Object> Call<T> refused(
+    private <T extends @Nullable Object> CallFuture<T> refused(
             Command name, Function<ClientCore<?>, T> result, ClientException failure) {
-        Call<T> call = newCall(CallOptions.DEFAULT, List.of(name), result);
+        CallFuture<T> call = newCall(CallOptions.DEFAULT, List.of(name), result);
         call.refuse(failure);
         return call;
     }

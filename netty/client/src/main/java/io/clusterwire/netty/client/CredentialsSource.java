@@ -48,7 +48,7 @@ final class CredentialsSource {
             }
         } catch (TimeoutException e) {
             String message = "the supplier of credentials has not returned within " + WAIT_SECONDS + " s";
-            Host.LOG.log(Level.WARNING, message);
+            Driver.LOG.log(Level.WARNING, message);
             if (!hasCredentials) {
                 throw (TimeoutException) new TimeoutException(message).initCause(e);
             }
@@ -69,7 +69,7 @@ final class CredentialsSource {
             hasCredentials = true;
         } catch (Throwable e) {
             if (hasCredentials && !thread.isShutdown()) {
-                Host.LOG.log(Level.WARNING, "the supplier of credentials failed; the last ones stay in use", e);
+                Driver.LOG.log(Level.WARNING, "the supplier of credentials failed; the last ones stay in use", e);
             }
             throw e;
         }

@@ -28,7 +28,7 @@ final class InputQueue {
     }
 
     /** Adds all calls or none. Returns null, or why they were not added. */
-    synchronized @Nullable ClientException offer(List<? extends Call<?>> more) {
+    synchronized @Nullable ClientException offer(List<? extends CallFuture<?>> more) {
         if (refusal != null) {
             return refusal;
         }
@@ -60,7 +60,7 @@ final class InputQueue {
         return null;
     }
 
-    private static String name(List<? extends Call<?>> some) {
+    private static String name(List<? extends CallFuture<?>> some) {
         return some.size() == 1 ? some.get(0).name() : "pipeline";
     }
 
@@ -72,11 +72,11 @@ final class InputQueue {
     }
 
     /** Adds an input, unless the queue has ended. */
-    synchronized boolean add(Host.Input input) {
+    synchronized boolean add(Driver.Input input) {
         return !ended && inputs.add(input);
     }
 
-    /** Removes everything: each element is a {@link Call} or a {@link Host.Input}. */
+    /** Removes everything: each element is a {@link CallFuture} or a {@link Driver.Input}. */
     synchronized List<Object> take() {
         List<Object> taken = inputs;
         inputs = new ArrayList<>();

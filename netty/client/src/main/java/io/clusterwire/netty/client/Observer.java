@@ -20,7 +20,7 @@ final class Observer {
         try {
             listener.commandFinished(name, node, Duration.ofNanos(System.nanoTime() - startNanos), outcome);
         } catch (Throwable e) {
-            Host.LOG.log(Level.WARNING, "the listener has failed for a command", e);
+            Driver.LOG.log(Level.WARNING, "the listener has failed for a command", e);
         }
     }
 
@@ -31,7 +31,7 @@ final class Observer {
             try {
                 listener.topologyChanged(core.primaries(), core.replicas());
             } catch (Throwable e) {
-                Host.LOG.log(Level.WARNING, "the listener has failed for a topology", e);
+                Driver.LOG.log(Level.WARNING, "the listener has failed for a topology", e);
             }
         }
     }

@@ -27,23 +27,23 @@ final class Readiness extends CancellableFuture<@Nullable Void> {
 
     private static final List<Command> PING = List.of(new Command(new String[] {"PING"}));
 
-    private final Host host;
+    private final Driver driver;
     private final boolean usesReplicas;
     private final long deadline;
     private final AtomicBoolean passed;
-    private volatile List<? extends Call<?>> step = List.of();
+    private volatile List<? extends CallFuture<?>> step = List.of();
 
     /** @param passed whether the check has succeeded for this client, after which it is not repeated */
-    Readiness(Host host, ClientOptions options, AtomicBoolean passed) {
-        super(host.loop);
-        this.host = host;
+    Readiness(Driver driver, ClientOptions options, AtomicBoolean passed) {
+        super(driver.loop);
+        this.driver = driver;
         this.passed = passed;
         usesReplicas = options.readRule() != ReadRule.PRIMARY;
-        deadline = Host.now() + options.timeout().toMillis();
+        deadline = Driver.now() + options.timeout().toMillis();
     }
 
     Readiness start() {
-        Call<List<InetSocketAddress>> topology = host.awaitTopology(this::nodes);
+        CallFuture<List<InetSocketAddress>> topology = driver.awaitTopology(this::nodes);
         begin(List.of(topology));
         topology.whenComplete((nodes, failure) -> {
             if (failure != null) {
@@ -64,10 +64,10 @@ final class Readiness extends CancellableFuture<@Nullable Void> {
     private void ping(List<InetSocketAddress> nodes) {
         CallOptions options = CallOptions.DEFAULT
                 .withResendRule(ResendRule.ALWAYS)
-                .withTimeout(Duration.ofMillis(Math.max(1, Math.min(ROUND_MILLIS, deadline - Host.now()))));
+                .withTimeout(Duration.ofMillis(Math.max(1, Math.min(ROUND_MILLIS, deadline - Driver.now()))));
         // An error reply, such as NOPERM, also proves that the node has accepted the connection.
-        List<Call<Boolean>> pings = nodes.stream()
-                .map(node -> new Call<Boolean>(host, null, options.withNode(node), PING, core -> true))
+        List<CallFuture<Boolean>> pings = nodes.stream()
+                .map(node -> new CallFuture<Boolean>(driver, null, options.withNode(node), PING, core -> true))
                 .toList();
         begin(pings);
         Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
@@ -75,7 +75,7 @@ final class Readiness extends CancellableFuture<@Nullable Void> {
                         .map(ping -> ping.exceptionally(failures::add))
                         .toArray(CompletableFuture<?>[]::new))
                 .thenRun(() -> conclude(List.copyOf(failures), pings.size()));
-        host.submit(pings);
+        driver.submit(pings);
     }
 
     private void conclude(List<Throwable> failures, int pings) {
@@ -95,7 +95,7 @@ final class Readiness extends CancellableFuture<@Nullable Void> {
         if (!isNoneReached) {
             passed.set(true);
             succeed(null);
-        } else if (Host.now() < deadline) {
+        } else if (Driver.now() < deadline) {
             start(); // With the current topology: there may have been a failover.
         } else {
             fail(new ClientException(
@@ -112,7 +112,7 @@ final class Readiness extends CancellableFuture<@Nullable Void> {
         return failure instanceof ClientException known && known.reason() == reason;
     }
 
-    private void begin(List<? extends Call<?>> calls) {
+    private void begin(List<? extends CallFuture<?>> calls) {
         step = calls;
         if (isWithdrawn()) {
             withdraw();

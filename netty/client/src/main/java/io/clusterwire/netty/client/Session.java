@@ -21,8 +21,8 @@ public final class Session extends CommandSender implements ClusterCommands, Aut
     private boolean closed;
     private volatile @Nullable ClientException abortedBy;
 
-    Session(Host host, int slot) {
-        super(host);
+    Session(Driver driver, int slot) {
+        super(driver);
         this.slot = Objects.checkIndex(slot, SlotHash.SLOT_COUNT);
     }
 
@@ -39,7 +39,7 @@ public final class Session extends CommandSender implements ClusterCommands, Aut
     }
 
     /** Returns the options with this session, or throws a {@link ClientException} if it has ended. */
-    CallOptions bind(ClientCore<Call<?>> core, CallOptions options) {
+    CallOptions bind(ClientCore<CallFuture<?>> core, CallOptions options) {
         if (closed) {
             throw new ClientException(Reason.CLOSED, false, "the session is closed");
         }
@@ -56,7 +56,7 @@ public final class Session extends CommandSender implements ClusterCommands, Aut
     /** Gives the connection back when the earlier commands have ended; later ones fail. Does not wait, and may be repeated. */
     @Override
     public void close() {
-        host.post(core -> {
+        driver.post(core -> {
             if (!closed && number != 0) {
                 core.closeSession(number);
             }

@@ -195,7 +195,7 @@ class ClusterClientTest {
         ClusterClient client = node.client().connect();
         CompletableFuture<RespValue> sent = client.call("BLPOP", "k", "0");
         node.next("BLPOP");
-        client.host.post(core -> core.closeSession(42));
+        client.driver.post(core -> core.closeSession(42));
         assertThat(failure(client.call("PING")).mayBeExecuted()).isFalse();
         assertThat(failure(sent))
                 .hasCauseInstanceOf(IllegalArgumentException.class)

@@ -17,14 +17,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Gives calls to the core and completes them. It knows the unfinished ones, so that they end even if the core fails. Used on the event loop. */
-final class Calls {
+final class CallTracker {
     private static final int SCRATCH = 16 << 10;
     /** The scratch buffer grows for commands up to this length. Longer ones get a buffer of their own. */
     private static final int LONGEST_SCRATCH = 512 << 10;
 
-    private final ClientCore<Call<?>> core;
-    private final List<Call<?>> unfinished = new ArrayList<>();
-    private final Queue<Call<?>> withdrawn = new ConcurrentLinkedQueue<>();
+    private final ClientCore<CallFuture<?>> core;
+    private final List<CallFuture<?>> unfinished = new ArrayList<>();
+    private final Queue<CallFuture<?>> withdrawn = new ConcurrentLinkedQueue<>();
     private final RespWriter writer = new RespWriter();
     private final ByteBuf scratch = Unpooled.buffer(SCRATCH);
 
@@ -33,11 +33,11 @@ final class Calls {
 
     private long endedBytes;
 
-    Calls(ClientCore<Call<?>> core) {
+    CallTracker(ClientCore<CallFuture<?>> core) {
         this.core = core;
     }
 
-    void submit(Call<?> call, long now) {
+    void submit(CallFuture<?> call, long now) {
         if (call.isWithdrawn()) {
             countEnded(call);
             call.refuse(ClientException.cancelled(false));
@@ -59,7 +59,7 @@ final class Calls {
         core.submit(call, command, options, now);
     }
 
-    private ByteBuf encode(Call<?> call) {
+    private ByteBuf encode(CallFuture<?> call) {
         try {
             boolean isShort = call.length <= LONGEST_SCRATCH;
             ByteBuf out = isShort ? scratch.clear() : Unpooled.buffer(Math.toIntExact(call.length + SCRATCH));
@@ -72,7 +72,7 @@ final class Calls {
         }
     }
 
-    void awaitReady(Call<?> call, long now) {
+    void awaitReady(CallFuture<?> call, long now) {
         if (!call.isWithdrawn()) {
             add(call);
             core.awaitReady(call, now);
@@ -80,27 +80,27 @@ final class Calls {
     }
 
     /** Notes a call for {@link #cancelWithdrawn}. Thread-safe. */
-    void withdraw(Call<?> call) {
+    void withdraw(CallFuture<?> call) {
         withdrawn.add(call);
     }
 
     /** Cancels the calls that users have given up. It runs before new commands and before each event, so none of these calls is written later. */
     void cancelWithdrawn() {
-        for (Call<?> call = withdrawn.poll(); call != null; call = withdrawn.poll()) {
+        for (CallFuture<?> call = withdrawn.poll(); call != null; call = withdrawn.poll()) {
             if (call.index >= 0) {
-                core.cancel(call, Host.now());
+                core.cancel(call, Driver.now());
             }
         }
     }
 
     /** Executes {@link Event#REPLY}. */
     void replied() {
-        Call<?> call = core.call();
+        CallFuture<?> call = core.call();
         complete(call);
         remove(call);
     }
 
-    private <T extends @Nullable Object> void complete(Call<T> call) {
+    private <T extends @Nullable Object> void complete(CallFuture<T> call) {
         T result = null;
         Throwable failure = null;
         boolean isError = false;
@@ -141,7 +141,7 @@ final class Calls {
 
     /** Executes {@link Event#FAILURE}. */
     void failed() {
-        Call<?> call = core.call();
+        CallFuture<?> call = core.call();
         call.end(core.failure(), call.isObserved() ? core.failureNode() : null);
         remove(call);
     }
@@ -151,7 +151,7 @@ final class Calls {
         unfinished.clear();
     }
 
-    private void countEnded(Call<?> call) {
+    private void countEnded(CallFuture<?> call) {
         endedCalls += call.length > 0 ? 1 : 0;
         endedBytes += call.length;
     }
@@ -165,14 +165,14 @@ final class Calls {
         }
     }
 
-    private void add(Call<?> call) {
+    private void add(CallFuture<?> call) {
         call.index = unfinished.size();
         unfinished.add(call);
     }
 
-    private void remove(Call<?> call) {
+    private void remove(CallFuture<?> call) {
         countEnded(call);
-        Call<?> last = unfinished.remove(unfinished.size() - 1);
+        CallFuture<?> last = unfinished.remove(unfinished.size() - 1);
         if (last.index != call.index) {
             last.index = call.index;
             unfinished.set(call.index, last);

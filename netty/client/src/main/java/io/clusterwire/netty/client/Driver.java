@@ -29,16 +29,16 @@ import org.jspecify.annotations.Nullable;
  * Runs a core on an event loop. Everything except received bytes reaches the core through one queue, so that no callback of Netty or of the user can call
  * it while its events are executed, and so that commands that arrive together share a write.
  */
-final class Host {
+final class Driver {
     /** Something to do with the core on the event loop. */
     interface Input {
-        void apply(ClientCore<Call<?>> core);
+        void apply(ClientCore<CallFuture<?>> core);
 
         /** Called instead if the client has stopped. */
         default void reject(ClientException reason) {}
     }
 
-    static final System.Logger LOG = System.getLogger(Host.class.getPackageName());
+    static final System.Logger LOG = System.getLogger(Driver.class.getPackageName());
 
     private static final long ORIGIN = System.nanoTime();
 
@@ -47,13 +47,13 @@ final class Host {
     final Replies replies;
     final @Nullable Observer observer;
 
-    private final ClientCore<Call<?>> core;
+    private final ClientCore<CallFuture<?>> core;
     private final Transport transport;
     private final Lookups lookups;
     private final Consumer<? super Push> pushes;
-    private final Calls calls;
+    private final CallTracker calls;
     private final InputQueue queue;
-    private final Map<Integer, Connection> connections = new HashMap<>();
+    private final Map<Integer, NodeConnection> connections = new HashMap<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final Runnable takeInputs = this::takeInputs;
     /** Runs on another thread, after the last task of the loop. */
@@ -66,7 +66,7 @@ final class Host {
     /** Null until the client has stopped. */
     private volatile @Nullable ClientException stopped;
 
-    Host(
+    Driver(
             ClientOptions options,
             List<InetSocketAddress> seeds,
             Transport transport,
@@ -80,7 +80,7 @@ final class Host {
         this.pushes = pushes;
         loop = transport.loop;
         core = new ClientCore<>(options, seeds, ThreadLocalRandom.current().nextLong(), now());
-        calls = new Calls(core);
+        calls = new CallTracker(core);
         queue = new InputQueue(options);
         closed = new LoopFuture<>(loop);
         alarm = new Alarm(loop, () -> post(same -> same.advance(now())));
@@ -98,7 +98,7 @@ final class Host {
     }
 
     /** Sends calls, or fails them. Thread-safe. */
-    void submit(List<? extends Call<?>> some) {
+    void submit(List<? extends CallFuture<?>> some) {
         ClientException refusal = queue.offer(some);
         if (refusal == null) {
             wake();
@@ -117,21 +117,21 @@ final class Host {
     }
 
     /** Reads a value of the core. Thread-safe. */
-    <T> CompletableFuture<T> query(Function<ClientCore<Call<?>>, T> getter) {
+    <T> CompletableFuture<T> query(Function<ClientCore<CallFuture<?>>, T> getter) {
         CompletableFuture<T> value = new LoopFuture<>(loop);
         postFor(value::completeExceptionally, core -> value.complete(getter.apply(core)));
         return value;
     }
 
     /** Reads a value of the core once it has a topology. Thread-safe. */
-    <T> Call<T> awaitTopology(Function<ClientCore<?>, T> getter) {
-        Call<T> call = new Call<>(this, null, CallOptions.DEFAULT, List.of(), getter);
+    <T> CallFuture<T> awaitTopology(Function<ClientCore<?>, T> getter) {
+        CallFuture<T> call = new CallFuture<>(this, null, CallOptions.DEFAULT, List.of(), getter);
         postFor(call::fail, core -> calls.awaitReady(call, now()));
         return call;
     }
 
     /** Cancels a call before any command that is submitted later. Thread-safe. */
-    void withdraw(Call<?> call) {
+    void withdraw(CallFuture<?> call) {
         if (stopped == null) {
             calls.withdraw(call);
             wake();
@@ -141,7 +141,7 @@ final class Host {
     private void postFor(Consumer<ClientException> rejected, Input input) {
         post(new Input() {
             @Override
-            public void apply(ClientCore<Call<?>> core) {
+            public void apply(ClientCore<CallFuture<?>> core) {
                 input.apply(core);
             }
 
@@ -181,7 +181,7 @@ final class Host {
         try {
             calls.cancelWithdrawn();
             for (long now = now(); done < inputs.size(); done++) {
-                if (inputs.get(done) instanceof Call<?> call) {
+                if (inputs.get(done) instanceof CallFuture<?> call) {
                     calls.submit(call, now);
                 } else {
                     ((Input) inputs.get(done)).apply(core);
@@ -248,12 +248,12 @@ final class Host {
             case PUSH -> push();
             case OUTPUT -> Objects.requireNonNull(connections.get(core.link())).write(core);
             case OPEN -> {
-                Connection connection = new Connection(this, transport, core.link(), core.address());
+                NodeConnection connection = new NodeConnection(this, transport, core.link(), core.address());
                 connections.put(core.link(), connection);
                 connection.open(lookups);
             }
             case CLOSE -> {
-                Connection connection = connections.remove(core.link());
+                NodeConnection connection = connections.remove(core.link());
                 if (connection != null) {
                     connection.close();
                     connection.judgeAddress(core);
@@ -284,7 +284,7 @@ final class Host {
         stopped = reason;
         reject(queue.end(reason));
         alarm.cancel();
-        connections.values().forEach(Connection::close);
+        connections.values().forEach(NodeConnection::close);
         connections.clear();
         loop.terminationFuture().removeListener(loopEnded);
         lookups.close();
@@ -295,7 +295,7 @@ final class Host {
     private void reject(List<Object> inputs) {
         ClientException reason = Objects.requireNonNull(stopped);
         for (Object input : inputs) {
-            if (input instanceof Call<?> call) {
+            if (input instanceof CallFuture<?> call) {
                 call.refuse(reason);
             } else {
                 ((Input) input).reject(reason);

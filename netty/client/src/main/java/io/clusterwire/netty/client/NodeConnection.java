@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
 
 /** One link of the core: looks up its node, tries each of its addresses, and moves the bytes. Used on the event loop. */
 @SuppressWarnings("FutureReturnValueIgnored") // Every failure closes the channel, and that is reported.
-final class Connection {
+final class NodeConnection {
     /** A long write is divided, so that its progress can be reported also through TLS. */
     private static final int PIECE = 64 << 10;
 
     private static final String TLS_ADVICE = "check that the port has TLS, and whether it needs a client certificate";
 
-    private final Host host;
+    private final Driver driver;
     private final Transport transport;
     private final int link;
     private final InetSocketAddress node;
@@ -42,8 +42,8 @@ final class Connection {
     private boolean hasReceived;
     private boolean ended;
 
-    Connection(Host host, Transport transport, int link, InetSocketAddress node) {
-        this.host = host;
+    NodeConnection(Driver driver, Transport transport, int link, InetSocketAddress node) {
+        this.driver = driver;
         this.transport = transport;
         this.link = link;
         this.node = node;
@@ -52,15 +52,15 @@ final class Connection {
     void open(Lookups lookups) {
         cancelLookup = lookups.find(
                 node,
-                found -> host.post(core -> {
-                    addresses = host.addressOrder.sort(found);
+                found -> driver.post(core -> {
+                    addresses = driver.addressOrder.sort(found);
                     core.resolved(link, addresses.size());
                     connectNext(core);
                 }),
-                (failure, permanent) -> host.post(core -> report(core, failure, permanent)));
+                (failure, permanent) -> driver.post(core -> report(core, failure, permanent)));
     }
 
-    private void connectNext(ClientCore<Call<?>> core) {
+    private void connectNext(ClientCore<CallFuture<?>> core) {
         if (ended) {
             return;
         }
@@ -68,7 +68,7 @@ final class Connection {
             InetSocketAddress address = addresses.get(++current);
             ChannelFuture attempt = transport.connect(node, address, hasNextAddress(), new Reader());
             channel = attempt.channel();
-            attempt.addListener(done -> host.post(same -> attempted(same, attempt)));
+            attempt.addListener(done -> driver.post(same -> attempted(same, attempt)));
         } catch (RuntimeException | Error e) {
             report(core, e, true);
         }
@@ -78,7 +78,7 @@ final class Connection {
         return current + 1 < addresses.size();
     }
 
-    private void attempted(ClientCore<Call<?>> core, ChannelFuture attempt) {
+    private void attempted(ClientCore<CallFuture<?>> core, ChannelFuture attempt) {
         if (ended) {
             return;
         }
@@ -87,7 +87,7 @@ final class Connection {
             established(attempt.channel());
         } else if (hasNextAddress()) {
             cause = null;
-            host.addressOrder.failed(addresses.get(current), false);
+            driver.addressOrder.failed(addresses.get(current), false);
             connectNext(core);
         } else {
             report(core, Objects.requireNonNullElse(cause, attempt.cause()), false);
@@ -96,10 +96,10 @@ final class Connection {
 
     /** A server that is stopped still accepts connections. The core would wait for it much longer, because it knows of no other address. */
     private void limitSilence() {
-        if (hasNextAddress() && !host.loop.isShuttingDown()) {
-            long limit = host.addressOrder.silenceLimit(addresses.get(current));
-            silenceTimer = host.loop.schedule(
-                    () -> host.post(core -> {
+        if (hasNextAddress() && !driver.loop.isShuttingDown()) {
+            long limit = driver.addressOrder.silenceLimit(addresses.get(current));
+            silenceTimer = driver.loop.schedule(
+                    () -> driver.post(core -> {
                         if (!hasReceived && !ended) {
                             wasSilent = true;
                             String text = addresses.get(current) + " has not replied within " + limit + " ms";
@@ -113,37 +113,37 @@ final class Connection {
 
     /** Returns whether the name has an address that may succeed where this one is refused. */
     private boolean hasUntriedAddress() {
-        return hasNextAddress() && !host.addressOrder.hasFailed(addresses.get(current + 1));
+        return hasNextAddress() && !driver.addressOrder.hasFailed(addresses.get(current + 1));
     }
 
     /**
      * Decides whether the next connection to the name starts with this address, after this one has ended. A seed that is not a member is only asked for the
      * topology. The core ends its connection if that fails, so its addresses take turns.
      */
-    void judgeAddress(ClientCore<Call<?>> core) {
+    void judgeAddress(ClientCore<CallFuture<?>> core) {
         if (addresses.size() > 1 && current >= 0) {
             if (hasReceived && core.isReady() && core.nodes().contains(node)) {
-                host.addressOrder.worked(addresses.get(current));
+                driver.addressOrder.worked(addresses.get(current));
             } else {
-                host.addressOrder.failed(addresses.get(current), wasSilent);
+                driver.addressOrder.failed(addresses.get(current), wasSilent);
             }
         }
     }
 
     private void established(Channel open) {
-        open.closeFuture().addListener(done -> host.post(this::lost));
+        open.closeFuture().addListener(done -> driver.post(this::lost));
         SslHandler tls = open.pipeline().get(SslHandler.class);
         (tls == null ? open.newSucceededFuture() : tls.handshakeFuture()).addListener(done -> {
             if (!done.isSuccess()) {
                 fail(open, done.cause());
             } else if (open.isActive()) {
-                host.post(core -> core.connected(link, Host.now()));
+                driver.post(core -> core.connected(link, Driver.now()));
             }
         });
     }
 
     /** Executes {@link Event#OUTPUT}. Commands that the channel cannot take stay in the core, where they are bounded and can be cancelled. */
-    void write(ClientCore<Call<?>> core) {
+    void write(ClientCore<CallFuture<?>> core) {
         Channel open = Objects.requireNonNull(channel);
         if (!open.isWritable()) {
             return;
@@ -155,7 +155,7 @@ final class Connection {
             while (out.readableBytes() > PIECE) {
                 open.write(out.readRetainedSlice(PIECE)).addListener(done -> {
                     if (done.isSuccess()) {
-                        host.post(same -> same.sent(link, Host.now()));
+                        driver.post(same -> same.sent(link, Driver.now()));
                     } else {
                         fail(open, done.cause());
                     }
@@ -173,7 +173,7 @@ final class Connection {
     void close() {
         ended = true;
         cancelLookup.run();
-        if (silenceTimer != null && !host.loop.isShutdown()) {
+        if (silenceTimer != null && !driver.loop.isShutdown()) {
             silenceTimer.cancel(false);
         }
         if (channel != null && channel.isOpen()) {
@@ -189,7 +189,7 @@ final class Connection {
         failed.close();
     }
 
-    private void lost(ClientCore<Call<?>> core) {
+    private void lost(ClientCore<CallFuture<?>> core) {
         if (hasReceived) {
             report(core, cause, false);
         } else if (Tls.isRefusal(cause)) {
@@ -201,18 +201,18 @@ final class Connection {
         }
     }
 
-    private void report(ClientCore<Call<?>> core, @Nullable Throwable failure, boolean permanent) {
+    private void report(ClientCore<CallFuture<?>> core, @Nullable Throwable failure, boolean permanent) {
         if (ended) {
             return;
         }
         close();
         judgeAddress(core);
-        host.forget(link);
-        Host.LOG.log(Level.DEBUG, () -> "the connection to " + node + " has ended", failure);
+        driver.forget(link);
+        Driver.LOG.log(Level.DEBUG, () -> "the connection to " + node + " has ended", failure);
         if (permanent && failure != null) {
-            core.refused(link, failure, Host.now());
+            core.refused(link, failure, Driver.now());
         } else {
-            core.closed(link, failure, Host.now());
+            core.closed(link, failure, Driver.now());
         }
     }
 
@@ -221,14 +221,14 @@ final class Connection {
         protected void channelRead0(ChannelHandlerContext context, ByteBuf in) {
             hasReceived = true;
             if (!ended) {
-                host.received(link, in);
+                driver.received(link, in);
             }
         }
 
         @Override
         public void channelWritabilityChanged(ChannelHandlerContext context) {
             if (context.channel().isWritable()) {
-                host.post(core -> core.advance(Host.now()));
+                driver.post(core -> core.advance(Driver.now()));
             }
         }
 

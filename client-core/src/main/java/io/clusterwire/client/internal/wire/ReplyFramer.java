@@ -9,7 +9,7 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the replies in the bytes of one connection, and keeps what belongs to an incomplete one. */
-public final class ReplyStream {
+public final class ReplyFramer {
     /** A reply has to fit into an array, with the bytes that arrive together with its end. */
     public static final int LONGEST_REPLY = 2_000_000_000;
 
@@ -29,7 +29,7 @@ public final class ReplyStream {
     private @Nullable ByteBuf earlierError;
     private boolean multiRefused;
 
-    public ReplyStream(RespLimits limits) {
+    public ReplyFramer(RespLimits limits) {
         frames = new RespReader(limits);
         longestReply = limits.reply();
     }

@@ -14,7 +14,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A command, a transaction or the wait for the first topology, and the future of its result. */
-final class Call<T extends @Nullable Object> extends CancellableFuture<T> {
+final class CallFuture<T extends @Nullable Object> extends CancellableFuture<T> {
     final CallOptions options;
     final @Nullable Session session;
     /** The length on the wire, in bytes: a lower bound until it is encoded, and 0 for the wait for a topology. */
@@ -23,10 +23,10 @@ final class Call<T extends @Nullable Object> extends CancellableFuture<T> {
     /** Makes the result of the core's current reply. What it throws fails the call. */
     final Function<ClientCore<?>, T> result;
 
-    /** The position in {@link Calls}; negative while the core does not have the call. */
+    /** The position in {@link CallTracker}; negative while the core does not have the call. */
     int index = -1;
 
-    private final Host host;
+    private final Driver driver;
     private final @Nullable Object firstWord;
     private List<Command> commands;
     /** Null if there is no listener, the user has not made this call, or its end has been reported. */
@@ -34,14 +34,14 @@ final class Call<T extends @Nullable Object> extends CancellableFuture<T> {
 
     private long startNanos;
 
-    Call(
-            Host host,
+    CallFuture(
+            Driver driver,
             @Nullable Session session,
             CallOptions options,
             List<Command> commands,
             Function<ClientCore<?>, T> result) {
-        super(host.loop);
-        this.host = host;
+        super(driver.loop);
+        this.driver = driver;
         this.session = session;
         this.options = Objects.requireNonNull(options, "options");
         this.commands = commands;
@@ -55,8 +55,8 @@ final class Call<T extends @Nullable Object> extends CancellableFuture<T> {
     }
 
     /** Lets the listener know the end of this call. */
-    Call<T> observed() {
-        observer = host.observer;
+    CallFuture<T> observed() {
+        observer = driver.observer;
         if (observer != null) {
             startNanos = System.nanoTime();
         }
@@ -95,7 +95,7 @@ final class Call<T extends @Nullable Object> extends CancellableFuture<T> {
 
     @Override
     void withdraw() {
-        host.withdraw(this);
+        driver.withdraw(this);
     }
 
     /** Fails a call that the core will never see, and its session. */
@@ -129,12 +129,12 @@ final class Call<T extends @Nullable Object> extends CancellableFuture<T> {
     }
 
     private void runAfterRead(Runnable task) {
-        if (!host.loop.inEventLoop() || host.loop.isShuttingDown()) {
+        if (!driver.loop.inEventLoop() || driver.loop.isShuttingDown()) {
             task.run();
             return;
         }
         try {
-            host.loop.execute(task);
+            driver.loop.execute(task);
         } catch (RejectedExecutionException e) {
             task.run();
         }
