@@ -163,7 +163,7 @@ public final class ClientOptions {
         return bytes;
     }
 
-    /** {@return whether {@link #withLoad} has not been used} A driver may then refuse a load that its heap cannot hold. */
+    /** {@return whether {@link #withLoad} was not used} A driver may then refuse a load that does not fit its heap. */
     public boolean hasDefaultLoad() {
         return hasDefaultLoad;
     }

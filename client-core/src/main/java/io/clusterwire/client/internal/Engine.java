@@ -46,7 +46,7 @@ public final class Engine {
 
     private State state = State.OPEN;
     private long drainedAt = Timers.NEVER;
-    /** Commands whose end the host has not got. */
+    /** Submitted commands for which the driver has had neither REPLY nor FAILURE. */
     private long unfinished;
 
     /** The last event, if it is an end that no node has sent. */
@@ -70,7 +70,7 @@ public final class Engine {
             Session session = options.session() == 0 ? null : parts.sessions.get(options.session());
             parts.requests.submit(call, command, options, session, null);
         } catch (IllegalArgumentException e) {
-            // Hosts that submit on another thread would lose the exception, and the command would never end.
+            // Drivers that submit on another thread would lose the exception, and the command would never end.
             calls.end(call, new ClientException(Reason.UNSUPPORTED, false, String.valueOf(e.getMessage()), e));
         }
     }

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Reads commands as the host submits them. It describes the last one, so each user has a parser of its own. */
+/** Reads commands as the driver submits them. It describes the last one, so each user has a parser of its own. */
 public final class CommandParser {
     /**
      * What is known about commands.

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The scripts that the host has loaded. Nodes forget them in a restart, and a new primary does not have them. */
+/** The scripts that the driver has loaded. Nodes forget them in a restart, and a new primary does not have them. */
 public final class Scripts {
     private static final int MOST = 1_000;
     private static final int DIGEST_LENGTH = 40;

@@ -132,7 +132,7 @@ public final class Connections {
         return link;
     }
 
-    /** The host has opened the connection. */
+    /** The driver has opened the connection. */
     public void connected(Link link) {
         if (link.stage() == Link.Stage.CONNECTING) {
             link.advance();
@@ -213,7 +213,7 @@ public final class Connections {
         }
     }
 
-    /** The host reports that the connection was closed, or could not be opened. */
+    /** The driver reports that the connection was closed, or could not be opened. */
     public void closed(Link link, @Nullable Throwable cause, boolean isRefused) {
         links.remove(link);
         boolean wasOpen = link.stage() != Link.Stage.CONNECTING;

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads what has arrived on a connection and finds the call of each reply. */
 public final class Inbox {
     public enum Item {
-        /** Nothing more for the host. */
+        /** Nothing more for the driver. */
         NONE,
         REPLY,
         PUSH
@@ -53,7 +53,7 @@ public final class Inbox {
 
     private ByteBuf in = Unpooled.EMPTY_BUFFER;
     private @Nullable Object owner;
-    /** The index after the last reply or push in {@link #in}, wherever the host has read to; -1 if there is none. */
+    /** The index after the last reply or push in {@link #in}, wherever the driver has read to; -1 if there is none. */
     private int end = -1;
 
     public Inbox(
@@ -96,7 +96,7 @@ public final class Inbox {
         return frame;
     }
 
-    /** {@return the object of the host whose reply {@link #next} found} */
+    /** {@return the object of the driver whose reply {@link #next} found} */
     public @Nullable Object owner() {
         return owner;
     }
@@ -141,7 +141,7 @@ public final class Inbox {
                 consume();
             }
             if (calls.hasEnd()) {
-                return Item.NONE; // The host gets everything in the order in which it happened.
+                return Item.NONE; // The driver gets everything in the order in which it happened.
             }
         }
         noteBlocked(from);
@@ -287,7 +287,7 @@ public final class Inbox {
             handler.reply(call, reply);
         }
         cache.answered(call, from, reply);
-        // The host learns of a renewed subscription: messages before it may be lost.
+        // The driver learns of a renewed subscription: messages before it may be lost.
         Confirmations confirmations = call.traits().confirmations();
         boolean renewed = call.traits().isInternal() && confirmations != null && confirmations.subscribes();
         endings.finish(call);

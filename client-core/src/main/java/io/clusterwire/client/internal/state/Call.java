@@ -380,7 +380,7 @@ public final class Call extends Pending {
         return state == CallState.WRITTEN || wasLost();
     }
 
-    /** {@return what stands for the connection of the next attempt; null for the ordinary one to the primary} */
+    /** {@return a key that is the same for calls on one connection; null for the shared connection to the primary} */
     public @Nullable Object connectionKey() {
         if (traits.use() != Link.Use.ORDINARY) {
             return traits.isBlocking() ? this : session != null ? session : traits.use();

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** The unfinished commands: how many there may be, who waits for them, and how they end without a node's reply. */
 public final class Calls {
     /**
-     * The end of a command that the host does not know yet: either a reply or a failure. Without an owner, a push.
+     * A reply or a failure that waits to be reported to the driver. Without an owner, it is a push.
      *
      * @param length about how many bytes the reply has
      * @param node the node that a failed call was at or was addressed to; null for the primary of its slot
@@ -44,7 +44,7 @@ public final class Calls {
     private final Set<Pending> jobs = new LinkedHashSet<>();
     private final ArrayDeque<End> ends = new ArrayDeque<>();
     private final int[] inScope = new int[SCOPES.length];
-    /** Exists from a cancellation until nothing is unfinished, so that other hosts do not pay for it. */
+    /** Exists from a cancellation until nothing is unfinished, so that drivers that never cancel do not pay for it. */
     private @Nullable IdentityHashMap<Object, Set<Pending>> byOwner;
 
     /** The name of the command that is being submitted. */
@@ -83,7 +83,7 @@ public final class Calls {
         bytes += moreBytes;
     }
 
-    /** {@return a call for the host, which counts toward the limits, and toward that of a node if one is given} */
+    /** {@return a call for the driver, which counts toward the limits, and toward that of a node if one is given} */
     public Call create(ByteBuf command, int index, int length, @Nullable Node countedAt, long deadline) {
         Call call = take(command, index, length, deadline);
         reserve(1, length);
@@ -123,7 +123,7 @@ public final class Calls {
         return call;
     }
 
-    /** Gives a call of the host another command. */
+    /** Gives a call of the driver another command. */
     public void replace(Call call, ByteBuf command) {
         bytes += command.readableBytes() - call.length();
         call.copy(command, 0, command.readableBytes());
@@ -170,14 +170,14 @@ public final class Calls {
                 .toList();
     }
 
-    /** {@return all that the host waits for} */
+    /** {@return all that the driver waits for} */
     public List<Pending> pending() {
         List<Pending> pending = new ArrayList<>(select(call -> call.owner() != null));
         pending.addAll(jobs);
         return pending;
     }
 
-    /** {@return what an object of the host waits for} */
+    /** {@return what an object of the driver waits for} */
     public List<Pending> pending(Object owner) {
         IdentityHashMap<Object, Set<Pending>> index = byOwner;
         if (index == null) {
@@ -269,17 +269,17 @@ public final class Calls {
         end(owner, trouble.of(submitted).toFailure(false));
     }
 
-    /** Ends a command of the host without a reply. */
+    /** Ends a command of the driver without a reply. */
     public void end(Object owner, ClientException failure) {
         ends.add(new End(owner, null, 0, failure));
     }
 
-    /** Ends a command of the host with a short reply that no node has sent. */
+    /** Ends a command of the driver with a short reply that no node has sent. */
     public void end(Object owner, RespValue reply) {
         ends.add(new End(owner, reply, 0, null));
     }
 
-    /** Gives the host a push that no node has sent, once if it is the same as the last one. */
+    /** Gives the driver a push that no node has sent, once if it is the same as the last one. */
     public void push(RespValue push) {
         End last = ends.peekLast();
         if (last == null || last.reply != push) {
@@ -300,7 +300,7 @@ public final class Calls {
         pool.release(call);
     }
 
-    /** {@return the next end that the host does not know; null if there is none} */
+    /** {@return the next result to report to the driver; null if there is none} */
     public @Nullable End nextEnd() {
         return ends.poll();
     }

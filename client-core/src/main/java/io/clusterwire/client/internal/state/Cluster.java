@@ -124,10 +124,10 @@ public final class Cluster {
         return shard != null && shard.primary() == primary ? shard.replicas() : List.of();
     }
 
-    /** {@return the node at an address that the host has given} */
+    /** {@return the node at an address that the driver has given} */
     public Node node(InetSocketAddress address) {
         String host = address.getHostString();
-        // Nodes report IPs, which make resolved addresses. The host may have left one unresolved.
+        // Nodes report IPs, which make resolved addresses. The driver may have left one unresolved.
         return address.isUnresolved()
                 ? at(Endpoint.of(host, address.getPort()).resolve(host, false).orElse(address))
                 : at(address);

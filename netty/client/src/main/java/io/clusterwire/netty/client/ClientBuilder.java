@@ -47,9 +47,9 @@ public final class ClientBuilder {
      * Unless {@link RespLimits#withReply} sets a limit, a reply may have an eighth of the maximum heap.
      *
      * <p>Limits that are set with {@link ClientOptions#withLoad} apply as they are. Without them, unfinished commands
-     * may always have an eighth of the maximum heap, with one command for each 2 KiB of it. Between that and the default
-     * limits, a call fails with {@code OVERLOAD} if the commands would take more than about half of the free heap.
-     * Before the first such failure of an overload, the client requests a garbage collection.
+     * may always have an eighth of the maximum heap, with one command for each 2 KiB of it. Between that and the
+     * default limits, a call fails with {@code OVERLOAD} if the commands would take more than about half of the free
+     * heap. Before the first such failure of an overload, the client requests a garbage collection.
      *
      * @param newOptions the default is {@link ClientOptions#DEFAULT}
      * @return this builder
@@ -140,9 +140,10 @@ public final class ClientBuilder {
     /**
      * Uses one of the caller's event loops and the caller's transport. The default is NIO on a daemon thread that ends with the client.
      *
-     * @param template has a group and a type of channel, and is copied. Its options apply, except for automatic reading and half closure; its resolver is not
-     *     used. Its handler, if any, must be sharable and comes first in each pipeline. If the group is shut down, the client closes.
-     *     What its handler or its allocator throws ends that connection, and the commands are retried as after any loss
+     * @param template has a group and a type of channel, and is copied. Its options apply, except for automatic reading
+     *     and half closure; its resolver is not used. Its handler, if any, must be sharable and comes first in each
+     *     pipeline. If the group is shut down, the client closes. What its handler or its allocator throws ends that
+     *     connection, and the commands are retried as after any loss
      * @return this builder
      * @throws IllegalArgumentException if the group or the type of channel is missing
      */

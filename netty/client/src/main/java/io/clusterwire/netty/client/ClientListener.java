@@ -7,9 +7,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observes a {@link ClusterClient}, for metrics and logs; see {@link ClientBuilder#listener}. The methods must not block, and must be thread-safe: they run on
- * the event loop, except that a call which is refused at once is reported on the thread of its caller. Whatever they throw, also an
- * {@link Error}, is logged and affects no call. They may start calls, which are reported too, but must not wait for one.
+ * Observes a {@link ClusterClient}, for metrics and logs; see {@link ClientBuilder#listener}. The methods must not
+ * block, and must be thread-safe: they run on the event loop, except that a call which is refused at once is reported
+ * on the thread of its caller. Whatever they throw, also an {@link Error}, is logged and affects no call. They may
+ * start calls, which are reported too, but must not wait for one.
  */
 @FunctionalInterface
 public interface ClientListener {

@@ -8,7 +8,8 @@ import java.util.function.LongSupplier;
  *
  * <p>A small load is always admitted. A larger one is admitted if the heap has room for a second copy of it, so the
  * application keeps about half of its free memory while nodes hang. Garbage counts as used memory. The guard therefore
- * requests one collection before it refuses, as the JDK does for direct buffers, and no other until the load has fallen.
+ * requests one collection before it refuses, as the JDK does for direct buffers, and no other until the load has
+ * fallen.
  *
  * <p>Not thread-safe: {@link InputQueue} owns it.
  */
