@@ -27,7 +27,7 @@ final class CompareClients {
             Usage: clients.sh [--short] [--gets | --mixed] SERVER
             Starts SERVER (the path of valkey-server or redis-server, 7.0 or later) on loopback and compares clients.
             --gets measures only GETs on one primary, and --mixed only calls of several kinds on three primaries.
-            Both together take about four minutes, with --short about one.""";
+            Both together take about five minutes, with --short about one.""";
 
     private static final int WARM_UPS = 3;
     private static final int SAMPLES = 5;

@@ -38,7 +38,8 @@ final class MixedLoads implements AutoCloseable {
     private static final int KEYS = 64;
     private static final String SMALL = "s".repeat(230);
     private static final String MEDIUM = "m".repeat(2_000);
-    private static final byte[] LARGE = "l".repeat(100_000).getBytes(UTF_8);
+    private static final String LARGE_TEXT = "l".repeat(100_000);
+    private static final byte[] LARGE = LARGE_TEXT.getBytes(UTF_8);
     private static final Map<String, String> HASH =
             IntStream.range(0, 10).boxed().collect(Collectors.toMap(i -> "field:" + i, i -> "value:0123456789" + i));
     private static final String SCRIPT = "redis.call('INCR', KEYS[1]) return redis.call('INCR', KEYS[2])";
@@ -110,6 +111,16 @@ final class MixedLoads implements AutoCloseable {
                 "large:",
                 key -> "OK".equals(ours.call(STRING, List.of("SET", key, LARGE)).join()),
                 key -> "OK".equals(jedis.set(bytes(key), LARGE))));
+        kinds.add(kind(
+                "GET 100 kB as text",
+                "large:",
+                key -> LARGE_TEXT.equals(ours.call(STRING, "GET", key).join()),
+                key -> LARGE_TEXT.equals(jedis.get(key))));
+        kinds.add(kind(
+                "SET 100 kB as text",
+                "large:",
+                key -> "OK".equals(ours.call(STRING, "SET", key, LARGE_TEXT).join()),
+                key -> "OK".equals(jedis.set(key, LARGE_TEXT))));
         kinds.add(script("EVALSHA, two keys of one tag", ours, jedis));
         return kinds;
     }
