@@ -278,8 +278,9 @@ public final class TestNode {
      * serves stale reads. WAIT does not count it, and the kit's waits leave it out. If it is elected, the writes that
      * it lacks are lost. A promotion or a restart ends the pause.
      *
-     * <p>The link to the primary stays up; if it breaks, it returns only after the pause. At a paused real server,
-     * PUBLISH and scripts that may write wait too.
+     * <p>The link to a reachable primary of this cluster stays up. If it breaks, it returns only after the pause. To
+     * hold back the writes of a real server, the kit takes over the primary's port for a few milliseconds during this
+     * call. A client that opens a new connection just then can be refused.
      */
     public void pauseReplication() {
         fault(control -> {

@@ -48,6 +48,56 @@ class ServerSuiteIT extends SuiteContract {
     }
 
     @Test
+    void aPausedReplicaExecutesAllThatALaggingOneDoes() throws IOException {
+        try (TestCluster cluster =
+                        builder().primaries(1).setting("repl-timeout", "2").start();
+                PlainClient client = new PlainClient(cluster.node(1).address())) {
+            TestNode primary = write(cluster);
+            primary.text("PFADD", "{a}visitors", "Ada");
+            String script = cluster.node(1).text("SCRIPT", "LOAD", "return redis.call('GET', KEYS[1])");
+            cluster.node(1).pauseReplication();
+            cluster.node(1).pauseReplication();
+            primary.text("SET", KEY, "new");
+            client.call("READONLY");
+            assertThat(client.call("EVALSHA " + script + " 1 " + KEY)).isEqualTo("kept");
+            assertThat(client.call("PFCOUNT {a}visitors")).isEqualTo(":1");
+            assertThat(client.call("SET " + KEY + " x")).startsWith("-MOVED");
+            client.call("MULTI");
+            client.call("PUBLISH news text");
+            assertThat(client.call("EXEC")).contains("0");
+            client.call("CLIENT UNPAUSE");
+            cluster.await(
+                    "more than repl-timeout",
+                    () -> cluster.node(1).info("master_last_io_seconds_ago").matches("[4-9]|\\d\\d+"));
+            assertThat(client.call("GET " + KEY)).isEqualTo("kept");
+            cluster.node(1).resumeReplication();
+            assertThat(client.call("GET " + KEY)).isEqualTo("new");
+        }
+    }
+
+    @Test
+    void aReplicaIsPausedWithTlsAndWhileItsPrimaryIsFrozen() {
+        try (TestCluster cluster = TestCluster.builder()
+                .servers(Programs.tlsServer())
+                .tls()
+                .password("secret")
+                .primaries(1)
+                .replicas(2)
+                .start()) {
+            TestNode primary = cluster.node(0);
+            cluster.node(1).pauseReplication();
+            primary.freeze();
+            cluster.node(2).pauseReplication();
+            primary.resume();
+            write(cluster);
+            assertThat(cluster.node(1).info("master_link_status")).isEqualTo("up");
+            assertThat(cluster.replicas()).allMatch(node -> node.text("DBSIZE").equals("0"));
+            cluster.replicas().forEach(TestNode::resumeReplication);
+            assertThat(cluster.replicas()).allMatch(node -> node.text("DBSIZE").equals("1"));
+        }
+    }
+
+    @Test
     void aResetDeletesAFunctionThatWaitedForTheEndOfAPause() throws Exception {
         try (TestCluster cluster = builder().primaries(1).replicas(0).start()) {
             TestNode node = cluster.node(0);

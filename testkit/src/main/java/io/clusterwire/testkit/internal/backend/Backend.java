@@ -3,6 +3,7 @@ package io.clusterwire.testkit.internal.backend;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,14 @@ public final class Backend implements AutoCloseable {
             port.close();
             throw e;
         }
+    }
+
+    /** Returns the reachable server at a port. */
+    Optional<ServerProcess> serverAt(String port) {
+        return nodes.stream()
+                .filter(node -> node.isReachable() && port.equals("" + node.port()))
+                .map(ServerProcess.class::cast)
+                .findFirst();
     }
 
     /** Frees the data and the ports of all other nodes. */

@@ -41,7 +41,9 @@ public final class Connection implements AutoCloseable {
         int millis = (int) Math.min(limit.toMillis(), Integer.MAX_VALUE);
         socket = setup.tls() ? node.backend.tls().context.getSocketFactory().createSocket() : new Socket();
         try {
-            socket.connect(node.address(), millis);
+            synchronized (node.portLock) {
+                socket.connect(node.address(), millis);
+            }
             socket.setSoTimeout(millis);
             socket.setTcpNoDelay(true);
             if (!setup.password().isEmpty()) {

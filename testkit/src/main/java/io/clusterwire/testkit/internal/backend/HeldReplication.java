@@ -5,47 +5,67 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Keeps the data of a running replica as it is. After CLIENT PAUSE WRITE, a server reads the stream of its primary but
- * executes no write of it.
+ * Keeps the data of a running replica as it is: its link stays up, but delivers nothing. CLIENT PAUSE WRITE would be
+ * simpler, but also holds back PUBLISH, PFCOUNT and scripts of the replica's clients.
  */
 final class HeldReplication {
-    private static final Duration PAUSE = Duration.ofDays(365);
+    /** The replica must not give up its silent link. If the link breaks, the replica must not log in again. */
+    private static final Map<String, String> SETTINGS =
+            Map.of("repl-timeout", "" + Duration.ofDays(365).toSeconds(), "masterauth", "clusterwire-paused");
+
     private static final Duration WATCH_PERIOD = Duration.ofMillis(50);
 
     private final ServerProcess server;
-    private final String password;
+    private final Map<String, String> formerSettings = new HashMap<>();
 
-    private HeldReplication(ServerProcess server, String password) {
+    private HeldReplication(ServerProcess server) {
         this.server = server;
-        this.password = password;
     }
 
     /** The caller holds the lock of the server. After a failure, the server is as before. */
     static HeldReplication start(ServerProcess server) throws IOException {
+        HeldReplication held = new HeldReplication(server);
         try (Connection connection = server.connect()) {
-            HeldReplication held = new HeldReplication(server, connection.setting("masterauth"));
-            // A replica that has lost its link would load a snapshot in spite of the pause, so it must not log in
-            // again.
-            connection.ask("CONFIG", "SET", "masterauth", "clusterwire-paused");
             try {
-                connection.ask("CLIENT", "PAUSE", PAUSE.toMillis(), "WRITE");
-            } catch (IllegalStateException e) {
-                connection.ask("CONFIG", "SET", "masterauth", held.password);
+                held.begin(connection);
+            } catch (IOException | RuntimeException e) {
+                try {
+                    held.finish();
+                } catch (IOException | RuntimeException again) {
+                    e.addSuppressed(again);
+                }
                 throw e;
             }
-            Thread watcher = new Thread(held::endAtPromotion, "clusterwire-kit-paused-replica");
-            watcher.setDaemon(true);
-            watcher.start();
-            return held;
+        }
+        Thread watcher = new Thread(held::endAtPromotion, "clusterwire-kit-paused-replica");
+        watcher.setDaemon(true);
+        watcher.start();
+        return held;
+    }
+
+    private void begin(Connection connection) throws IOException {
+        Optional<ServerProcess> primary = server.backend.serverAt(connection.info("master_port"));
+        if (primary.isPresent()) {
+            server.await("the replication link", () -> InterceptedLink.mute(server, primary.get()));
+        }
+        for (Map.Entry<String, String> setting : SETTINGS.entrySet()) {
+            formerSettings.put(setting.getKey(), connection.setting(setting.getKey()));
+            connection.ask("CONFIG", "SET", setting.getKey(), setting.getValue());
+        }
+        if (primary.isEmpty()) {
+            server.await("the end of the replication", () -> ServerProcess.leavePrimary(connection));
         }
     }
 
     /**
-     * The pause outlasts an election, and would block the clients of the new primary. Reading nodes.conf leaves no
-     * trace in the server's statistics.
+     * A new primary needs its settings back, because it can become a replica again. Reading nodes.conf leaves no trace
+     * in the server's statistics.
      */
     private void endAtPromotion() {
         while (true) {
@@ -77,8 +97,10 @@ final class HeldReplication {
 
     void finish() throws IOException {
         try (Connection connection = server.connect()) {
-            connection.ask("CONFIG", "SET", "masterauth", password);
-            connection.ask("CLIENT", "UNPAUSE");
+            for (Map.Entry<String, String> setting : formerSettings.entrySet()) {
+                connection.ask("CONFIG", "SET", setting.getKey(), setting.getValue());
+            }
+            connection.ask("CLIENT", "KILL", "TYPE", "master"); // The replica requests what it has missed.
         }
     }
 }

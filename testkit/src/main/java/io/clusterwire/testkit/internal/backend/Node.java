@@ -13,6 +13,8 @@ public abstract sealed class Node permits InProcessNode, ServerProcess {
     public static final String HOST = "127.0.0.1";
 
     final Backend backend;
+    /** Held while the kit connects, and while an {@link InterceptedLink} has the port. */
+    final Object portLock = new Object();
     /** Oldest first. Former ports stay reserved, so that no other cluster replies to a client that still uses them. */
     private final List<ReservedPort> ports = new CopyOnWriteArrayList<>();
     /** Oldest first. A node gets another id when it loses its disk, and at CLUSTER RESET HARD. */
