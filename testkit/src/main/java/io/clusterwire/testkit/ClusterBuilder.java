@@ -193,7 +193,13 @@ public final class ClusterBuilder {
      * Sets the code that stores the data which every test needs. It runs after the start and after each {@link TestCluster#reset}. The kit then waits for
      * the replicas and clears the statistics.
      *
-     * @param seed gets the empty cluster; its exceptions reach the caller of {@link #start} or {@code reset}
+     * <p>The seed runs in the thread that starts or resets the cluster. Any exception or error that it throws reaches
+     * that caller unchanged. A failed start closes the cluster. After a failed reset, the next reset runs the seed
+     * again. The seed may call the cluster and {@link ClusterExtension#cluster}, but {@code reset} throws
+     * {@link IllegalStateException} there. It must not wait for another thread that calls {@code reset},
+     * {@code keepSettings} or the extension.
+     *
+     * @param seed gets the empty cluster
      * @return this builder
      */
     public ClusterBuilder seed(Consumer<TestCluster> seed) {
@@ -208,6 +214,13 @@ public final class ClusterBuilder {
      * <p>A reset still ends all faults, finishes held moves, restores settings and users, and clears statistics. It
      * does that in the running cluster, so roles, slots, ports and added or removed nodes stay as the last test has
      * left them. A node that has lost its disk becomes a replica, or takes its slots again if it had no replica.
+     *
+     * <p>A reset also repairs what a test's own CLUSTER commands have broken. Forgotten and reset nodes rejoin, slots
+     * without an owner return to their shard, and open slots are closed. After CLUSTER FORGET, all nodes restart, which
+     * closes connections and empties the script cache. Keys that a node has already deleted do not return.
+     *
+     * <p>If the data cannot be kept, for example because two primaries own a slot and both have keys in it, the reset
+     * starts the cluster anew, runs the seed, and throws {@link IllegalStateException} with the reason.
      *
      * @return this builder
      */

@@ -58,8 +58,7 @@ import org.jspecify.annotations.Nullable;
  *       writes, waits for the replica and sends CLUSTER FAILOVER TAKEOVER.
  *   <li>After a failover, Redis can keep the old owner of a held slot, or let a replica follow a replica. The kit corrects both while it waits.
  *   <li>Valkey waits for its replicas at each step of a slot migration. If a replica is frozen or paused, the kit
- *       closes the replication links of its primary
- *       first.
+ *       closes the replication links of its primary first.
  * </ul>
  */
 public final class TestCluster implements AutoCloseable {
@@ -97,7 +96,8 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * {@return the addresses of all nodes, in the type of a client}
+     * {@return the addresses of all nodes, in the type of a client} The factory runs in this thread and may call the
+     * cluster. Any exception or error that it throws reaches the caller unchanged.
      *
      * @param <T> type of an address
      * @param factory gets host and port: {@code HostAndPort::new} for Jedis, {@code RedisURI::create} for Lettuce
@@ -260,7 +260,9 @@ public final class TestCluster implements AutoCloseable {
      * Checks a condition repeatedly until it holds.
      *
      * @param what completes "waited for …" in the error
-     * @param condition called in this thread. An exception or a failed assertion counts as false, and the last one is the cause of the error
+     * @param condition called in this thread, and may call the cluster. An exception or an {@link AssertionError}
+     *     counts as false, and the last one is the cause of the error. Any other {@link Error} ends the wait and
+     *     reaches the caller unchanged
      */
     public void await(String what, Callable<Boolean> condition) {
         cluster.run(control -> control.await(what, () -> {
@@ -277,7 +279,8 @@ public final class TestCluster implements AutoCloseable {
      * Otherwise the first nodes start anew with their first ids and ports, and added nodes are removed; meanwhile a client gets no connection, an error or
      * a complete slot table. Then the {@linkplain ClusterBuilder#seed seed} runs, and statistics are cleared.
      *
-     * <p>After {@link ClusterBuilder#keepData}, this method only ends faults and restores settings.
+     * <p>After {@link ClusterBuilder#keepData}, this method only ends faults, repairs the cluster and restores
+     * settings.
      */
     public void reset() {
         baseline.reset();

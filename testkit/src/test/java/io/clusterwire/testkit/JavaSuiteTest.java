@@ -34,7 +34,7 @@ class JavaSuiteTest extends SuiteContract {
     }
 
     @Test
-    void noNodeLeavesOrJoinsWhileNoMemberCouldLearnOfIt() {
+    void asIn34a38a9NoNodeLeavesOrJoinsWhileNoMemberCouldLearnOfIt() {
         try (TestCluster cluster = builder().primaries(2).replicas(0).start()) {
             cluster.node(1).freeze();
             assertThatThrownBy(cluster.node(0)::replaceWithEmptyNode).hasMessageContaining("bring one back first");

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What both back ends promise to a suite with long-lived clients: resets, unusual settings, and the faults of production reports. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -232,6 +234,7 @@ abstract class SuiteContract {
             cluster.awaitStable();
             assertThat(readAt(replica)).isEqualTo("old");
             assertThat(replica.info("master_link_status")).isEqualTo("up");
+            assertThat(replica.text("PUBLISH", "news", "during the pause")).isEqualTo("0");
             assertThat(cluster.describe()).containsOnlyOnce("replication paused");
             assertThatThrownBy(primary::failOver).hasMessageContaining("resumeReplication()");
             assertThatThrownBy(() -> replica.replicate(cluster.node(0))).hasMessageContaining("resumeReplication()");
@@ -306,6 +309,21 @@ abstract class SuiteContract {
             assertThat(primary.failOver().text("GET", KEY)).isEqualTo("kept!");
             primary.finishLoading();
             assertThat(replica.replicas()).containsExactly(primary);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void asIn6f4746aATestReplacesItsOnlyNode(boolean removesFirst) {
+        try (TestCluster cluster = builder().primaries(1).replicas(0).start()) {
+            TestNode old = cluster.node(0);
+            old.kill();
+            TestNode early = removesFirst ? null : cluster.addPrimary();
+            cluster.remove(old);
+            TestNode fresh = removesFirst ? cluster.addPrimary() : early;
+            fresh.text("CLUSTER", "ADDSLOTSRANGE", "0", "16383");
+            cluster.awaitStable();
+            assertThat(cluster.nodes()).containsExactly(write(cluster));
         }
     }
 

@@ -2,6 +2,7 @@ package io.clusterwire.testkit.internal.control;
 
 import io.clusterwire.testkit.internal.backend.Node;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,7 +36,12 @@ public final class Baseline {
     private final @Nullable Runnable seed;
     private final boolean keepsData;
     private final Map<Node, Configuration> configurations = new HashMap<>();
+    /** The configurations that {@link #handOver} has found. {@link #keepSettings} keeps only later changes. */
+    private final Map<Node, Configuration> leftByTest = new HashMap<>();
+
     private List<Object> topology = List.of();
+    private volatile boolean isSeeding;
+    private boolean isSeeded;
     private volatile boolean isDisturbed;
 
     /** The seed fills the empty cluster. Call {@link #establish} next. */
@@ -56,6 +62,11 @@ public final class Baseline {
         return isDisturbed;
     }
 
+    /** {@return whether the seed is running} */
+    public boolean isSeeding() {
+        return isSeeding;
+    }
+
     /** Takes the state of nodes that have just started as the baseline, and seeds them. */
     public synchronized void establish() {
         cluster.run(control -> {
@@ -74,33 +85,91 @@ public final class Baseline {
             for (Node node : healthyNodes()) {
                 control.ask(node, "INFO", "server"); // Throws if the kit has been locked out.
                 Configuration now = Configuration.read(control, node);
-                List<List<String>> changes = now.commandsFrom(configurations.getOrDefault(node, now));
-                node.baseline(Configuration.merge(node.baseline(), changes));
-                configurations.put(node, now);
+                Configuration kept = configurations.getOrDefault(node, now);
+                Configuration before = leftByTest.getOrDefault(node, kept);
+                node.baseline(Configuration.merge(node.baseline(), now.commandsFrom(before)));
+                configurations.put(node, kept.with(before, now));
+                leftByTest.replace(node, now);
             }
         });
     }
 
     /**
-     * Deletes the data. If more than that has changed, starts the first nodes anew, with their ports and ids. Data that
-     * is to be kept rules out both.
+     * Makes the cluster usable for code that follows a test and needs its data. Ends the faults that are in effect, and
+     * restores the kept settings, so that the code can change them.
+     *
+     * @return false if only a reset helps
      */
+    public synchronized boolean handOver() {
+        if (cluster.nodes().stream().noneMatch(Node::isRunning)) {
+            return false;
+        }
+        try (Control control = new Control(cluster, QUICK_LIMIT)) {
+            if (!healthyNodes().equals(cluster.nodes())
+                    || !control.survey().reachable.stream().allMatch(Status::isServing)) {
+                cluster.run(this::recover);
+            }
+            for (Node node : cluster.nodes()) {
+                Configuration now = Configuration.read(control, node);
+                List<List<String>> undone =
+                        configurations.getOrDefault(node, now).commandsFrom(now);
+                control.askAll(
+                        node, node.baseline().stream().filter(undone::contains).toList());
+                leftByTest.put(node, Configuration.read(control, node));
+            }
+            return true;
+        } catch (IOException | UncheckedIOException | IllegalStateException e) {
+            return false; // The test has blocked a node, or has changed its password.
+        }
+    }
+
+    /** Deletes the data, unless it is to be kept. If more than that has changed, starts the first nodes anew. */
     public synchronized void reset() {
+        if (isSeeding) {
+            throw new IllegalStateException("a seed cannot call reset(), because reset() runs the seed");
+        }
+        leftByTest.clear();
         if (keepsData) {
-            cluster.run(this::recover);
+            resetWithData();
             return;
         }
         cluster.heldMoves.clear();
         if (isIntact() && flush()) {
             cluster.run(control -> prepare(control, false));
         } else {
-            isDisturbed = true;
-            cluster.run(formation::restart);
-            establish();
+            restart();
+        }
+    }
+
+    private void restart() {
+        isDisturbed = true;
+        cluster.heldMoves.clear();
+        cluster.run(formation::restart);
+        establish();
+    }
+
+    private void resetWithData() {
+        if (!isSeeded) {
+            restart(); // An earlier reset has lost the data, and its seed has failed.
+            return;
+        }
+        try {
+            cluster.run(this::recover);
+            isDisturbed = false;
+        } catch (UncheckedIOException | IllegalStateException e) {
+            if (cluster.backend.isClosed() || Thread.currentThread().isInterrupted()) {
+                throw e;
+            }
+            IllegalStateException loss = new IllegalStateException(
+                    "reset() cannot keep the data, and starts the cluster anew: " + e.getMessage(), e);
+            isSeeded = false;
+            Undo.after(loss, this::restart);
+            throw loss;
         }
     }
 
     private void recover(Control control) throws IOException {
+        boolean hadFault = isDisturbed || !healthyNodes().equals(cluster.nodes());
         for (Node node : cluster.nodes()) {
             node.skipBaseline(false);
             try (Control quick = new Control(cluster, QUICK_LIMIT)) {
@@ -112,9 +181,8 @@ public final class Baseline {
             }
         }
         if (formation.primaries > 0) {
-            Recovery.complete(control);
+            Recovery.complete(control, hadFault);
         }
-        isDisturbed = false;
         for (Node node : cluster.nodes()) {
             configurations.put(node, Configuration.read(control, node));
             control.sendOptional(node, CLEAR_STATISTICS);
@@ -130,8 +198,14 @@ public final class Baseline {
 
     private void prepare(Control control, boolean hasStarted) throws IOException {
         if (seed != null) {
-            seed.run();
+            isSeeding = true;
+            try {
+                seed.run();
+            } finally {
+                isSeeding = false;
+            }
         }
+        isSeeded = true;
         if (seed != null || !hasStarted) {
             control.await("the replication", new Goals(control)::replicated);
         }

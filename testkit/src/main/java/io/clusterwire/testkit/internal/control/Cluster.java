@@ -27,6 +27,8 @@ public final class Cluster implements AutoCloseable {
     /** The nodes that have lost their disk. Others may meet them at any time, so they count as members only once they have a role. */
     final Set<NodeId> strays = ConcurrentHashMap.newKeySet();
 
+    final History history = new History();
+
     private final List<Node> nodes = new CopyOnWriteArrayList<>();
 
     public Cluster(Setup setup) {
@@ -86,6 +88,7 @@ public final class Cluster implements AutoCloseable {
 
     void remove(Node node) {
         nodes.remove(node);
+        lastSlots.remove(node);
     }
 
     void replaceAll(List<Node> others) {

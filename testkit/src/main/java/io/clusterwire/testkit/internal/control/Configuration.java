@@ -52,6 +52,24 @@ record Configuration(Map<String, String> settings, Map<String, String> users) {
         return Stream.concat(valid, later.stream()).toList();
     }
 
+    /** Returns this configuration with the changes that lie between two others. */
+    Configuration with(Configuration before, Configuration after) {
+        return new Configuration(
+                with(settings, before.settings, after.settings), with(users, before.users, after.users));
+    }
+
+    private static Map<String, String> with(
+            Map<String, String> base, Map<String, String> before, Map<String, String> after) {
+        Map<String, String> result = new TreeMap<>(base);
+        result.keySet().removeIf(name -> before.containsKey(name) && !after.containsKey(name));
+        after.forEach((name, value) -> {
+            if (!value.equals(before.get(name))) {
+                result.put(name, value);
+            }
+        });
+        return result;
+    }
+
     /**
      * Returns the commands that turn an earlier configuration into this one. Ports and roles are not settings of a
      * test.

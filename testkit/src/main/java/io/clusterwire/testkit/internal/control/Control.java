@@ -42,6 +42,13 @@ public final class Control implements AutoCloseable {
         return askAll(node, List.of(List.of(words))).get(0);
     }
 
+    /** As {@link #askAll}, in a database. */
+    List<RespValue> askIn(Node node, int database, List<List<Object>> commands) throws IOException {
+        List<List<Object>> all = new ArrayList<>(commands);
+        all.add(0, List.of("SELECT", database));
+        return askAll(node, all).subList(1, all.size());
+    }
+
     /** As {@link #askAll}, but returns errors. */
     List<RespValue> send(Node node, List<? extends List<?>> commands) throws IOException {
         return send(node, commands, commands.size());
@@ -52,12 +59,11 @@ public final class Control implements AutoCloseable {
      * problems of the test.
      */
     List<RespValue> sendOptional(Node node, List<List<String>> commands) throws IOException {
-        return send(
-                node,
-                commands.stream()
-                        .filter(command -> !(node instanceof InProcessNode)
-                                || command.get(0).matches("CLIENT|CONFIG"))
-                        .toList());
+        List<List<String>> known = commands.stream()
+                .filter(command ->
+                        !(node instanceof InProcessNode) || command.get(0).matches("CLIENT|CONFIG"))
+                .toList();
+        return send(node, known);
     }
 
     /** As {@link #send}, in any order, with at most this many commands on one connection. */
@@ -94,6 +100,7 @@ public final class Control implements AutoCloseable {
         Status status =
                 new Status(node, ReplyReader.NODES.read(replies.get(0)), Connection.fields(replies.subList(1, 3)));
         node.identify(status.self().id());
+        cluster.history.note(status);
         if (status.isPrimary() && node.isReplicationPaused() && !node.isLoading()) {
             node.pauseReplication(false); // No operation returns with a new primary that is still paused.
         }

@@ -169,10 +169,12 @@ public final class Formation {
     }
 
     static void addSlots(Control control, Node node, SlotSet slots) throws IOException {
-        control.ask(
-                node,
-                Stream.concat(Stream.of("CLUSTER", "ADDSLOTS"), SlotMover.list(slots).stream())
-                        .toArray());
+        control.askAll(node, List.of(slotCommand("ADDSLOTS", slots)));
+    }
+
+    static List<?> slotCommand(String subcommand, SlotSet slots) {
+        return Stream.concat(Stream.of("CLUSTER", subcommand), SlotMover.list(slots).stream())
+                .toList();
     }
 
     /** {@return what a later cluster needs to look like this one} */

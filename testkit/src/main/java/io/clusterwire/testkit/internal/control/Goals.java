@@ -129,8 +129,12 @@ public final class Goals {
         return Optional.empty();
     }
 
+    static boolean isTroubled(ClusterNode line) {
+        return TROUBLE.stream().anyMatch(line::hasFlag);
+    }
+
     private boolean isHealthy(ClusterNode line) {
-        return TROUBLE.stream().noneMatch(line::hasFlag)
+        return !isTroubled(line)
                 && line.linkState().equals(ClusterNode.CONNECTED)
                 && line.pongReceived() > 0
                 && (line.pingSent() == 0 || line.pingSent() > since);
@@ -169,7 +173,7 @@ public final class Goals {
         boolean canAgree = survey.hasMajority() && survey.voters().size() > 1;
         return survey.lines()
                 .filter(line -> survey.isAbsent(line.id()) && !survey.repliesOnBus(line.id()))
-                .filter(line -> TROUBLE.stream().noneMatch(line::hasFlag)
+                .filter(line -> !isTroubled(line)
                         || (canAgree && line.hasFlag(ClusterNode.SUSPECTED) && !line.hasFlag(ClusterNode.NOADDR)))
                 .findFirst()
                 .map(line -> "not all members know that " + line.host() + ":" + line.port() + " has failed");

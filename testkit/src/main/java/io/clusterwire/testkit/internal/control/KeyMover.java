@@ -2,7 +2,6 @@ package io.clusterwire.testkit.internal.control;
 
 import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespText;
-import io.clusterwire.resp.RespValue;
 import io.clusterwire.testkit.internal.backend.Node;
 import io.clusterwire.testkit.internal.backend.Setup;
 import java.io.IOException;
@@ -27,38 +26,29 @@ final class KeyMover {
     /** Moves keys of database 0, if they exist. */
     void move(Node source, List<byte[]> keys) throws IOException {
         if (!keys.isEmpty()) {
-            askIn(source, 0, List.of(migrate(0, keys)));
+            control.askIn(source, 0, List.of(migrate(0, keys)));
         }
     }
 
-    /** Moves all keys of slots. From 9.0 on, Valkey can have several databases in a cluster. */
+    /** Moves all keys of slots. */
     void drain(Node source, List<Integer> slots) throws IOException {
-        for (String field : control.status(source).fields().keySet()) {
-            if (field.matches("db[0-9]+")) {
-                int database = Integer.parseInt(field.substring(2));
-                List<List<Object>> listings = slots.stream()
-                        .map(slot -> List.<Object>of("CLUSTER", "GETKEYSINSLOT", slot, KEYS_PER_COMMAND))
+        List<List<Object>> listings = slots.stream()
+                .map(slot -> List.<Object>of("CLUSTER", "GETKEYSINSLOT", slot, KEYS_PER_COMMAND))
+                .toList();
+        for (int database : control.status(source).databases()) {
+            List<List<Object>> moves;
+            do {
+                moves = control.askIn(source, database, listings).stream()
+                        .map(reply -> ((RespAggregate) reply)
+                                .children().stream()
+                                        .map(key -> ((RespText) key).toByteArray())
+                                        .toList())
+                        .filter(keys -> !keys.isEmpty())
+                        .map(keys -> migrate(database, keys))
                         .toList();
-                List<List<Object>> moves;
-                do {
-                    moves = askIn(source, database, listings).stream()
-                            .map(reply -> ((RespAggregate) reply)
-                                    .children().stream()
-                                            .map(key -> ((RespText) key).toByteArray())
-                                            .toList())
-                            .filter(keys -> !keys.isEmpty())
-                            .map(keys -> migrate(database, keys))
-                            .toList();
-                    askIn(source, database, moves);
-                } while (!moves.isEmpty());
-            }
+                control.askIn(source, database, moves);
+            } while (!moves.isEmpty());
         }
-    }
-
-    private List<RespValue> askIn(Node node, int database, List<List<Object>> commands) throws IOException {
-        List<List<Object>> all = new ArrayList<>(commands);
-        all.add(0, List.of("SELECT", database));
-        return control.askAll(node, all).subList(1, all.size());
     }
 
     private List<Object> migrate(int database, List<byte[]> keys) {

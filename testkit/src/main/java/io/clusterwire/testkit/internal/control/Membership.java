@@ -35,22 +35,25 @@ public final class Membership {
 
     /** Introduces nodes to each other directly, because gossip takes seconds; and again if a handshake times out. */
     private static void introduce(Control control, List<Node> nodes) {
-        control.awaitGossip("the nodes to meet", () -> {
-            Optional<String> problem = Optional.empty();
-            for (Node node : nodes) {
-                ClusterView view = control.status(node).view();
-                for (Node other : nodes) {
-                    ClusterNode line = view.node(other.id()).orElse(null);
-                    if (line == null) {
-                        control.ask(node, "CLUSTER", "MEET", Node.HOST, other.port(), other.busPort());
-                        problem = Optional.of(node + " does not know " + other);
-                    } else if (!line.isMyself() && line.pongReceived() == 0) {
-                        problem = Optional.of(node + " has no reply from " + other);
-                    }
+        control.awaitGossip("the nodes to meet", () -> introduceOnce(control, nodes));
+    }
+
+    /** Sends the missing CLUSTER MEET commands, and returns a pair that is not connected yet. */
+    static Optional<String> introduceOnce(Control control, List<Node> nodes) throws IOException {
+        Optional<String> problem = Optional.empty();
+        for (Node node : nodes) {
+            ClusterView view = control.status(node).view();
+            for (Node other : nodes) {
+                ClusterNode line = view.node(other.id()).orElse(null);
+                if (line == null) {
+                    control.ask(node, "CLUSTER", "MEET", Node.HOST, other.port(), other.busPort());
+                    problem = Optional.of(node + " does not know " + other);
+                } else if (!line.isMyself() && line.pongReceived() == 0) {
+                    problem = Optional.of(node + " has no reply from " + other);
                 }
             }
-            return problem;
-        });
+        }
+        return problem;
     }
 
     /** Introduces members that have both changed their ports without the other noticing. */
@@ -91,7 +94,7 @@ public final class Membership {
         if (primary != null) {
             survey.requirePrimary(primary);
         }
-        if (survey.members.isEmpty() && !control.cluster.lastSlots.isEmpty()) {
+        if (hasOnlyAbsentMembers(control.cluster, survey) && !control.cluster.lastSlots.isEmpty()) {
             throw survey.refusal("a new node would meet no member: bring one back first");
         }
         Node node = control.cluster.add();
@@ -137,7 +140,7 @@ public final class Membership {
     public static void remove(Control control, Node node) throws IOException {
         Survey survey = control.survey();
         requireReplaced(survey, node);
-        if (survey.members.isEmpty()
+        if (hasOnlyAbsentMembers(control.cluster, survey)
                 && (control.cluster.lastSlots.containsKey(node) || control.cluster.strays.contains(node.id()))) {
             throw survey.refusal(node + " may own slots, and no member is reachable: bring one back first");
         }
@@ -159,6 +162,14 @@ public final class Membership {
         }
         discard(control, node);
         control.settle("the removal of " + node);
+    }
+
+    /** Whether several members would all miss a change. The only member of a cluster can be replaced. */
+    private static boolean hasOnlyAbsentMembers(Cluster cluster, Survey survey) {
+        long absent = cluster.nodes().stream()
+                .filter(node -> !node.isReachable() || cluster.strays.contains(node.id()))
+                .count();
+        return survey.members.isEmpty() && absent > 1;
     }
 
     static void discard(Control control, Node node) {

@@ -30,9 +30,14 @@ final class Recovery {
         }
     }
 
-    /** Gives a role to each node that has lost its disk, and finishes held moves. All nodes are reachable. */
-    static void complete(Control control) throws IOException {
+    /** Repairs the cluster, gives a role to each node that has lost it, and ends all moves. All nodes are reachable. */
+    static void complete(Control control, boolean hadFault) throws IOException {
         Cluster cluster = control.cluster;
+        if (cluster.nodes().isEmpty()) {
+            throw new IllegalStateException("all nodes were removed");
+        }
+        Repair repair = new Repair(control);
+        repair.run(hadFault);
         for (Node node : strays(cluster)) {
             Survey survey = control.survey();
             if (survey.members.isEmpty() || survey.voters().stream().anyMatch(node.ids()::contains)) {
@@ -43,7 +48,10 @@ final class Recovery {
                 }
             }
         }
-        for (Node node : strays(cluster)) {
+        for (Node node : cluster.nodes()) {
+            if (!cluster.history.hasLostRole(control.status(node))) {
+                continue;
+            }
             Survey survey = control.survey();
             Status neediest = survey.members.stream()
                     .filter(member -> member.self().slotCount() > 0)
@@ -56,6 +64,7 @@ final class Recovery {
         for (int slot : List.copyOf(cluster.heldMoves.keySet())) {
             SlotMover.continuing(control, slot).move(SlotSet.of(slot));
         }
+        repair.closeSlots();
     }
 
     private static List<Node> strays(Cluster cluster) {

@@ -5,6 +5,7 @@ import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.testkit.internal.backend.Node;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -33,6 +34,14 @@ public record Status(Node node, ClusterView view, Map<String, String> fields) {
 
     long offset() {
         return Long.parseLong(field(isPrimary() ? "master_repl_offset" : "slave_repl_offset"));
+    }
+
+    /** Returns the databases that have keys. From 9.0 on, Valkey can have several in a cluster. */
+    List<Integer> databases() {
+        return fields.keySet().stream()
+                .filter(name -> name.matches("db[0-9]+"))
+                .map(name -> Integer.valueOf(name.substring(2)))
+                .toList();
     }
 
     /** Whether this node has a copy of another one and receives its changes. */

@@ -15,7 +15,7 @@ public final class Survey {
     /** Without empty nodes that have not joined. */
     final List<Status> members;
 
-    private final List<Status> reachable;
+    final List<Status> reachable;
     private final Cluster cluster;
 
     Survey(Cluster cluster, List<Status> reachable) {

@@ -1,0 +1,246 @@
+package io.clusterwire.testkit.internal.control;
+
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.resp.RespValue;
+import io.clusterwire.slot.NodeId;
+import io.clusterwire.slot.SlotSet;
+import io.clusterwire.testkit.internal.backend.Node;
+import io.clusterwire.testkit.internal.backend.PermanentException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Repairs what a test's own CLUSTER commands have broken, without deleting a key. Afterwards the nodes know each other,
+ * and each slot has one owner. All nodes are reachable. Those that have lost their disk are left to {@link Recovery}.
+ */
+final class Repair {
+    private final Control control;
+    private final Cluster cluster;
+
+    Repair(Control control) {
+        this.control = control;
+        cluster = control.cluster;
+    }
+
+    /** After a fault, a primary can have missed that it was replaced. Epochs then decide between claims, not keys. */
+    void run(boolean hadFault) throws IOException {
+        List<Status> all = statuses();
+        for (Status one : all) {
+            for (Status other : all) {
+                boolean areStrangers =
+                        ids(one).noneMatch(id -> other.view().node(id).isPresent());
+                if (one.node() != other.node()
+                        && (areStrangers || (!hadFault && !claims(one).equals(claims(other))))) {
+                    yieldSlots(one, other);
+                }
+            }
+        }
+        assignSlots(statuses()); // A server that starts can delete the keys of slots that it does not own.
+        if (all.stream().anyMatch(status -> cluster.history.hasForgotten(status, cluster.nodes()))) {
+            restartAll();
+        }
+        Goals goals = new Goals(control);
+        control.awaitGossip("the repair of the cluster", () -> {
+            List<Status> now = statuses();
+            if (!replaceLostMembers(now) && !assignSlots(now)) {
+                correctViews(now);
+                List<Node> nodes = now.stream().map(Status::node).toList();
+                Optional<String> stranger = Membership.introduceOnce(control, nodes);
+                Membership.reunite(control, control.survey());
+                RedisRepairs.updateOwners(control, control.survey());
+                return stranger.isPresent() ? stranger : goals.informed();
+            }
+            return Optional.of("a slot has no owner, or a lost node is still a member");
+        });
+    }
+
+    private List<Status> statuses() throws IOException {
+        return control.survey().reachable.stream()
+                .filter(status -> !cluster.strays.contains(status.self().id()))
+                .toList();
+    }
+
+    private static Stream<NodeId> ids(Status status) {
+        return status.view().nodes().stream().map(ClusterNode::id);
+    }
+
+    private static SlotSet claims(Status status) {
+        return status.isPrimary() ? status.self().slots() : SlotSet.EMPTY;
+    }
+
+    /** Of two primaries that claim a slot, the one with the lower epoch would delete its keys. */
+    private void yieldSlots(Status one, Status keeper) throws IOException {
+        SlotSet slots = withKeys(keeper, claims(one).intersect(claims(keeper)));
+        if (!withKeys(one, slots).isEmpty()) {
+            throw new PermanentException(
+                    one.node() + " and " + keeper.node() + " both own and have keys in slots " + withKeys(one, slots));
+        }
+        if (!slots.isEmpty()) {
+            send(one, "DELSLOTS", slots);
+            control.ask(keeper.node(), "CLUSTER", "BUMPEPOCH");
+        }
+    }
+
+    /** For a minute, nodes tell each other to forget a forgotten node again, unless all of them restart together. */
+    private void restartAll() throws IOException {
+        for (Node node : cluster.nodes()) {
+            control.sendOptional(node, List.of(List.of("SAVE"))); // For servers without an append-only file.
+        }
+        cluster.nodes().forEach(Node::kill);
+        for (Node node : cluster.nodes()) {
+            node.launch();
+        }
+        for (Node node : cluster.nodes()) {
+            node.completeStart();
+        }
+    }
+
+    /**
+     * Takes one step to remove ids from before CLUSTER RESET HARD, and nodes that the test has started and ended.
+     * Returns false if there are none.
+     */
+    private boolean replaceLostMembers(List<Status> all) throws IOException {
+        List<NodeId> lost = new ArrayList<>();
+        for (NodeId id : all.stream().flatMap(Repair::ids).distinct().toList()) {
+            Node node = cluster.find(id).orElse(null);
+            List<ClusterNode> lines = all.stream()
+                    .flatMap(status -> status.view().node(id).stream())
+                    .toList();
+            if (node == null && lines.stream().noneMatch(Repair::hasReplied)) {
+                if (lines.stream().noneMatch(Goals::isTroubled)) {
+                    return true; // It may be alive, and a node that has just started has no link to it yet.
+                }
+                lost.add(id);
+            } else if (node != null && !node.id().equals(id) && !cluster.strays.contains(node.id())) {
+                lost.add(id);
+            }
+        }
+        for (Status status : all) {
+            if (!status.isPrimary() && lost.contains(status.self().primaryId())) {
+                control.ask(status.node(), "CLUSTER", "FAILOVER", "TAKEOVER");
+                return true;
+            }
+        }
+        Membership.forget(control, lost);
+        return !lost.isEmpty();
+    }
+
+    /** The link state alone is not enough: a link is also "connected" during an attempt to connect. */
+    private static boolean hasReplied(ClusterNode line) {
+        return line.linkState().equals(ClusterNode.CONNECTED) && line.pingSent() == 0 && line.pongReceived() > 0;
+    }
+
+    /** Gives slots that no node claims to the primary with their keys, or else to the shard of their last owner. */
+    private boolean assignSlots(List<Status> all) throws IOException {
+        SlotSet missing = SlotSet.ALL;
+        for (Status status : all) {
+            for (ClusterNode line : status.view().nodes()) {
+                // The slots of other nodes stay: those without a disk, and those that the test has started.
+                if (line.isMyself() ? status.isPrimary() : find(all, line.id()).isEmpty()) {
+                    missing = missing.minus(line.slots());
+                }
+            }
+        }
+        List<Status> primaries = all.stream().filter(Status::isPrimary).toList();
+        if (missing.isEmpty() || primaries.isEmpty()) {
+            return false;
+        }
+        for (Status primary : primaries) {
+            missing = assign(primary, withKeys(primary, missing), missing);
+        }
+        for (Status status : all) {
+            SlotSet former = cluster.history.slotsOf(status.node()).intersect(missing);
+            Optional<Status> heir = status.isPrimary()
+                    ? Optional.of(status)
+                    : find(primaries, status.self().primaryId());
+            // Without an heir, a failover is under way.
+            missing = heir.isPresent() ? assign(heir.get(), former, missing) : missing.minus(former);
+        }
+        assign(primaries.get(0), missing, missing);
+        return true;
+    }
+
+    /** Returns the slots that are still missing. */
+    private SlotSet assign(Status primary, SlotSet slots, SlotSet missing) throws IOException {
+        for (ClusterNode line : primary.view().nodes()) {
+            send(primary, "DELSLOTS", line.slots().intersect(slots));
+        }
+        send(primary, "ADDSLOTS", slots);
+        return missing.minus(slots);
+    }
+
+    /** Removes what keeps gossip from correcting a node's view: wrong owners, and epochs that are too low. */
+    private void correctViews(List<Status> all) throws IOException {
+        for (Status observer : all) {
+            for (Status subject : all) {
+                ClusterNode seen = observer.view().node(subject.self().id()).orElse(subject.self());
+                Status primary = find(all, subject.self().primaryId()).orElse(subject);
+                if (subject.isPrimary() == seen.hasFlag(ClusterNode.MASTER)) {
+                    send(observer, "DELSLOTS", seen.slots().minus(claims(subject)));
+                } else if (!subject.isPrimary()
+                        && primary.isPrimary()
+                        && primary.self().configEpoch() < seen.configEpoch()) {
+                    // Valkey ignores that a primary has become the replica of one with a lower epoch.
+                    control.ask(primary.node(), "CLUSTER", "BUMPEPOCH");
+                }
+            }
+        }
+    }
+
+    /** Ends the test's own migrations. A slot whose keys have begun to move follows them. For nodes that agree. */
+    void closeSlots() throws IOException {
+        List<Status> primaries = statuses().stream().filter(Status::isPrimary).toList();
+        List<SlotSet> arrived = new ArrayList<>();
+        for (Status primary : primaries) {
+            arrived.add(withKeys(primary, claims(primary).complement())); // Redis hides them once the slot is closed.
+            SlotSet open = SlotSet.ofRanges(
+                    Stream.concat(primary.self().importing().stream(), primary.self().migrating().stream())
+                            .map(ClusterNode.OpenSlot::slots)
+                            .toList());
+            if (!open.isEmpty()) {
+                new SetSlots(control).set(primary.node(), SlotMover.list(open), "STABLE", null);
+            }
+        }
+        for (int i = 0; i < primaries.size(); i++) {
+            if (!arrived.get(i).isEmpty()) {
+                new SlotMover(control, primaries.get(i).node()).move(arrived.get(i));
+            }
+        }
+    }
+
+    /** Returns those of some slots in which a node has keys, in any database. */
+    private SlotSet withKeys(Status status, SlotSet slots) throws IOException {
+        List<Integer> asked = SlotMover.list(slots);
+        List<List<Object>> counts = asked.stream()
+                .map(slot -> List.<Object>of("CLUSTER", "COUNTKEYSINSLOT", slot))
+                .toList();
+        SlotSet found = SlotSet.EMPTY;
+        for (int database : asked.isEmpty() ? List.<Integer>of() : status.databases()) {
+            List<RespValue> replies = control.askIn(status.node(), database, counts);
+            found = IntStream.range(0, asked.size())
+                    .filter(i -> replies.get(i).longValue() > 0)
+                    .mapToObj(i -> SlotSet.of(asked.get(i)))
+                    .reduce(found, SlotSet::union);
+        }
+        return found;
+    }
+
+    private static Optional<Status> find(List<Status> all, @Nullable NodeId id) {
+        return all.stream()
+                .filter(status -> Objects.equals(status.self().id(), id))
+                .findFirst();
+    }
+
+    private void send(Status status, String subcommand, SlotSet slots) throws IOException {
+        if (!slots.isEmpty()) {
+            // An error means that gossip was faster. The next round sees the result.
+            control.send(status.node(), List.of(Formation.slotCommand(subcommand, slots)));
+        }
+    }
+}

@@ -1,0 +1,8 @@
+package io.clusterwire.testkit;
+
+class JavaRepairTest extends RepairContract {
+    @Override
+    ClusterBuilder builder() {
+        return TestCluster.builder();
+    }
+}
