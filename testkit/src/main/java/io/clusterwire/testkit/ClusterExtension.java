@@ -2,6 +2,7 @@ package io.clusterwire.testkit;
 
 import io.clusterwire.testkit.internal.control.Formation;
 import io.clusterwire.testkit.internal.control.Report;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.HashSet;
@@ -36,12 +37,23 @@ import org.opentest4j.TestAbortedException;
  * cluster returns empty at the same ports, if they are free: for a rerun until the end of the class, and for another
  * class for good.
  *
- * <p>{@code @BeforeAll} and {@code @AfterAll} methods take turns with the tests of parallel classes, and find no fault
- * of a test. Settings and ACL users that these methods change, or an application that starts before the first test of a
- * class, are {@linkplain TestCluster#keepSettings kept} by all later resets. Data is not: use
- * {@link ClusterBuilder#seed} or {@link ClusterBuilder#keepData}.
+ * <p>{@code @BeforeAll} and {@code @AfterAll} methods take turns with the tests of parallel classes. Settings and ACL
+ * users that these methods change, or an application that starts before the first test of a class, are
+ * {@linkplain TestCluster#keepSettings kept} by all later resets. Data is not: use {@link ClusterBuilder#seed} or
+ * {@link ClusterBuilder#keepData}.
  *
- * <p>The failure of a test gets {@link TestCluster#describe} as a suppressed exception. Thread-safe.
+ * <p>An {@code @AfterAll} method finds the data, roles and slots that the last test of its class has left, and may
+ * close the cluster. Faults that are still in effect are ended first. The method gets a cluster that has been reset if:
+ *
+ * <ul>
+ *   <li>it asks for the cluster after a fault, with a parameter or {@link #cluster}, and does not use an earlier
+ *       reference;
+ *   <li>the test has left no node running, or has locked the kit out;
+ *   <li>a parallel class has changed more than data since.
+ * </ul>
+ *
+ * <p>A method that throws still ends its turn. The failure of a test gets {@link TestCluster#describe} as a suppressed
+ * exception. Thread-safe.
  */
 @SuppressWarnings("exports") // JUnit is optional, and whoever uses this class reads it.
 public final class ClusterExtension
@@ -70,6 +82,10 @@ public final class ClusterExtension
     private volatile boolean isUsed;
     /** The class whose {@code @BeforeAll} method has run since the last reset. */
     private volatile @Nullable String preparedBy;
+    /** The test or the class of an {@code @AfterAll} method that has had the last turn. */
+    private volatile String lastUser = "";
+    /** Whether an {@code @AfterAll} method is running, and no reset has followed the last test's fault yet. */
+    private volatile boolean isResetDue;
 
     /** Creates an extension with the defaults of {@link TestCluster#builder}. */
     public ClusterExtension() {
@@ -106,7 +122,14 @@ public final class ClusterExtension
      */
     public TestCluster cluster() {
         TestCluster current = start();
-        if (!turn.isHeldByCurrentThread() && turn.tryLock()) {
+        if (!isOpen(current) || current.baseline.isSeeding()) {
+            return current;
+        }
+        if (turn.isHeldByCurrentThread()) {
+            if (isResetDue && current.baseline.isDisturbed()) {
+                reset(current);
+            }
+        } else if (turn.tryLock()) {
             try {
                 if (isUsed && (isBetweenClasses() || current.baseline.isDisturbed())) {
                     reset(current);
@@ -137,7 +160,10 @@ public final class ClusterExtension
         try {
             resetFor(context);
             preparedBy = context.getUniqueId();
-            proceedAndKeepSettings(invocation);
+            AutoCloseable keeper = () -> started().ifPresent(this::keepSettings);
+            try (keeper) {
+                invocation.proceed();
+            }
         } finally {
             turn.unlock();
         }
@@ -150,22 +176,37 @@ public final class ClusterExtension
         turn.lockInterruptibly();
         try {
             try {
-                // What a test has changed must not be kept together with the changes of this method.
-                started().filter(current -> !current.baseline.isIntact()).ifPresent(this::reset);
+                started().ifPresent(current -> handOver(current, context));
             } finally {
-                proceedAndKeepSettings(invocation); // It may undo the setting that makes resets fail.
+                invocation.proceed(); // It may undo the setting that makes resets fail.
             }
         } finally {
-            isUsed = started().isPresent();
-            turn.unlock();
+            try {
+                started().ifPresent(TestCluster::keepSettings);
+            } catch (IllegalStateException | UncheckedIOException e) {
+                // The method has ended a node or locked the kit out. The next reset drops its changes.
+            } finally {
+                isResetDue = false;
+                endTurn(context);
+            }
         }
     }
 
-    private void proceedAndKeepSettings(Invocation<@Nullable Void> invocation) throws Throwable {
-        AutoCloseable keeper = () -> started().ifPresent(this::keepSettings);
-        try (keeper) {
-            invocation.proceed();
+    private void handOver(TestCluster current, ExtensionContext context) {
+        if (!current.baseline.isIntact()) {
+            if (lastUser.startsWith(context.getUniqueId()) && current.baseline.handOver()) {
+                isResetDue = current.baseline.isDisturbed();
+                isUsed = false;
+            } else {
+                reset(current);
+            }
         }
+    }
+
+    private void endTurn(ExtensionContext context) {
+        isUsed = started().isPresent();
+        lastUser = context.getUniqueId();
+        turn.unlock();
     }
 
     @Override
@@ -187,8 +228,7 @@ public final class ClusterExtension
     @Override
     public void afterEach(ExtensionContext context) {
         if (turn.isHeldByCurrentThread()) {
-            isUsed = started().isPresent();
-            turn.unlock();
+            endTurn(context);
         }
         leave(context);
     }
@@ -209,7 +249,11 @@ public final class ClusterExtension
     }
 
     private synchronized Optional<TestCluster> started() {
-        return Optional.ofNullable(cluster);
+        return Optional.ofNullable(cluster).filter(ClusterExtension::isOpen);
+    }
+
+    private static boolean isOpen(TestCluster cluster) {
+        return !cluster.cluster.backend.isClosed();
     }
 
     private synchronized TestCluster start() {
@@ -236,6 +280,7 @@ public final class ClusterExtension
     }
 
     private void reset(TestCluster current) {
+        isResetDue = false;
         if (!isUsed) {
             keepSettings(current);
         }
@@ -277,6 +322,9 @@ public final class ClusterExtension
         }
         users.add(context.getUniqueId());
         isShared |= isInherited;
+        if (started().isEmpty()) {
+            end(); // An earlier class may have closed the cluster.
+        }
         if (builder.hasFixedPorts() || !origin.ports().isEmpty()) {
             start(); // Clients know the addresses without asking.
         }
@@ -284,8 +332,14 @@ public final class ClusterExtension
 
     private synchronized void leave(ExtensionContext context) {
         users.remove(context.getUniqueId());
+        if (users.isEmpty() && !isShared) {
+            end();
+        }
+    }
+
+    private synchronized void end() {
         TestCluster used = cluster;
-        if (users.isEmpty() && !isShared && used != null) {
+        if (used != null) {
             cluster = null;
             isUsed = false;
             preparedBy = null;

@@ -48,7 +48,7 @@ class ClusterExtensionTest {
         USED.forEach(TestCluster::close);
     }
 
-    private static TestExecutionSummary run(Class<?>... tests) {
+    static TestExecutionSummary run(Class<?>... tests) {
         SummaryGeneratingListener listener = new SummaryGeneratingListener();
         LauncherFactory.create()
                 .execute(
@@ -66,7 +66,7 @@ class ClusterExtensionTest {
         return listener.getSummary();
     }
 
-    private static void pass(int count, Class<?>... tests) {
+    static void pass(int count, Class<?>... tests) {
         TestExecutionSummary summary = run(tests);
         assertThat(summary.getFailures())
                 .map(TestExecutionSummary.Failure::getException)

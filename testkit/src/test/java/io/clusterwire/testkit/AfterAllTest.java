@@ -1,0 +1,174 @@
+package io.clusterwire.testkit;
+
+import static io.clusterwire.testkit.ClusterExtensionTest.pass;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Disabled;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** What {@code @AfterAll} methods find. Each test names the releases whose programs it protects. */
+class AfterAllTest {
+    @Test
+    void asIn6f4746aTheMethodMayCloseTheClusterAlsoASharedOne() {
+        pass(1, Closing.class);
+        pass(1, AlsoClosing.class);
+    }
+
+    @Test
+    void asIn6f4746aTheMethodMayLockTheKitOut() {
+        pass(1, LockingOut.class);
+    }
+
+    @Test
+    void asIn6f4746aTheMethodFindsTheDataAndRolesAfterAFailover() {
+        pass(1, AfterFailover.class);
+    }
+
+    @Test
+    void theMethodFindsTheDataAsIn6f4746aAndNoFaultAsIn34a38a9() {
+        pass(1, AfterFault.class);
+    }
+
+    @Test
+    void asIn6f4746aAnd34a38a9TheMethodGetsAResetClusterIfItAsksAfterAFault() {
+        pass(1, AskingAfterFault.class);
+    }
+
+    @Test
+    void theMethodFindsTheTestsSettingsAsIn6f4746aAndKeepsOnlyItsOwnAsIn34a38a9() {
+        pass(1, ChangingSettings.class);
+        try (TestCluster cluster = ChangingSettings.REDIS.cluster()) {
+            assertThat(setting(cluster, "masterauth")).contains("undone");
+            assertThat(setting(cluster, "cluster-node-timeout")).contains("2000");
+        }
+    }
+
+    private static String setting(TestCluster cluster, String name) {
+        return cluster.node(0).call("CONFIG", "GET", name).toString();
+    }
+
+    private static ClusterBuilder oneShard() {
+        return TestCluster.builder().primaries(1);
+    }
+
+    abstract static class Closer {
+        @RegisterExtension
+        static final ClusterExtension REDIS = new ClusterExtension(oneShard());
+
+        @Test
+        void test(TestCluster cluster) {
+            assertThat(cluster.node(0).text("INCR", "a")).isEqualTo("1");
+        }
+
+        @AfterAll
+        static void close() {
+            REDIS.cluster().close();
+            assertThat(REDIS.cluster().nodes()).noneMatch(TestNode::isRunning);
+        }
+    }
+
+    @Disabled("run by the enclosing class")
+    static class Closing extends Closer {}
+
+    @Disabled("run by the enclosing class")
+    static class AlsoClosing extends Closer {}
+
+    @Disabled("run by the enclosing class")
+    static class LockingOut {
+        @RegisterExtension
+        static final ClusterExtension REDIS = new ClusterExtension(oneShard());
+
+        @Test
+        void test() {}
+
+        @AfterAll
+        static void lock(TestCluster cluster) {
+            cluster.node(0).text("CONFIG", "SET", "requirepass", "unknown to the kit");
+        }
+    }
+
+    @Disabled("run by the enclosing class")
+    static class AfterFailover {
+        @RegisterExtension
+        static final ClusterExtension REDIS = new ClusterExtension(oneShard());
+
+        static TestNode successor;
+
+        @Test
+        void test(TestCluster cluster) {
+            cluster.node(0).text("SET", "a", "left");
+            successor = cluster.node(0).failOver();
+        }
+
+        @AfterAll
+        static void check() {
+            assertThat(successor.text("GET", "a")).isEqualTo("left");
+        }
+    }
+
+    @Disabled("run by the enclosing class")
+    static class AfterFault {
+        @RegisterExtension
+        static final ClusterExtension REDIS = new ClusterExtension(oneShard());
+
+        static TestCluster used;
+
+        @Test
+        void test(TestCluster cluster) {
+            used = cluster;
+            cluster.node(0).text("SET", "a", "left");
+            cluster.node(1).kill();
+        }
+
+        @AfterAll
+        static void check() {
+            assertThat(used.nodes()).allMatch(node -> node.text("DBSIZE").equals("1"));
+        }
+    }
+
+    @Disabled("run by the enclosing class")
+    static class AskingAfterFault {
+        @RegisterExtension
+        static final ClusterExtension REDIS = new ClusterExtension(oneShard());
+
+        @Test
+        void test(TestCluster cluster) {
+            cluster.node(0).text("INCR", "a");
+            cluster.node(0).failOver();
+        }
+
+        @AfterAll
+        static void check() {
+            assertThat(REDIS.cluster().node(0).text("INCR", "a")).isEqualTo("1");
+            assertThat(REDIS.cluster().node(0).text("INCR", "a")).isEqualTo("2");
+        }
+    }
+
+    @Disabled("run by the enclosing class")
+    static class ChangingSettings {
+        @RegisterExtension
+        static final ClusterExtension REDIS = ClusterExtension.forTestRun(oneShard());
+
+        @BeforeAll
+        static void change(TestCluster cluster) {
+            cluster.node(0).text("CONFIG", "SET", "masterauth", "of the class");
+        }
+
+        @Test
+        void test(TestCluster cluster) {
+            cluster.node(0).text("SET", "a", "left");
+            cluster.node(0).text("CONFIG", "SET", "cluster-node-timeout", "4321");
+            cluster.node(0).text("CONFIG", "SET", "masterauth", "undone");
+        }
+
+        @AfterAll
+        static void undo(TestCluster cluster) {
+            assertThat(cluster.node(0).text("GET", "a")).isEqualTo("left");
+            assertThat(setting(cluster, "cluster-node-timeout")).contains("4321");
+            cluster.node(0).text("CONFIG", "SET", "masterauth", "undone");
+        }
+    }
+}
