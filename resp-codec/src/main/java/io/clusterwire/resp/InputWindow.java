@@ -16,9 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class InputWindow {
     /** Bytes of the largest part that is copied. */
-    static final int SIZE = Words.copyLength(2048);
-    /** Bytes that are copied ahead for each child of an aggregate. */
-    static final int USUAL_CHILD = 32;
+    static final int SIZE = Words.copyLength(4096);
 
     // These three are indexes in the array.
     /** The next byte. */
@@ -44,12 +42,8 @@ abstract class InputWindow {
         limit = end;
     }
 
-    /**
-     * Starts at an index of any buffer, and returns the array to read from.
-     *
-     * @param children how many values are expected, which determines how many bytes are copied first
-     */
-    final byte[] open(ByteBuf in, int start, int length, int children) {
+    /** Starts at an index of any buffer, and returns the array to read from. */
+    final byte[] open(ByteBuf in, int start, int length) {
         if (in.hasArray()) {
             openArray(in.arrayOffset(), start, length);
             return in.array();
@@ -58,9 +52,8 @@ abstract class InputWindow {
         origin = start;
         at = 0;
         end = length;
-        limit = Math.min(Math.min(SIZE, length), Words.copyLength(USUAL_CHILD * (2 + children)));
-        readAhead = limit;
-        BufferCopy.read(in, start, bytes, limit);
+        limit = 0;
+        copyMore(in, bytes, 0);
         return bytes;
     }
 
@@ -86,7 +79,7 @@ abstract class InputWindow {
         forgetCopy();
         BufferCopy.read(in, origin, bytes, count);
         limit = count;
-        readAhead = Math.min(SIZE, 2 * readAhead);
+        readAhead = Math.min(SIZE, 4 * count);
         return true;
     }
 

@@ -1,6 +1,6 @@
 package io.clusterwire.resp;
 
-import static io.clusterwire.resp.Conversions.UNREAD;
+import static io.clusterwire.resp.ShortcutReader.NEED_MORE;
 
 import io.clusterwire.resp.internal.Words;
 import io.netty.buffer.ByteBuf;
@@ -122,7 +122,7 @@ final class ItemReader {
 
     /** Starting again would take quadratic time if the caller alternates between measuring and decoding. */
     private int measureByBuilding(ByteBuf in) {
-        if (partial.resumeToEnd(in) == UNREAD) {
+        if (partial.resumeToEnd(in) == NEED_MORE) {
             return -1;
         }
         int length = partial.built;
@@ -155,7 +155,7 @@ final class ItemReader {
     /**
      * Consumes the next reply and the pushes before it, after {@link ShortcutReader#readReply} has stopped.
      *
-     * @return the result, or {@link Conversions#UNREAD} if more bytes are needed
+     * @return the result, or {@link ShortcutReader#NEED_MORE}
      */
     @Nullable
     Object decode(ByteBuf in, ReplyDecoder<?> decoder) {
@@ -163,8 +163,8 @@ final class ItemReader {
             int start = in.readerIndex();
             boolean isConsumed = partial.consumed > 0;
             Object item = isConsumed ? nextValue(in) : nextResult(in, decoder.plain);
-            if (item == UNREAD) {
-                return UNREAD;
+            if (item == NEED_MORE) {
+                return NEED_MORE;
             }
             if (PartialReply.isPush(item)) {
                 pushes.accept((RespValue) item);
@@ -193,10 +193,10 @@ final class ItemReader {
             partial.decoder = ReplyDecoder.LAYOUT;
         }
         Object item = partial.resumeToEnd(in);
-        int end = item == UNREAD ? in.writerIndex() : start + partial.built;
+        int end = item == NEED_MORE ? in.writerIndex() : start + partial.built;
         tokens.checkLength(in, start, end);
-        if (item == UNREAD) {
-            return UNREAD;
+        if (item == NEED_MORE) {
+            return NEED_MORE;
         }
         RuntimeException failure = partial.failure;
         List<RespValue> inner = partial.innerPushes;
@@ -227,17 +227,17 @@ final class ItemReader {
 
     /** Consumes what has arrived of an incomplete item, and keeps it as a value. */
     void consumeIncomplete(ByteBuf in) {
-        for (Object push = nextValue(in); push != UNREAD; push = nextValue(in)) {
+        for (Object push = nextValue(in); push != NEED_MORE; push = nextValue(in)) {
             pushes.accept((RespValue) push);
         }
     }
 
-    /** {@return the next reply or push as a value, or {@link Conversions#UNREAD}} An incomplete one is consumed. */
+    /** {@return the next reply or push as a value, or NEED_MORE} An incomplete one is consumed. */
     Object nextValue(ByteBuf in) {
         if (partial.consumed == 0) {
             rewind();
         }
         RespValue item = tokens.nextValue(in, ReplyDecoder.SPELLED_VALUE);
-        return item == null ? UNREAD : item;
+        return item == null ? NEED_MORE : item;
     }
 }

@@ -2,6 +2,7 @@ package io.clusterwire.resp;
 
 import static io.clusterwire.resp.Conversions.UNREAD;
 import static io.clusterwire.resp.ScalarReader.STREAMED;
+import static io.clusterwire.resp.ShortcutReader.NEED_MORE;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.netty.buffer.ByteBuf;
@@ -108,7 +109,7 @@ final class PartialReply {
     @Nullable
     Object resumeToEnd(ByteBuf in) {
         Object item = resume(in, false);
-        while (item != UNREAD && isInside()) {
+        while (item != NEED_MORE && isInside()) {
             innerPushes = innerPushes == null ? new ArrayList<>() : innerPushes;
             innerPushes.add((RespValue) item);
             item = resume(in, false);
@@ -120,13 +121,13 @@ final class PartialReply {
      * Reads on, up to the end of the reply or of any push. Consumes nothing.
      *
      * @param inParts whether the start of an incomplete payload is read too
-     * @return the result or the push; {@link Conversions#UNREAD} if more bytes are needed
+     * @return the result or the push; {@link ShortcutReader#NEED_MORE} at the end of the bytes
      */
     @Nullable
     Object resume(ByteBuf in, boolean inParts) {
         int from = in.readerIndex() + built;
         builder.replyStartsAt(in.readerIndex());
-        byte[] bytes = builder.open(in, from, in.writerIndex() - from, 0);
+        byte[] bytes = builder.open(in, from, in.writerIndex() - from);
         boolean option = tokens.inParts;
         tokens.inParts = inParts;
         try {
@@ -155,7 +156,7 @@ final class PartialReply {
                 addOpen(builder.takeSaved());
                 int next = tokens.readInside(open, depth, attributes != null, in, builder.index());
                 if (next < 0) {
-                    return UNREAD;
+                    return NEED_MORE;
                 }
                 builder.seek(next);
                 child = token(in, in.writerIndex() - next);

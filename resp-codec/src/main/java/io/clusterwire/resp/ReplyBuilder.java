@@ -20,6 +20,10 @@ import org.jspecify.annotations.Nullable;
 final class ReplyBuilder extends InputWindow {
     /** The builder stops at every so many levels of nesting, which bounds the recursion. */
     private static final int LEVELS = 16;
+    /** Bytes that the window takes at least. */
+    private static final int FIRST_COPY = 64;
+    /** The longest string that is copied through the window. */
+    private static final int THROUGH_WINDOW = 1024;
     /** The header of an array of two, the first byte in the lowest bits. */
     private static final int PAIR = '*' | '2' << 8 | Words.CR_LF << 16;
 
@@ -50,6 +54,9 @@ final class ReplyBuilder extends InputWindow {
 
     /** Says at which index in the buffer the current reply starts. */
     void replyStartsAt(int index) {
+        // A short reply is often like the last one, and one copy costs less than several (replies.sh, bytes).
+        int last = replyLength();
+        readAhead = FIRST_COPY + (last > 0 && last < SIZE ? 2 * last : 0);
         replyStart = index;
         saved = null;
     }
@@ -79,9 +86,15 @@ final class ReplyBuilder extends InputWindow {
         int start = at;
         long word = Lines.word(bytes, start);
         int next = start + Words.headerLength(word);
-        if (Words.isBulkHeader(word) && next <= limit) {
-            return string(in, bytes, next, Words.headerNumber(word), decoder, depth);
-        }
+        return Words.isBulkHeader(word) && next <= limit
+                ? string(in, bytes, next, Words.headerNumber(word), decoder, depth)
+                : otherValue(in, bytes, word, decoder, depth);
+    }
+
+    /** Reads the other frequent tokens from their first eight bytes, without a search (replies.sh, integer). */
+    private @Nullable Object otherValue(ByteBuf in, byte[] bytes, long word, ReplyDecoder<?> decoder, int depth) {
+        int start = at;
+        int next = start + Words.headerLength(word);
         if ((byte) word == ':') {
             // :<1 to 7 digits>\r\n
             long digits = Words.digits(word >>> Byte.SIZE);
@@ -139,25 +152,30 @@ final class ReplyBuilder extends InputWindow {
         boolean startsWithPair = (int) Lines.word(bytes, next) == PAIR && size > 0 && next + Integer.BYTES <= limit;
         ReplyDecoder<?> decoder =
                 startsWithPair && Children.firstPairDecides(expected, type) ? expected.pairs() : expected;
-        OpenValue.Form form = decoder.form;
         if (count > Math.min(safeLength, OpenValue.capacity(end - next, depth))
                 || depth >= maxDepth
                 || depth % LEVELS == LEVELS - 1
                 || !Children.isCollected(decoder, type, size)
-                || (form == OpenValue.Form.MAP && size % 2 != 0)) {
+                || (decoder.form == OpenValue.Form.MAP && size % 2 != 0)) {
             return UNREAD;
         }
         at = next;
-        readAhead = (int) Math.min(SIZE, Math.max(readAhead, USUAL_CHILD * count));
+        return children(in, bytes, type, size, decoder, depth + 1);
+    }
+
+    private Object children(ByteBuf in, byte[] bytes, RespType type, int size, ReplyDecoder<?> decoder, int depth) {
+        OpenValue.Form form = decoder.form;
+        ReplyDecoder<?> even = decoder.ofChild(0);
+        ReplyDecoder<?> odd = decoder.ofChild(1);
         Object children = OpenValue.newChildren(decoder, type, size, size, replyLength());
         Object previous = null;
         for (int i = 0; i < size; i++) {
-            Object child = value(in, bytes, decoder.ofChild(i), depth + 1);
+            Object child = value(in, bytes, (i & 1) == 0 ? even : odd, depth);
             if (child == UNREAD) {
                 saved = new OpenValue(saved, decoder, type, size, children, i, previous);
                 return UNREAD;
             }
-            OpenValue.put(form, children, i, previous, child, replyLength());
+            OpenValue.put(form, children, i, previous, child, form == OpenValue.Form.LAYOUT ? replyLength() : 0);
             previous = child;
         }
         return OpenValue.result(decoder, type, size, children);
@@ -221,13 +239,14 @@ final class ReplyBuilder extends InputWindow {
         if (length > end - from - 2 || length > safeLength) {
             return UNREAD;
         }
-        if (length <= ShortStrings.LONGEST) {
+        if (length <= THROUGH_WINDOW) {
             copyMore(in, bytes, from - at + length + 2);
             return value(in, bytes, decoder, depth);
         }
         Object result = copyString(in, origin + from, length, decoder);
         if (result != UNREAD) {
             seek(origin + from + length + 2);
+            readAhead = FIRST_COPY;
         }
         return result;
     }

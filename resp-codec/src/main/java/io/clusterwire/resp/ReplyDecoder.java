@@ -257,7 +257,7 @@ public final class ReplyDecoder<T> {
     private @Nullable T decodeRest(RespReader reader, ByteBuf in) {
         List<RespValue> pushes = new ArrayList<>();
         Object result = reader.pushes(pushes::add).items.decode(in, this);
-        if (result == Conversions.UNREAD) {
+        if (result == ShortcutReader.NEED_MORE) {
             if (this == VALUE && pushes.size() == 1 && !in.isReadable()) {
                 return (T) pushes.get(0);
             }
@@ -283,7 +283,7 @@ public final class ReplyDecoder<T> {
     @Nullable
     Object finish(ReplyDecoder<?> reader, @Nullable Object read, ByteBuf in, int start) {
         if (reader != LAYOUT) {
-            return source == null ? read : finish(read);
+            return finish(read);
         }
         return finish((Layout) read, ByteBufUtil.getBytes(in, start, in.readerIndex() - start));
     }

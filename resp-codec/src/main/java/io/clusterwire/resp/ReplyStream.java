@@ -1,6 +1,6 @@
 package io.clusterwire.resp;
 
-import static io.clusterwire.resp.Conversions.UNREAD;
+import static io.clusterwire.resp.ShortcutReader.NEED_MORE;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -96,7 +96,7 @@ public final class ReplyStream {
     public <T> @Nullable T read(ReplyDecoder<T> decoder) throws IOException {
         try {
             Object result = reader.decode(buffer, decoder);
-            while (result == UNREAD) {
+            while (result == NEED_MORE) {
                 if (isTooLongToWait()) {
                     reader.items.consumeIncomplete(buffer);
                 }
@@ -128,7 +128,7 @@ public final class ReplyStream {
      */
     public RespValue readPushOrReply() throws IOException {
         Object item = reader.items.nextValue(buffer);
-        while (item == UNREAD) {
+        while (item == NEED_MORE) {
             fill();
             item = reader.items.nextValue(buffer);
         }

@@ -123,7 +123,7 @@ public final class RespReader extends ShortcutReader {
     @SuppressWarnings("unchecked") // The decoder determines the type.
     public <T> @Nullable T read(ByteBuf in, ReplyDecoder<T> decoder) {
         Object result = decode(in, decoder);
-        if (result == UNREAD) {
+        if (result == NEED_MORE) {
             items.rewind();
             restartItem();
             throw incomplete(in);
@@ -144,19 +144,30 @@ public final class RespReader extends ShortcutReader {
     @SuppressWarnings("unchecked") // The decoder determines the type.
     public <T> boolean tryRead(ByteBuf in, ReplyDecoder<T> decoder, Consumer<? super @Nullable T> action) {
         Object result = decode(in, decoder);
-        if (result == UNREAD) {
+        if (result == NEED_MORE) {
             return false;
         }
         action.accept((T) result);
         return true;
     }
 
-    /** {@return the result for the next reply, or {@link Conversions#UNREAD} if more bytes are needed} */
+    /** {@return the result for the next reply, or {@link #NEED_MORE}} */
     @Nullable
     Object decode(ByteBuf in, ReplyDecoder<?> decoder) {
+        if (decoder.plain != decoder) {
+            return decodeWithFunctions(in, decoder);
+        }
+        Object result = readReply(in, decoder);
+        return result == UNREAD ? items.decode(in, decoder) : result;
+    }
+
+    private @Nullable Object decodeWithFunctions(ByteBuf in, ReplyDecoder<?> decoder) {
         int start = Words.readerIndex(in);
         Object result = readReply(in, decoder.plain);
-        return result == UNREAD ? items.decode(in, decoder) : decoder.finish(decoder.plain, result, in, start);
+        if (result == UNREAD) {
+            return items.decode(in, decoder);
+        }
+        return result == NEED_MORE ? result : decoder.finish(decoder.plain, result, in, start);
     }
 
     static IllegalArgumentException incomplete(ByteBuf in) {

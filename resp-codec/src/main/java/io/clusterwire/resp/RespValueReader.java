@@ -91,7 +91,7 @@ public final class RespValueReader extends ShortcutReader {
      */
     public @Nullable RespValue next(ByteBuf in) {
         Object reply = readReply(in, ReplyDecoder.VALUE);
-        return reply == Conversions.UNREAD ? resume(in) : (RespValue) reply;
+        return reply == Conversions.UNREAD ? resume(in) : reply == NEED_MORE ? null : (RespValue) reply;
     }
 
     private @Nullable RespValue resume(ByteBuf in) {

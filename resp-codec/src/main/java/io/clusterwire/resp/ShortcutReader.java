@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * {@link ReplyBuilder} would double its time ({@code ReadTrafficBenchmark}).
  */
 abstract class ShortcutReader extends TokenReader {
+    /** Returned instead of a result if more bytes are needed. */
+    static final Object NEED_MORE = new Object();
+
     private final ShortStrings strings = new ShortStrings();
     private final ReplyBuilder builder;
     private final int maxReply;
@@ -55,7 +58,7 @@ abstract class ShortcutReader extends TokenReader {
 
     /**
      * Starts a call, and consumes the next reply. If the result is {@link Conversions#UNREAD}, nothing is consumed, and
-     * {@link #partial} has what was built.
+     * {@link #partial} has what was built. The start of a short string gives {@link #NEED_MORE}.
      *
      * @param decoder a decoder without functions
      */
@@ -70,7 +73,7 @@ abstract class ShortcutReader extends TokenReader {
     /** Starts a call, and consumes the next reply if it has a shortcut. */
     final boolean skipShort(ByteBuf in) {
         int start = Words.readerIndex(in);
-        return beginItem(start) && readShort(in, start, ReplyDecoder.LAYOUT, false) != UNREAD;
+        return beginItem(start) && readShort(in, start, ReplyDecoder.LAYOUT, false) == null;
     }
 
     /** Starts a call. Returns false if a part of the next reply has been read. */
@@ -97,39 +100,36 @@ abstract class ShortcutReader extends TokenReader {
         int from = array == null ? start : in.arrayOffset() + start;
         long word = array == null ? Words.upToEight(in, null, 0, start, available) : Lines.word(array, from);
         Object result = UNREAD;
-        int length = 0;
         if (Words.isBulkHeader(word)) {
             // $<1 to 4 digits>\r\n<payload>\r\n
             int count = Words.headerNumber(word);
             int line = Words.headerLength(word);
-            length = line + count + 2;
-            if (length <= available && array == null) {
-                result = count <= ShortStrings.LONGEST && decoder != ReplyDecoder.LAYOUT
+            int next = start + line + count + 2;
+            if (line + count + 2 > available) {
+                result = line <= available && line + count + 2 <= safeLength ? NEED_MORE : UNREAD;
+            } else if (array == null) {
+                Object string = count <= ShortStrings.LONGEST && decoder != ReplyDecoder.LAYOUT
                         ? strings.ofBuffer(in, start + line, count, available - line, decoder)
                         : builder.copyString(in, start + line, count, decoder);
-            } else if (length <= available && array != null && Words.isCrLf(array, from + line + count)) {
-                result = strings.ofArray(array, from + line, count, decoder);
+                return consumed(in, null, next, string);
+            } else if (Words.isCrLf(array, from + line + count)) {
+                return consumed(in, array, next, strings.ofArray(array, from + line, count, decoder));
             }
         } else if ((byte) word == '+') {
             int status = Statuses.find(word);
-            length = status < 0 ? 0 : Statuses.length(status);
+            int length = status < 0 ? 0 : Statuses.length(status);
             if (status >= 0 && length <= available && Words.isCrLf(in, word, start, length - 2)) {
-                result = Statuses.result(status, decoder);
+                return consumed(in, array, start + length, Statuses.result(status, decoder));
             }
         } else if ((byte) word == ':') {
-            Object number = integer(in, array, start, available, word, decoder);
-            if (number != UNREAD) {
-                return number;
-            }
+            result = integer(in, array, start, available, word, decoder);
         } else {
-            length = Lines.nullLength(word);
+            int length = Lines.nullLength(word);
             if (length > 0 && length <= available && (builder.resp3 || (byte) word != '_')) {
-                result = Conversions.ofNull((byte) word, decoder);
+                return consumed(in, array, start + length, Conversions.ofNull((byte) word, decoder));
             }
         }
-        return result == UNREAD && orBuild
-                ? build(in, array, start, word, decoder)
-                : consumed(in, array, start + length, result);
+        return result == UNREAD && orBuild ? build(in, array, start, decoder) : result;
     }
 
     // :[-]<1 to 15 digits>\r\n
@@ -140,20 +140,24 @@ abstract class ShortcutReader extends TokenReader {
         int count = Words.digitCount(digits);
         long value = Words.number(digits, count);
         int cr = first + count;
-        if (cr == Long.BYTES && available > cr) {
-            digits = Words.digits(Words.upToEight(in, array, Words.offset(in, array), start + cr, available - cr));
+        int offset = Words.offset(in, array);
+        boolean isEnded = cr + 2 <= available
+                && (array == null ? Words.isCrLf(in, word, start, cr) : Words.isCrLf(array, offset + start + cr));
+        if (!isEnded && cr == Long.BYTES && available > cr) {
+            digits = Words.digits(Words.upToEight(in, array, offset, start + cr, available - cr));
             value = Words.append(value, digits, Words.digitCount(digits));
             cr += Words.digitCount(digits);
+            isEnded = cr + 2 <= available && Words.isCrLf(in, array, offset, start + cr);
         }
-        return count > 0 && cr + 2 <= available && Words.isCrLf(in, word, start, cr)
+        return count > 0 && isEnded
                 ? consumed(in, array, start + cr + 2, Conversions.ofInteger(first == 1 ? value : -value, decoder))
                 : UNREAD;
     }
 
-    private @Nullable Object build(ByteBuf in, byte @Nullable [] array, int start, long word, ReplyDecoder<?> decoder) {
+    private @Nullable Object build(ByteBuf in, byte @Nullable [] array, int start, ReplyDecoder<?> decoder) {
         int available = Math.min(Words.writerIndex(in) - start, maxReply);
         builder.replyStartsAt(start);
-        byte[] bytes = builder.open(in, start, available, Words.isHeader(word) ? Words.headerNumber(word) : 0);
+        byte[] bytes = builder.open(in, start, available);
         Object result = builder.value(in, bytes, decoder, 0);
         if (result == UNREAD) {
             partial.takeOver(builder, decoder);
@@ -185,10 +189,10 @@ abstract class ShortcutReader extends TokenReader {
         consume(in, next);
         partial.consumed += partial.built;
         partial.built = 0;
-        checkLength(in, next - partial.consumed, item == UNREAD ? in.writerIndex() : next);
-        if (item != UNREAD && !partial.isInside()) {
+        checkLength(in, next - partial.consumed, item == NEED_MORE ? in.writerIndex() : next);
+        if (item != NEED_MORE && !partial.isInside()) {
             partial.reset();
         }
-        return item == UNREAD ? null : (RespValue) item;
+        return item == NEED_MORE ? null : (RespValue) item;
     }
 }

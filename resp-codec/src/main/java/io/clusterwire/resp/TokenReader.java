@@ -126,10 +126,8 @@ abstract class TokenReader extends ScalarReader {
         }
         int count = Words.headerNumber(word);
         int next = start + Words.headerLength(word);
-        if (!Words.isHeader(word) || next > end || !hasRoomForHeaders) {
-            return readAny(in, start, end);
-        }
         if (Words.isBulkHeader(word)
+                && hasRoomForHeaders
                 && count <= limits.bulk()
                 && count <= end - next - 2
                 && Words.isCrLf(in, array, offset, next + count)) {
@@ -138,10 +136,11 @@ abstract class TokenReader extends ScalarReader {
             length = count;
             return next + count + 2;
         }
-        return head == '*' ? openArray(in, start, end, count, next) : readAny(in, start, end);
+        boolean isArray = head == '*' && Words.isHeader(word) && next <= end && hasRoomForHeaders;
+        return isArray ? openArray(in, start, end, count, next) : readAny(in, start, end);
     }
 
-    /** Keeps {@link #readToken} below the 325 bytes of code that HotSpot inlines. */
+    /** Keeps {@link #readToken} below the 325 bytes of code that HotSpot inlines ({@code ReadTokensBenchmark}). */
     private int openArray(ByteBuf in, int start, int end, int count, int next) {
         if (count == 0 || count > limits.elements() || nesting.depth() >= maxDepth) {
             return readAny(in, start, end);
