@@ -171,7 +171,7 @@ final class ItemReader {
             } else if (isConsumed) {
                 return ValueConverter.OWNED.convert((RespValue) Objects.requireNonNull(item), decoder);
             } else {
-                return decoder.finish(partial.decoder, item, in, start);
+                return SingleReply.finish(item, partial.decoder, in, start, decoder);
             }
         }
     }

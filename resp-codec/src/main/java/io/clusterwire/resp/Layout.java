@@ -43,9 +43,10 @@ final class Layout {
             @Nullable
             Object get(int index, ReplyDecoder<?> decoder) {
                 Children aggregate = decoder.plain == ReplyDecoder.LAYOUT ? aggregate(index) : null;
+                int from = offsets[index];
                 return aggregate != null
                         ? aggregate.convert(decoder)
-                        : decoder.decodeChecked(reply, offsets[index], offsets[index + 1] - offsets[index]);
+                        : SingleReply.decode(reply, from, offsets[index + 1] - from, decoder, SingleReply.CHECKED);
             }
 
             @Override

@@ -1,12 +1,8 @@
 package io.clusterwire.resp;
 
 import io.clusterwire.resp.OpenValue.Form;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -62,14 +58,6 @@ public final class ReplyDecoder<T> {
 
     /** Checks a reply, and gives the {@link Layout} of an aggregate. A scalar gives null. */
     static final ReplyDecoder<Layout> LAYOUT = new ReplyDecoder<>("LAYOUT", Form.LAYOUT, null, null);
-
-    /** For bytes that have been checked against the limits of their reader. */
-    private static final RespLimits NO_LIMITS = RespLimits.DEFAULT
-            .withBulk(Integer.MAX_VALUE)
-            .withDepth(Integer.MAX_VALUE)
-            .withLine(Integer.MAX_VALUE)
-            .withNumber(Integer.MAX_VALUE)
-            .withDoubleLine(Integer.MAX_VALUE);
 
     private static final ReplyDecoder<Elements> ARRAY = new ReplyDecoder<>("an array");
 
@@ -199,7 +187,7 @@ public final class ReplyDecoder<T> {
      * @throws RespException if the bytes are not RESP
      */
     public @Nullable T decode(byte[] reply) {
-        return decode(reply, 0, reply.length, RespLimits.DEFAULT);
+        return SingleReply.decode(reply, 0, reply.length, this, RespLimits.DEFAULT);
     }
 
     /**
@@ -208,9 +196,11 @@ public final class ReplyDecoder<T> {
      * @param reply exactly one reply; the position of the buffer stays
      */
     public @Nullable T decode(ByteBuffer reply) {
-        return reply.hasArray()
-                ? decode(reply.array(), reply.arrayOffset() + reply.position(), reply.remaining(), RespLimits.DEFAULT)
-                : decodeRest(new RespReader(), Unpooled.wrappedBuffer(reply.duplicate()));
+        if (!reply.hasArray()) {
+            return SingleReply.decode(new RespReader(), Unpooled.wrappedBuffer(reply.duplicate()), this);
+        }
+        int from = reply.arrayOffset() + reply.position();
+        return SingleReply.decode(reply.array(), from, reply.remaining(), this, RespLimits.DEFAULT);
     }
 
     /**
@@ -224,79 +214,6 @@ public final class ReplyDecoder<T> {
             throw new IllegalArgumentException(reply.type() + " (expected: a reply)");
         }
         return (T) ValueConverter.FOREIGN.convert(reply, this);
-    }
-
-    /** {@return the result for one valid value in a part of an array} */
-    @Nullable
-    T decodeChecked(byte[] bytes, int from, int length) {
-        return decode(bytes, from, length, NO_LIMITS);
-    }
-
-    @SuppressWarnings("unchecked") // This decoder determines the type.
-    private @Nullable T decode(byte[] bytes, int from, int length, RespLimits limits) {
-        Object read = ShortcutReader.readShort(bytes, from, length, plain);
-        int end = length;
-        if (read == Conversions.UNREAD) {
-            ReplyBuilder builder = new ReplyBuilder(limits, null);
-            builder.openArray(from, 0, length);
-            read = builder.value(Unpooled.EMPTY_BUFFER, bytes, plain, 0);
-            if (read == Conversions.UNREAD) {
-                RespReader reader = new RespReader(limits);
-                reader.partial.takeOver(builder, plain);
-                return decodeRest(reader, Unpooled.wrappedBuffer(bytes, from, length));
-            }
-            end = builder.index();
-        }
-        Object result =
-                plain == LAYOUT ? finish((Layout) read, Arrays.copyOfRange(bytes, from, from + end)) : finish(read);
-        requireEnd(length - end);
-        return (T) result;
-    }
-
-    @SuppressWarnings("unchecked") // T is RespValue where a push is returned.
-    private @Nullable T decodeRest(RespReader reader, ByteBuf in) {
-        List<RespValue> pushes = new ArrayList<>();
-        Object result = reader.pushes(pushes::add).items.decode(in, this);
-        if (result == ShortcutReader.NEED_MORE) {
-            if (this == VALUE && pushes.size() == 1 && !in.isReadable()) {
-                return (T) pushes.get(0);
-            }
-            throw RespReader.incomplete(in);
-        }
-        requireEnd(in.readableBytes());
-        return (T) result;
-    }
-
-    private static void requireEnd(int following) {
-        if (following > 0) {
-            throw new IllegalArgumentException(
-                    following + " bytes follow the reply (expected: one reply; RespReader reads several)");
-        }
-    }
-
-    /**
-     * {@return the result for a reply that has been consumed}
-     *
-     * @param reader the decoder that has read it: {@link #plain}, or {@link #LAYOUT}, which serves every decoder
-     * @param start the index at which the reply starts
-     */
-    @Nullable
-    Object finish(ReplyDecoder<?> reader, @Nullable Object read, ByteBuf in, int start) {
-        if (reader != LAYOUT) {
-            return finish(read);
-        }
-        return finish((Layout) read, ByteBufUtil.getBytes(in, start, in.readerIndex() - start));
-    }
-
-    private @Nullable Object finish(@Nullable Layout layout, byte[] reply) {
-        if (plain != LAYOUT) {
-            return decodeChecked(reply, 0, reply.length);
-        }
-        if (layout != null) {
-            return layout.in(reply).convert(this);
-        }
-        RespValue scalar = Objects.requireNonNull(SPELLED_VALUE.decodeChecked(reply, 0, reply.length));
-        return ValueConverter.OWNED.convert(scalar, this);
     }
 
     /** {@return the result for a result of {@link #base}} */

@@ -167,7 +167,7 @@ public final class RespReader extends ShortcutReader {
         if (result == UNREAD) {
             return items.decode(in, decoder);
         }
-        return result == NEED_MORE ? result : decoder.finish(decoder.plain, result, in, start);
+        return result == NEED_MORE ? result : SingleReply.finish(result, decoder.plain, in, start, decoder);
     }
 
     static IllegalArgumentException incomplete(ByteBuf in) {

@@ -1,6 +1,7 @@
 package io.clusterwire.resp;
 
 import io.clusterwire.resp.RespException.Kind;
+import io.clusterwire.resp.internal.Lines;
 import io.clusterwire.resp.internal.Nesting;
 import io.clusterwire.resp.internal.Words;
 import io.netty.buffer.ByteBuf;
@@ -118,7 +119,7 @@ abstract class TokenReader extends ScalarReader {
     }
 
     private int readToken(ByteBuf in, byte @Nullable [] array, int offset, int start, int end) {
-        // Fast path for most tokens: integers, and strings and arrays whose length or count has up to four digits.
+        // Fast path for most tokens: integers, missing values, and strings and arrays with a header of up to 4 digits.
         long word = Words.upToEight(in, array, offset, start, end - start);
         int head = (byte) word;
         if (head == ':' && start < end) {
@@ -135,6 +136,11 @@ abstract class TokenReader extends ScalarReader {
             index = next;
             length = count;
             return next + count + 2;
+        }
+        if (head == '$' && Lines.nullLength(word) > 0 && end - start >= 5 && hasRoomForHeaders) {
+            type = NULL_STRING;
+            length = NULL;
+            return start + 5;
         }
         boolean isArray = head == '*' && Words.isHeader(word) && next <= end && hasRoomForHeaders;
         return isArray ? openArray(in, start, end, count, next) : readAny(in, start, end);
