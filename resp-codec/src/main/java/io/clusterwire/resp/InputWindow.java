@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A position in the bytes of a buffer, seen through an array: the buffer's own array, or a copy of a part of the
  * buffer. Each call of a buffer checks bounds and reference count, and is virtual in a JVM with several classes of
- * buffers.
+ * buffers ({@code ReadTrafficBenchmark} with {@code buffer=mixed}).
  *
  * <p>The buffer and the array are passed as arguments. Storing them in fields would cost a write barrier for each
  * reply. No copied byte is used by a later {@link #open}, because the caller may have changed the buffer.

@@ -31,14 +31,17 @@ abstract class LineReader {
 
     /** Index in the buffer up to which bytes have been consumed. */
     private int consumed;
-    /** The same index if nothing after it has been read and an item starts there; otherwise -1. */
+    /**
+     * The same index if nothing after it has been read and a reply starts there; otherwise -1. Only
+     * {@link ShortcutReader} sets and reads an index, and each call that it does not serve resets it here.
+     */
     int itemStart = -1;
     /** Offset in the stream of index 0 of the buffer. */
     private long origin;
 
     private @Nullable RespException error;
 
-    /** Bytes of an incomplete line that do not contain its end. */
+    /** Bytes of an incomplete line that do not contain its end. Only this class changes it. */
     int searched;
 
     LineReader(RespLimits limits) {
@@ -96,8 +99,8 @@ abstract class LineReader {
     }
 
     /**
-     * Does the same for a buffer whose {@link Words#array} is known. HotSpot inlines a call for at most two classes, so heap and direct buffers each
-     * get their own.
+     * Does the same for a buffer whose {@link Words#array} is known. HotSpot inlines a call for at most two classes, so
+     * heap and direct buffers each get their own ({@code ReadTokensBenchmark} with {@code buffer=mixed}).
      */
     @SuppressWarnings("DuplicateBranches")
     final void consume(ByteBuf in, byte @Nullable [] array, int next) {

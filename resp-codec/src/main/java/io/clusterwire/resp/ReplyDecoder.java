@@ -21,11 +21,16 @@ import org.jspecify.annotations.Nullable;
  * These rules apply to all decoders except {@link #VALUE}:
  *
  * <ul>
- *   <li>The RESP2 form and the RESP3 form of a reply give equal results. Attributes are ignored.
+ *   <li>The RESP2 form and the RESP3 form of a reply give equal results, unless the decoder depends on how pairs are
+ *       nested. For {@code ZRANGE … WITHSCORES}, {@code listOf(listOf(STRING))} fits only RESP3, and
+ *       {@code listOf(VALUE)} and {@code arrayOf} get one element for each pair under RESP3, but two under RESP2.
+ *   <li>Attributes are ignored.
  *   <li>A null reply, such as the value of a missing key, gives null. The same applies to elements of lists and maps.
  *   <li>An error reply throws {@link ErrorReplyException}, also if the error is an element.
  *   <li>A reply that does not fit the type throws {@link IllegalStateException}.
  * </ul>
+ *
+ * <p>A result depends only on the reply and the decoder, and not on the reader or on how the bytes arrive.
  *
  * <p>Results share no memory with the input, and belong to the caller. Lists and maps are mutable.
  *
@@ -132,6 +137,7 @@ public final class ReplyDecoder<T> {
     /**
      * {@return a decoder of a map, of an array of alternating keys and values, or of an array of pairs} The map keeps the order of the reply. If a key
      * repeats, its last value counts. With {@link #BYTES} as keys, the map compares keys by their content and is sorted by them.
+     * With {@link #VALUE} as keys, an array is read as pairs if all its elements are arrays of two.
      *
      * @param <K> the type of the keys
      * @param <V> the type of the values
@@ -153,8 +159,9 @@ public final class ReplyDecoder<T> {
      * }</pre>
      *
      * <p>{@code listOf(arrayOf(...))} also reads a map, or an array of alternating keys and values: each key and its
-     * value are then one array. So one decoder reads XREAD, or {@code ZRANGE … WITHSCORES}, under both protocols. The
-     * reply is first built as a {@link RespValue}, which costs an allocation for each element.
+     * value are then one array. So one decoder reads XREAD, or {@code ZRANGE … WITHSCORES}, under both protocols.
+     *
+     * <p>The elements are decoded from a copy of the bytes of the reply, which {@link Elements} keeps.
      *
      * @param <T> the type of the result
      * @param function builds the result; the rules of {@link #map} apply
@@ -167,8 +174,9 @@ public final class ReplyDecoder<T> {
      * {@return a decoder that applies a function to the result of this one} A null result stays null, without a call of
      * the function.
      *
-     * <p>The function is called once for each result, after the whole reply has been consumed. If it throws, the caller
-     * gets that exception and can read the next reply.
+     * <p>The function is called once for each result, after the whole reply has been consumed. Whatever it throws, also
+     * an {@code Error}, affects only this reply: the caller gets it unchanged, and can read the next reply. The function
+     * may use decoders. If it uses the reader that called it, it reads the next reply.
      *
      * @param <R> the type of the new result
      * @param function must be thread-safe if the decoder is used by several threads
@@ -271,7 +279,7 @@ public final class ReplyDecoder<T> {
                 : name + "(" + elements + (values == null ? "" : ", " + values) + ")";
     }
 
-    /** The elements of an array, for the function of {@link ReplyDecoder#arrayOf}. Immutable. */
+    /** The elements of an array, for the function of {@link ReplyDecoder#arrayOf}. Immutable; they may be kept. */
     public static final class Elements {
         private final Children children;
         private final int first;

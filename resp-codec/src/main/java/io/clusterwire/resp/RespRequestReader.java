@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * number. While such a request is incomplete, the methods that count or return the arguments throw
  * {@link IllegalStateException}.
  *
+ * <p>A request of more than 4096 arguments, or an inline request of more than 16 KiB, allocates. The next call of
+ * {@link #next} releases that memory and those arguments, even if it has no bytes. Less than 50 KiB remain.
+ *
  * <p>The reader is stricter than servers in two ways: it checks the LF of header lines and the CR LF after arguments, and it rejects a NUL in an inline
  * request, after which servers wait forever. {@link RespException#serverText()} is the error that a server sends before it closes the connection.
  *
@@ -35,7 +38,8 @@ public final class RespRequestReader extends LineReader {
     public static final int NO_REQUEST = 0;
 
     private static final int FEW = 32;
-    private static final int MANY = 1 << 16;
+    /** The most arguments for which memory is kept after their request. */
+    private static final int MANY = 4096;
 
     // Four letters, the first in the lowest bits.
     private static final int POST = 'p' | 'o' << 8 | 's' << 16 | 't' << 24;
@@ -122,6 +126,9 @@ public final class RespRequestReader extends LineReader {
         int end = in.writerIndex();
         begin(start);
         if (start == end) {
+            if (read == 0 && (spans.length > 2 * MANY || words.isLarge())) {
+                startRequest(0);
+            }
             return NEED_MORE;
         }
         boolean multibulk = in.getByte(start) == '*';
@@ -302,6 +309,7 @@ public final class RespRequestReader extends LineReader {
         while (words.next()) {
             add(words.index(), words.length());
         }
+        words.finish();
         if (!words.isBalanced()) {
             throw fail(Kind.QUOTES, in, start, "quotes that close at the end of a word");
         }
@@ -311,7 +319,8 @@ public final class RespRequestReader extends LineReader {
     private void startRequest(int arguments) {
         announced = arguments;
         count = 0;
-        if (spans.length > MANY) {
+        words.trim();
+        if (spans.length > 2 * MANY) {
             spans = new int[2 * FEW];
         }
     }

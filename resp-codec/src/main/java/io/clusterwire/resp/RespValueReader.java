@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Bytes are consumed token by token; what has been read of an unfinished reply is kept here. Memory grows with the bytes received, never with
  * what a header announces. Failed after a {@link RespException}, until {@link #reset()}. Not thread-safe.
  *
+ * <p>Between replies, a reader with the default limits keeps less than 40 KiB.
+ *
  * <p>As a decoder of Netty:
  *
  * <pre>{@code

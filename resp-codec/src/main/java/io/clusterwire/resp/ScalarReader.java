@@ -37,7 +37,10 @@ abstract class ScalarReader extends LineReader {
     /** Length of its text or payload; of an aggregate its count, or {@link #STREAMED}. */
     int length;
 
-    /** Whether a payload is returned in parts if it has not arrived completely. */
+    /**
+     * Whether a payload is returned in parts if it has not arrived completely. It is the option of the user;
+     * {@link ItemReader} and {@link PartialReply} override it for the time of a call.
+     */
     boolean inParts;
     /** Bytes of the payload that follow the part returned last. */
     private int missing = NONE;

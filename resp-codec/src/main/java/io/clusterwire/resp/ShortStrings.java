@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * Builds the results for short bulk strings, whose cost is mostly mispredicted branches on their length.
  *
  * <p>Each string is first copied to the start of an array of this class. HotSpot copies from there to the result in
- * whole words, but from any other index it ends with three branches for the last bytes.
+ * whole words, but from any other index it ends with three branches for the last bytes. The kinds {@code bytes},
+ * {@code string} and {@code list} of {@code ReadTrafficBenchmark} show whether that is still needed.
  */
 final class ShortStrings {
     /** The longest string that {@link #ofBuffer} accepts. */
@@ -20,7 +21,7 @@ final class ShortStrings {
 
     private static final long HIGH_BITS = 0x8080808080808080L;
 
-    private final byte[] stage = new byte[Words.copyLength(LONGEST + 2)];
+    private final byte[] aligned = new byte[Words.copyLength(LONGEST + 2)];
     private @Nullable ShortTexts recent;
 
     /** {@return the value of a string of up to eight bytes, which start a word} It may have been returned before. */
@@ -38,9 +39,9 @@ final class ShortStrings {
         if (length > BY_WORDS || end > bytes.length - from || decoder == ReplyDecoder.LAYOUT) {
             return Conversions.ofText(RespType.BULK_STRING, bytes, from, length, decoder);
         }
-        byte[] copy = stage;
+        byte[] copy = aligned;
         long allBits = 0;
-        // With "<", HotSpot would unroll the loop into three, each with a mispredicted exit.
+        // With "<", HotSpot splits the loop into three, each with a mispredicted exit (ReadTrafficBenchmark, list).
         for (int i = 0; i != end; i += Long.BYTES) {
             long word = Words.eight(bytes, from + i);
             allBits |= word;
@@ -56,14 +57,14 @@ final class ShortStrings {
      */
     @Nullable
     Object ofBuffer(ByteBuf in, int index, int length, int available, ReplyDecoder<?> decoder) {
-        byte[] copy = stage;
+        byte[] copy = aligned;
         BufferCopy.read(in, index, copy, Math.min(available, Words.copyLength(length + 2)));
         Object result = result(copy, length, decoder == ReplyDecoder.STRING ? allBits(copy, length) : 0, decoder);
         // Checking this earlier would wait for the copy.
         return Words.isCrLf(copy, length) ? result : Conversions.UNREAD;
     }
 
-    /** JDK 25 does not always inline {@code Arrays.copyOf}. */
+    /** JDK 25 does not always inline {@code Arrays.copyOf} ({@code ReadTrafficBenchmark}, bytes). */
     private static byte[] firstBytes(byte[] copy, int length) {
         byte[] own = new byte[length];
         System.arraycopy(copy, 0, own, 0, length);
@@ -79,7 +80,7 @@ final class ShortStrings {
     }
 
     /** The bits may include those of later bytes, which can only cause the slower way to decode a text. */
-    @SuppressWarnings("deprecation") // The constructor is right for ASCII, and small enough to be inlined.
+    @SuppressWarnings("deprecation") // Right for ASCII, and small enough to be inlined (ReadTrafficBenchmark, string).
     private static @Nullable Object result(byte[] copy, int length, long allBits, ReplyDecoder<?> decoder) {
         if (decoder == ReplyDecoder.STRING && (allBits & HIGH_BITS) == 0) {
             return new String(copy, 0, 0, length);

@@ -73,7 +73,7 @@ public final class BufferCopy {
         if (count > 2 * Long.BYTES) {
             out.setBytes(at, source, 0, Words.copyLength(count));
         } else {
-            // A short reply costs less as words than through the copying routine of the JVM.
+            // A short reply costs less as words than through the copying routine of the JVM (WriteReplyBenchmark).
             out.setLongLE(at, Words.eight(source, 0));
             out.setLongLE(at + Long.BYTES, Words.eight(source, Long.BYTES));
         }

@@ -5,12 +5,15 @@ import io.netty.buffer.Unpooled;
 
 /** Splits an inline request into words and removes their quotes, as {@code sdssplitargs} of the servers does. */
 public final class InlineWords {
-    private final ByteBuf words = Unpooled.buffer(0);
-    private ByteBuf line = words;
+    private static final int KEPT_CAPACITY = 16 << 10;
+
+    private ByteBuf words = Unpooled.buffer(0);
+    private ByteBuf line = Unpooled.EMPTY_BUFFER;
     private int at;
     private int end;
     private int index;
     private boolean balanced;
+    private boolean isLarge;
 
     private boolean joinsParts = true;
 
@@ -26,6 +29,24 @@ public final class InlineWords {
         end = to;
         words.clear();
         balanced = true;
+    }
+
+    /** Forgets the buffer of the line, which belongs to the caller. */
+    public void finish() {
+        line = Unpooled.EMPTY_BUFFER;
+        isLarge = words.capacity() > KEPT_CAPACITY;
+    }
+
+    public boolean isLarge() {
+        return isLarge;
+    }
+
+    /** Releases the words of a long line. */
+    public void trim() {
+        if (isLarge) {
+            words = Unpooled.buffer(0);
+            isLarge = false;
+        }
     }
 
     /** {@return whether a byte may precede a word: white space of the C library} */

@@ -8,8 +8,8 @@ import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads several bytes of a buffer as one number, the first byte in the lowest bits, and parses decimal digits in it. Buffers on the heap are read through
- * their array, because Netty 4.1 assembles such numbers byte by byte.
+ * Reads words, and parses decimal digits in them. A word is eight bytes as one {@code long}, the first byte in the
+ * lowest bits. Buffers on the heap are read through their array, because Netty 4.1 assembles words byte by byte.
  */
 public final class Words {
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -28,14 +28,17 @@ public final class Words {
     private Words() {}
 
     /**
-     * {@return the array of a buffer, or null} Readers ask once for each call, not for each word: with more than two classes of buffers in a JVM, each
-     * method of a buffer is a virtual call.
+     * {@return the array of a buffer, or null} Readers ask once for each call, not for each word: with more than two
+     * classes of buffers in a JVM, each method is a virtual call ({@code ReadTokensBenchmark}, {@code buffer=mixed}).
      */
     public static byte @Nullable [] array(ByteBuf in) {
         return in.hasArray() ? in.array() : null;
     }
 
-    /** {@return the reader index} Netty's subclasses of {@code AbstractByteBuf} share one method, which HotSpot inlines for all of them. */
+    /**
+     * {@return the reader index} Netty's subclasses of {@code AbstractByteBuf} share one method, which HotSpot inlines
+     * for all of them ({@code ReadTokensBenchmark}, {@code buffer=mixed}).
+     */
     public static int readerIndex(ByteBuf in) {
         return in instanceof AbstractByteBuf common ? common.readerIndex() : in.readerIndex();
     }
@@ -80,7 +83,8 @@ public final class Words {
     }
 
     /**
-     * {@return a count, rounded up to whole blocks} The JVM's bulk routines mispredict the branches for other counts.
+     * {@return a count, rounded up to whole blocks} The JVM's bulk routines mispredict the branches for other counts
+     * ({@code ReadTrafficBenchmark} and {@code WriteTrafficBenchmark}, {@code buffer=direct}).
      */
     public static int inBlocks(int count) {
         return (count + BLOCK - 1) & -BLOCK;
@@ -88,7 +92,8 @@ public final class Words {
 
     /**
      * {@return how many bytes to copy from or to direct memory, if at least {@code count} are needed} For an even
-     * number, the JVM chooses a routine by the alignment of the addresses, and mispredicts that choice.
+     * number, the JVM chooses a routine by the alignment of the addresses, and mispredicts that choice. See
+     * {@link #inBlocks} for the benchmarks.
      */
     public static int copyLength(int count) {
         return inBlocks(count) + 1;
