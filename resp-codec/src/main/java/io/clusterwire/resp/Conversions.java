@@ -10,8 +10,8 @@ import static io.clusterwire.resp.ReplyDecoder.VALUE;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterwire.resp.internal.ArrayLines;
 import io.clusterwire.resp.internal.DoubleParser;
-import io.clusterwire.resp.internal.Lines;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -99,8 +99,8 @@ final class Conversions {
             long bits = DoubleParser.parse(bytes, from, from + length);
             return bits == DoubleParser.INVALID ? UNREAD : (Object) Double.longBitsToDouble(bits);
         }
-        long number = Lines.integer(bytes, from, length);
-        return number != Lines.NO_INTEGER || isSmallestInteger(bytes, from, length)
+        long number = ArrayLines.integer(bytes, from, length);
+        return number != ArrayLines.NO_INTEGER || isSmallestInteger(bytes, from, length)
                 ? ofInteger(number, decoder)
                 : UNREAD;
     }

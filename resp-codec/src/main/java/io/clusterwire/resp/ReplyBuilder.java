@@ -2,9 +2,9 @@ package io.clusterwire.resp;
 
 import static io.clusterwire.resp.Conversions.UNREAD;
 
+import io.clusterwire.resp.internal.ArrayLines;
 import io.clusterwire.resp.internal.BufferCopy;
 import io.clusterwire.resp.internal.DoubleParser;
-import io.clusterwire.resp.internal.Lines;
 import io.clusterwire.resp.internal.Words;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +30,7 @@ final class ReplyBuilder extends InputWindow {
     private final int maxDepth;
     private final int safeLength;
     /** Null if only one reply is read, for which its arrays are not worth allocating. */
-    private final @Nullable ShortStrings strings;
+    private final @Nullable StringCopier strings;
 
     boolean resp3 = true;
 
@@ -39,7 +39,7 @@ final class ReplyBuilder extends InputWindow {
     /** The aggregates that were open at the last stop, the outermost first. */
     private @Nullable OpenValue saved;
 
-    ReplyBuilder(RespLimits limits, @Nullable ShortStrings strings) {
+    ReplyBuilder(RespLimits limits, @Nullable StringCopier strings) {
         this.strings = strings;
         maxDepth = limits.depth();
         safeLength = safeLength(limits);
@@ -48,7 +48,7 @@ final class ReplyBuilder extends InputWindow {
     /** {@return the length of a line or string, and the number of children, up to which a token exceeds no limit} */
     static int safeLength(RespLimits limits) {
         int safe = Math.min(Math.min(limits.bulk(), limits.line()), limits.elements());
-        safe = limits.doubleLine() < Lines.LONGEST ? Math.min(safe, limits.doubleLine()) : safe;
+        safe = limits.doubleLine() < ArrayLines.LONGEST ? Math.min(safe, limits.doubleLine()) : safe;
         return limits.number() < Conversions.LONGEST_INTEGER ? Math.min(safe, limits.number()) : safe;
     }
 
@@ -84,7 +84,7 @@ final class ReplyBuilder extends InputWindow {
     @Nullable
     Object value(ByteBuf in, byte[] bytes, ReplyDecoder<?> decoder, int depth) {
         int start = at;
-        long word = Lines.word(bytes, start);
+        long word = ArrayLines.word(bytes, start);
         int next = start + Words.headerLength(word);
         return Words.isBulkHeader(word) && next <= limit
                 ? string(in, bytes, next, Words.headerNumber(word), decoder, depth)
@@ -105,26 +105,26 @@ final class ReplyBuilder extends InputWindow {
             }
         } else if ((byte) word == '*' && Words.isHeader(word) && next <= limit) {
             return aggregate(in, bytes, next, Words.headerNumber(word), decoder, depth);
-        } else if ((byte) word == '$' && Lines.nullLength(word) > 0 && start + 5 <= limit && safeLength > 1) {
+        } else if ((byte) word == '$' && ArrayLines.nullLength(word) > 0 && start + 5 <= limit && safeLength > 1) {
             return movedTo(start + 5, Conversions.ofNull('$', decoder));
         }
         return anyValue(in, bytes, decoder, depth);
     }
 
     private @Nullable Object anyValue(ByteBuf in, byte[] bytes, ReplyDecoder<?> decoder, int depth) {
-        int next = Lines.end(bytes, at, limit);
+        int next = ArrayLines.end(bytes, at, limit);
         while (next < 0) {
-            if (limit - at > Lines.LONGEST || !copyMore(in, bytes, 2 * (limit - at))) {
+            if (limit - at > ArrayLines.LONGEST || !copyMore(in, bytes, 2 * (limit - at))) {
                 return UNREAD;
             }
-            next = Lines.end(bytes, at, limit);
+            next = ArrayLines.end(bytes, at, limit);
         }
         int head = bytes[at];
         if (next - at - 3 > safeLength || !(resp3 || RespType.isResp2(head))) {
             return UNREAD;
         }
         boolean isCounted = head == '*' || head == '%' || head == '$' || head == '~';
-        int count = isCounted ? Lines.count(bytes, at, next) : Lines.NO_COUNT;
+        int count = isCounted ? ArrayLines.count(bytes, at, next) : ArrayLines.NO_COUNT;
         if (count < 0) {
             return movedTo(next, line(bytes, at, next, decoder));
         }
@@ -149,7 +149,8 @@ final class ReplyBuilder extends InputWindow {
         }
         RespType type = RespType.ofToken(bytes[at]);
         int size = (int) count;
-        boolean startsWithPair = (int) Lines.word(bytes, next) == PAIR && size > 0 && next + Integer.BYTES <= limit;
+        boolean startsWithPair =
+                (int) ArrayLines.word(bytes, next) == PAIR && size > 0 && next + Integer.BYTES <= limit;
         ReplyDecoder<?> decoder =
                 startsWithPair && Children.firstPairDecides(expected, type) ? expected.pairs() : expected;
         if (count > Math.min(safeLength, OpenValue.capacity(end - next, depth))
@@ -186,15 +187,15 @@ final class ReplyBuilder extends InputWindow {
         int head = bytes[start];
         int length = next - start - 3;
         if (head == ':') {
-            long number = Lines.integer(bytes, start + 1, length);
-            return number == Lines.NO_INTEGER || length > Conversions.LONGEST_INTEGER
+            long number = ArrayLines.integer(bytes, start + 1, length);
+            return number == ArrayLines.NO_INTEGER || length > Conversions.LONGEST_INTEGER
                     ? UNREAD
                     : Conversions.ofInteger(number, decoder);
         }
         if (head != '+') {
             return otherLine(bytes, start, length, decoder);
         }
-        int status = Statuses.find(Lines.word(bytes, start));
+        int status = Statuses.find(ArrayLines.word(bytes, start));
         return status < 0 ? Conversions.ofStatus(bytes, start + 1, length, decoder) : Statuses.result(status, decoder);
     }
 
@@ -209,7 +210,9 @@ final class ReplyBuilder extends InputWindow {
         if (bytes[start] == '#' && length == 1 && (bytes[from] == 't' || bytes[from] == 'f')) {
             return Conversions.ofBoolean(bytes[from] == 't', decoder);
         }
-        return Lines.nullLength(Lines.word(bytes, start)) > 0 ? Conversions.ofNull(bytes[start], decoder) : UNREAD;
+        return ArrayLines.nullLength(ArrayLines.word(bytes, start)) > 0
+                ? Conversions.ofNull(bytes[start], decoder)
+                : UNREAD;
     }
 
     /** Reads the payload of the bulk string whose header ends at {@code from}. */
@@ -230,7 +233,7 @@ final class ReplyBuilder extends InputWindow {
                 strings == null
                         ? Conversions.ofText(RespType.BULK_STRING, bytes, from, length, decoder)
                         : decoder == ReplyDecoder.VALUE && depth > 1 && length <= Long.BYTES
-                                ? strings.shared(Lines.word(bytes, from), length)
+                                ? strings.shared(ArrayLines.word(bytes, from), length)
                                 : strings.ofArray(bytes, from, length, decoder));
     }
 

@@ -2,7 +2,7 @@ package io.clusterwire.resp;
 
 import static io.clusterwire.resp.Conversions.UNREAD;
 
-import io.clusterwire.resp.internal.Lines;
+import io.clusterwire.resp.internal.ArrayLines;
 import io.clusterwire.resp.internal.Words;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,7 @@ abstract class ShortcutReader extends TokenReader {
     /** Returned instead of a result if more bytes are needed. */
     static final Object NEED_MORE = new Object();
 
-    private final ShortStrings strings = new ShortStrings();
+    private final StringCopier strings = new StringCopier();
     private final ReplyBuilder builder;
     private final int maxReply;
     private final int safeLength;
@@ -45,7 +45,7 @@ abstract class ShortcutReader extends TokenReader {
 
     /** {@return the result for a part of an array that is one short string or line, or {@link Conversions#UNREAD}} */
     static @Nullable Object readShort(byte[] bytes, int from, int length, ReplyDecoder<?> decoder) {
-        long word = Lines.word(bytes, from);
+        long word = ArrayLines.word(bytes, from);
         int end = from + length;
         if (Words.isBulkHeader(word)) {
             int count = Words.headerNumber(word);
@@ -53,7 +53,7 @@ abstract class ShortcutReader extends TokenReader {
                     ? Conversions.ofText(RespType.BULK_STRING, bytes, end - 2 - count, count, decoder)
                     : UNREAD;
         }
-        return Lines.end(bytes, from, end) == end ? ReplyBuilder.line(bytes, from, end, decoder) : UNREAD;
+        return ArrayLines.end(bytes, from, end) == end ? ReplyBuilder.line(bytes, from, end, decoder) : UNREAD;
     }
 
     /**
@@ -98,7 +98,7 @@ abstract class ShortcutReader extends TokenReader {
         int available = Math.min(Words.writerIndex(in) - start, safeLength);
         byte[] array = in.hasArray() ? in.array() : null;
         int from = array == null ? start : in.arrayOffset() + start;
-        long word = array == null ? Words.upToEight(in, null, 0, start, available) : Lines.word(array, from);
+        long word = array == null ? Words.upToEight(in, null, 0, start, available) : ArrayLines.word(array, from);
         Object result = UNREAD;
         if (Words.isBulkHeader(word)) {
             // $<1 to 4 digits>\r\n<payload>\r\n
@@ -108,7 +108,7 @@ abstract class ShortcutReader extends TokenReader {
             if (line + count + 2 > available) {
                 result = line <= available && line + count + 2 <= safeLength ? NEED_MORE : UNREAD;
             } else if (array == null) {
-                Object string = count <= ShortStrings.LONGEST && decoder != ReplyDecoder.LAYOUT
+                Object string = count <= StringCopier.LONGEST && decoder != ReplyDecoder.LAYOUT
                         ? strings.ofBuffer(in, start + line, count, available - line, decoder)
                         : builder.copyString(in, start + line, count, decoder);
                 return consumed(in, null, next, string);
@@ -124,7 +124,7 @@ abstract class ShortcutReader extends TokenReader {
         } else if ((byte) word == ':') {
             result = integer(in, array, start, available, word, decoder);
         } else {
-            int length = Lines.nullLength(word);
+            int length = ArrayLines.nullLength(word);
             if (length > 0 && length <= available && (builder.resp3 || (byte) word != '_')) {
                 return consumed(in, array, start + length, Conversions.ofNull((byte) word, decoder));
             }

@@ -1,6 +1,6 @@
 package io.clusterwire.resp;
 
-import io.clusterwire.resp.internal.Lines;
+import io.clusterwire.resp.internal.ArrayLines;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -15,14 +15,15 @@ final class Statuses {
             Arrays.stream(TEXTS).map(RespText::simple).toArray(RespText[]::new);
 
     private static final long[] WORDS = Arrays.stream(TEXTS)
-            .mapToLong(text -> Lines.word(RespText.simple("+" + text + "\r").bytes(), 0))
+            .mapToLong(
+                    text -> ArrayLines.word(RespText.simple("+" + text + "\r").bytes(), 0))
             .toArray();
 
     private Statuses() {}
 
     /** {@return the number of the status that a word starts with, up to its CR; -1 if it is none of them} */
     static int find(long word) {
-        long line = Lines.upToControl(word);
+        long line = ArrayLines.upToControl(word);
         int status = 0;
         while (WORDS[status] != line) {
             if (++status == WORDS.length) {

@@ -1,7 +1,7 @@
 package io.clusterwire.resp;
 
 import io.clusterwire.resp.RespException.Kind;
-import io.clusterwire.resp.internal.Lines;
+import io.clusterwire.resp.internal.ArrayLines;
 import io.clusterwire.resp.internal.Nesting;
 import io.clusterwire.resp.internal.Words;
 import io.netty.buffer.ByteBuf;
@@ -137,7 +137,7 @@ abstract class TokenReader extends ScalarReader {
             length = count;
             return next + count + 2;
         }
-        if (head == '$' && Lines.nullLength(word) > 0 && end - start >= 5 && hasRoomForHeaders) {
+        if (head == '$' && ArrayLines.nullLength(word) > 0 && end - start >= 5 && hasRoomForHeaders) {
             type = NULL_STRING;
             length = NULL;
             return start + 5;

@@ -90,7 +90,7 @@ class RespValueReaderTest {
     }
 
     @Test
-    void shouldDistinguishShortStringsWithZeros() {
+    void shouldDistinguishStringCopierWithZeros() {
         RespValue reply = new RespValueReader(push -> {})
                 .next(buffer("*5\r\n$1\r\na\r\n$2\r\n\0a\r\n$2\r\na\0\r\n$1\r\na\r\n$8\r\n\0\0\0\0\0\0\0a\r\n"));
         assertThat(reply)

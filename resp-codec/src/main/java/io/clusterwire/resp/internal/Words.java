@@ -64,7 +64,7 @@ public final class Words {
     /** {@return the next eight bytes} If fewer are available, the other bits are unspecified. */
     public static long upToEight(ByteBuf in, byte @Nullable [] array, int offset, int index, int available) {
         if (array != null) {
-            return Lines.word(array, offset + index);
+            return ArrayLines.word(array, offset + index);
         }
         return available >= Long.BYTES ? in.getLongLE(index) : fewBytes(in, index, available);
     }

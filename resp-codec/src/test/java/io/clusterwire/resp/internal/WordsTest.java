@@ -28,6 +28,6 @@ class WordsTest {
     }
 
     private static long word(String text) {
-        return Lines.word(text.getBytes(ISO_8859_1), 0);
+        return ArrayLines.word(text.getBytes(ISO_8859_1), 0);
     }
 }

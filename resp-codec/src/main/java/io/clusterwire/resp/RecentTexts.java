@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * Bulk strings of up to eight bytes, of which the recent ones are returned again: names of fields repeat in most
  * replies, and creating them takes a large part of the time to read one.
  */
-final class ShortTexts {
+final class RecentTexts {
     private static final int BITS = 6;
     private static final long MIX = 0x9e37_79b9_7f4a_7c15L;
 

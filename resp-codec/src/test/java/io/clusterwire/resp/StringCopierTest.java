@@ -17,13 +17,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** One reader copies all short strings through one array, and no result depends on what that array held before. */
-class ShortStringsTest {
+class StringCopierTest {
     private final RespReader reader = new RespReader();
 
     @ParameterizedTest
     @EnumSource(names = {"HEAP", "DIRECT", "HEAP_SLICE", "DIRECT_SLICE"})
     void shouldFindTheOnlyByteThatIsNotAscii(BufferShape shape) {
-        for (int length = 1; length <= ShortStrings.LONGEST + 2; length++) {
+        for (int length = 1; length <= StringCopier.LONGEST + 2; length++) {
             for (int at : new int[] {0, length / 2, Math.max(0, length - Long.BYTES), length - 1}) {
                 String payload = "a".repeat(at) + "é" + "b".repeat(length - at - 1);
                 String text = new String(payload.getBytes(ISO_8859_1), UTF_8);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * whole words, but from any other index it ends with three branches for the last bytes. The kinds {@code bytes},
  * {@code string} and {@code list} of {@code ReadTrafficBenchmark} show whether that is still needed.
  */
-final class ShortStrings {
+final class StringCopier {
     /** The longest string that {@link #ofBuffer} accepts. */
     static final int LONGEST = 254;
 
@@ -22,12 +22,12 @@ final class ShortStrings {
     private static final long HIGH_BITS = 0x8080808080808080L;
 
     private final byte[] aligned = new byte[Words.copyLength(LONGEST + 2)];
-    private @Nullable ShortTexts recent;
+    private @Nullable RecentTexts recent;
 
     /** {@return the value of a string of up to eight bytes, which start a word} It may have been returned before. */
     RespText shared(long word, int length) {
         if (recent == null) {
-            recent = new ShortTexts();
+            recent = new RecentTexts();
         }
         return recent.get(word, length);
     }

@@ -4,7 +4,7 @@ package io.clusterwire.resp.internal;
  * Finds and parses the lines of RESP in an array, eight bytes at a time. The methods may read bytes of the array after
  * the line, but their results do not depend on those bytes.
  */
-public final class Lines {
+public final class ArrayLines {
     /** The {@link #count} of the nulls of RESP2. */
     public static final int NULL = -1;
 
@@ -21,7 +21,7 @@ public final class Lines {
     private static final long AFTER_CR = 0x0e0e0e0e0e0e0e0eL;
     private static final long HIGH_BITS = 0x8080808080808080L;
 
-    private Lines() {}
+    private ArrayLines() {}
 
     /**
      * Finds the end of the line whose type byte is at {@code start}.
