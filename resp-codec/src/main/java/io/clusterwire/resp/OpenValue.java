@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A value whose children are still arriving: an aggregate, an attribute or a streamed string.
  *
- * <p>The static methods work on the collection of the children alone, so that an aggregate needs an instance only if its
- * builder stops.
+ * <p>The static methods work on the collection of the children alone, so that an aggregate needs an instance only if
+ * its builder stops.
  */
 final class OpenValue {
     /** Children that every aggregate has memory for, however few bytes have arrived. */

@@ -175,8 +175,8 @@ public final class ReplyDecoder<T> {
      * the function.
      *
      * <p>The function is called once for each result, after the whole reply has been consumed. Whatever it throws, also
-     * an {@code Error}, affects only this reply: the caller gets it unchanged, and can read the next reply. The function
-     * may use decoders. If it uses the reader that called it, it reads the next reply.
+     * an {@code Error}, affects only this reply: the caller gets it unchanged, and can read the next reply. The
+     * function may use decoders. If it uses the reader that called it, it reads the next reply.
      *
      * @param <R> the type of the new result
      * @param function must be thread-safe if the decoder is used by several threads

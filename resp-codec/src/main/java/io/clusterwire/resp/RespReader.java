@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Streamed values.</b> The header of a string or aggregate of unknown length says {@link #isStreamed()}. The {@link RespType#CHUNK}s of the string, or
  * the children of the aggregate, follow up to an {@link RespType#END}.
  *
- * <p><b>Java types.</b> {@link #read} and {@link #tryRead} convert a whole reply with a {@link ReplyDecoder}. They build
- * the result while the bytes arrive. Between replies, a reader with the default limits keeps less than 40 KiB.
+ * <p><b>Java types.</b> {@link #read} and {@link #tryRead} convert a whole reply with a {@link ReplyDecoder}. They
+ * build the result while the bytes arrive. Between replies, a reader with the default limits keeps less than 40 KiB.
  *
  * <p><b>Order of calls.</b> An incomplete reply that {@link #tryRead} or {@link #itemLength} has seen is not consumed,
  * so any method can continue with it. A call that cannot be served throws {@link IllegalStateException} and changes

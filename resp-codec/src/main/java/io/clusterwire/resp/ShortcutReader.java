@@ -94,6 +94,7 @@ abstract class ShortcutReader extends TokenReader {
         return result == UNREAD ? readShort(in, start, ReplyDecoder.LONG, true) : result;
     }
 
+    /** With {@code orBuild}, a reply without a shortcut goes to the builder. */
     private @Nullable Object readShort(ByteBuf in, int start, ReplyDecoder<?> decoder, boolean orBuild) {
         int available = Math.min(Words.writerIndex(in) - start, safeLength);
         byte[] array = in.hasArray() ? in.array() : null;
@@ -177,7 +178,7 @@ abstract class ShortcutReader extends TokenReader {
     /**
      * Consumes the next reply or push, or what has arrived of it.
      *
-     * @param decoder VALUE or SPELLED_VALUE, unless the reply has been started
+     * @param decoder VALUE or SPELLED_VALUE, and the same in each call for one reply
      * @return null if more bytes are needed
      */
     final @Nullable RespValue nextValue(ByteBuf in, ReplyDecoder<RespValue> decoder) {

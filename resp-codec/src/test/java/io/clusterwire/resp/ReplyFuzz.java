@@ -1,14 +1,18 @@
 package io.clusterwire.resp;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.testing.BufferShape;
 import io.clusterwire.testing.Cost;
 import io.clusterwire.testing.Delivery;
 import io.clusterwire.testing.FuzzTarget;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -22,7 +26,9 @@ final class ReplyFuzz implements FuzzTarget {
             ReplyDecoder.BOOLEAN,
             ReplyDecoder.listOf(ReplyDecoder.STRING),
             ReplyDecoder.listOf(ReplyDecoder.listOf(ReplyDecoder.DOUBLE)),
-            ReplyDecoder.mapOf(ReplyDecoder.STRING, ReplyDecoder.VALUE));
+            ReplyDecoder.mapOf(ReplyDecoder.STRING, ReplyDecoder.VALUE),
+            ReplyDecoder.mapOf(ReplyDecoder.VALUE, ReplyDecoder.LONG),
+            ReplyDecoder.listOf(ReplyDecoder.arrayOf(array -> array.get(1, ReplyDecoder.listOf(ReplyDecoder.STRING)))));
 
     private interface Step {
         /** Returns whether an item ended; false if more bytes are needed. */
@@ -67,6 +73,12 @@ final class ReplyFuzz implements FuzzTarget {
         assertThat(decoded(input, decoder, Delivery.IN_PIECES))
                 .isEqualTo(decoded(input, decoder, Delivery.WHOLE))
                 .hasSameSizeAs(decoded(input, ReplyDecoder.VALUE, Delivery.WHOLE));
+        Random random = new Random(Arrays.hashCode(input));
+        // A push before the reply would be consumed while the reply is incomplete.
+        if (input.length > 0 && input[0] != '>' && input[0] != '|') {
+            new EntryPoints(new String(input, ISO_8859_1), RespLimits.DEFAULT, 3)
+                    .assertSameOutcome(EntryPoints.anyDecoder(random), BufferShape.DIRECT, random);
+        }
         Cost.assertLinear(input, BYTES_PER_BYTE, bytes -> values(bytes, 3, Delivery.WHOLE));
     }
 

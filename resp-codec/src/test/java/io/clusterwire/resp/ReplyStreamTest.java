@@ -86,6 +86,18 @@ class ReplyStreamTest {
     }
 
     @Test
+    void shouldContinueAsValuesWithAReplyThatIsTooLongToWait() throws IOException {
+        String element = "$1000\r\n" + "x".repeat(1000) + "\r\n";
+        String reply = "*17001\r\n>1\r\n+a\r\n,1.10\r\n" + element.repeat(17_000);
+        List<RespValue> seen = new ArrayList<>();
+        ReplyStream replies = new ReplyStream(timingOut(reply + ":7\r\n", 1 << 20), RespLimits.DEFAULT, seen::add);
+        List<Integer> lengths = retry(replies, ReplyDecoder.listOf(ReplyDecoder.STRING.map(String::length)));
+        assertThat(lengths).hasSize(17_001).startsWith(4).containsOnly(4, 1000);
+        assertThat(seen).containsExactly(RespValue.parse(">[+\"a\"]"));
+        assertThat(retry(replies, ReplyDecoder.LONG)).isEqualTo(7);
+    }
+
+    @Test
     void shouldWriteAndFlushCommands() throws IOException {
         ByteArrayOutputStream sent = new ByteArrayOutputStream();
         OutputStream out = new BufferedOutputStream(sent);

@@ -5,11 +5,8 @@ package io.clusterwire.resp.internal;
  * the line, but their results do not depend on those bytes.
  */
 public final class ArrayLines {
-    /** The {@link #count} of the nulls of RESP2. */
-    public static final int NULL = -1;
-
-    /** The {@link #count} of a line that is neither a count nor a null. */
-    public static final int NO_COUNT = -2;
+    /** The {@link #count} of a line that has none, such as a null. */
+    public static final int NO_COUNT = -1;
 
     /** The {@link #integer} of a text that is none. It is also the value of the smallest integer. */
     public static final long NO_INTEGER = Long.MIN_VALUE;
@@ -67,17 +64,12 @@ public final class ArrayLines {
         return Long.numberOfTrailingZeros(bits) >>> 3;
     }
 
-    /**
-     * {@return the length or count in the line from {@code start} to {@code next}, {@link #NULL} or {@link #NO_COUNT}}
-     */
+    /** {@return the length or count in the line from {@code start} to {@code next}, or {@link #NO_COUNT}} */
     public static int count(byte[] bytes, int start, int next) {
         int digits = next - start - 3;
         long count = integer(bytes, start + 1, digits);
         boolean isPlain = bytes[start + 1] > '0' || digits == 1; // no sign and no leading zero
-        if (isPlain && count == (int) count) {
-            return (int) count;
-        }
-        return count == NULL && digits == 2 ? NULL : NO_COUNT;
+        return isPlain && count == (int) count ? (int) count : NO_COUNT;
     }
 
     /** {@return the signed 64-bit integer in a text of decimal digits with an optional sign, or {@link #NO_INTEGER}} */

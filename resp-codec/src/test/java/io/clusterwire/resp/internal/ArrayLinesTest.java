@@ -27,7 +27,7 @@ class ArrayLinesTest {
     void shouldReadOnlyPlainCounts() {
         assertThat(count("0")).isZero();
         assertThat(count("2147483647")).isEqualTo(Integer.MAX_VALUE);
-        assertThat(count("-1")).isEqualTo(ArrayLines.NULL);
+        assertThat(count("-1")).isEqualTo(ArrayLines.NO_COUNT);
         for (String text : List.of("", "00", "01", "+1", "-0", "-2", "-01", "?", "2147483648", "4294967297")) {
             assertThat(count(text)).as(text).isEqualTo(ArrayLines.NO_COUNT);
         }
