@@ -115,7 +115,7 @@ final class EntryPoints {
                         .isEqualTo(expected);
             }
         }
-        if (isComplete && limits == RespLimits.DEFAULT) {
+        if (isComplete) {
             ByteBuffer reply = ByteBuffer.allocate(bytes.length + 2).put(1, bytes);
             reply.position(1).limit(1 + tree.length());
             assertThat(outcome(() -> decoder.decode(reply))).as(what).isEqualTo(expected);

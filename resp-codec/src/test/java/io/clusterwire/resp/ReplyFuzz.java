@@ -74,9 +74,9 @@ final class ReplyFuzz implements FuzzTarget {
                 .isEqualTo(decoded(input, decoder, Delivery.WHOLE))
                 .hasSameSizeAs(decoded(input, ReplyDecoder.VALUE, Delivery.WHOLE));
         Random random = new Random(Arrays.hashCode(input));
-        // A push before the reply would be consumed while the reply is incomplete.
+        // A push before the reply would be consumed while the reply is incomplete. The reference is recursive.
         if (input.length > 0 && input[0] != '>' && input[0] != '|') {
-            new EntryPoints(new String(input, ISO_8859_1), RespLimits.DEFAULT, 3)
+            new EntryPoints(new String(input, ISO_8859_1), RespLimits.DEFAULT.withDepth(100), 3)
                     .assertSameOutcome(EntryPoints.anyDecoder(random), BufferShape.DIRECT, random);
         }
         Cost.assertLinear(input, BYTES_PER_BYTE, bytes -> values(bytes, 3, Delivery.WHOLE));
