@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  * <ul>
  *   <li>A command for healthy shards has its reply after about a second. If only a replica fails, all shards are
  *       healthy, but a script that a silent replica has received stays there.
- *   <li>Such a script delays the later commands of its slot until it has been silent for 7 seconds: until then, a
+ *   <li>Such a script delays the other commands of its slot until it has been silent for 7 seconds: until then, a
  *       healthy replica that runs a slow script looks the same.
  *   <li>A subscription works again 10 seconds after the fault. Without a fault, it misses no message and keeps their order.
  *   <li>A half-open connection delays a read for about 10 seconds at most.
@@ -212,17 +212,18 @@ final class Outage {
         }
     }
 
-    /** Whether a command has waited only for an earlier script of its slot at the silent replica, and not for long. */
+    /** Whether a command uses the slot of a script at the silent replica, and has not waited longer than it. */
     private boolean endsWithScript(Submitted call, List<String> keys) {
+        boolean usesAllSlots = call.text.startsWith("KEYS") || call.text.startsWith("FLUSHALL");
         return fault == Fault.SILENT
                 && call.hasEnded()
-                && cluster.submitted.subList(0, cluster.submitted.indexOf(call)).stream()
+                && cluster.submitted.stream()
                         .filter(script -> cluster.hasScript(victim, script))
                         .filter(script -> call.endedAt <= script.submittedAt + SCRIPT_DELAY)
-                        .map(script ->
-                                SimulatedData.keys(script.commands().get(0)).get(0))
-                        .anyMatch(own ->
-                                keys.stream().anyMatch(key -> SimulatedData.slotOf(key) == SimulatedData.slotOf(own)));
+                        .map(script -> SimulatedData.keys(script.commands().get(0)))
+                        .map(own -> SimulatedData.slotOf(own.get(0)))
+                        .anyMatch(slot ->
+                                usesAllSlots || keys.stream().anyMatch(key -> slot.equals(SimulatedData.slotOf(key))));
     }
 
     private boolean needs(List<String> keys, String server) {
