@@ -101,6 +101,15 @@ class TypedCallsTest {
     }
 
     @Test
+    void shouldSendTextsOfEachLengthAsUtf8() throws Exception {
+        for (int length : new int[] {10, 4_092, 100_000, 1 << 20}) {
+            String text = "x".repeat(length) + "ü\uD83D\uDE00";
+            client.call("SET", "k", text + "\uD83D").get();
+            assertThat(node.next("SET").words()).containsExactly("SET", "k", text + "?");
+        }
+    }
+
+    @Test
     void shouldSendDoublesAsServersReadThem() throws Exception {
         client.call(List.of("RPUSH", "k", 1.5, 1.7e12, -3.0, 1e300, 1e-9, 1 / 0.0, -1 / 0.0))
                 .get();
