@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.BuilderFactory;
 
 /** A type of element: how a server writes it, and how each library converts it. */
+@SuppressWarnings("ImmutableEnumChecker") // Decoders and these functions have no state.
 enum Element {
     /** 1 to 600 bytes, of which three in ten are missing, as for GET. */
     BYTES(ReplyDecoder.BYTES, reply -> reply, reply -> reply),

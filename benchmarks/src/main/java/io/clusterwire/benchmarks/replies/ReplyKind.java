@@ -21,6 +21,7 @@ record ReplyKind(Element element, Aggregate aggregate, int size) {
     /** The replies of a kind have at least so many bytes, so that the processor cannot learn their branches. */
     private static final int BYTES = 256 << 10;
 
+    @SuppressWarnings("ImmutableEnumChecker") // The list is immutable.
     enum Aggregate {
         /** The element is the reply. */
         ONE(1),
@@ -41,6 +42,7 @@ record ReplyKind(Element element, Aggregate aggregate, int size) {
 
     record Page(@Nullable String cursor, @Nullable Object elements) {}
 
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Replies(byte[] bytes, int count) {}
 
     /** {@return every combination} Large elements are only in short aggregates, and pairs have strings or scores. */
