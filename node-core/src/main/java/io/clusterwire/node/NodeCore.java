@@ -41,8 +41,10 @@ import org.jspecify.annotations.Nullable;
  * The same seed and the same calls lead to the same results.
  * Not thread-safe; other threads may use the result of {@link NodeState#view}.
  *
- * <p>Like Valkey, the core takes an IMPORTING slot when the source gives the slot up. A primary with replicas delays this while it may have been
- * replaced: while it is not serving, or knows no node with the current epoch.
+ * <p>The core takes an IMPORTING slot when the source gives the slot up, and all other nodes have then replied to a
+ * ping without claiming it. A primary with replicas delays this while it may have been replaced: while it is not
+ * serving, or knows no node with the current epoch. An IMPORTING state from before a restart does not count, because
+ * its move may have been cancelled.
  */
 public final class NodeCore {
     /** Events for the driver. Later releases can add events: ignore unknown ones. */

@@ -33,6 +33,73 @@ class OwnerChangesTest extends TestNode {
         claim(owner, at(owner).configEpoch(), at(owner).slots().minus(SlotSet.of(slot)));
     }
 
+    /** The owner gives a slot up, and each node that runs replies to two pings. */
+    private void releaseAndAnswer(int owner, int slot) {
+        release(owner, slot);
+        answerPings(owner, slot, 1, 2, 3, 4, 5, 0, 1, 2, 3, 4, 5, 0);
+    }
+
+    private void answerPings(int owner, int slot, int... nodes) {
+        for (int node : nodes) {
+            if (at(node) != null && at(node).outbound() != null && !at(node).hasFailed()) {
+                Frame pong = frame(BusMessageType.PONG, node);
+                pong.slots = node == owner ? pong.slots.minus(SlotSet.of(slot)) : pong.slots;
+                core.received(at(node).outbound().number, new BusMessage(pong), now);
+            }
+        }
+    }
+
+    @Test
+    void shouldNotTakeAnImportedSlotBeforeEachNodeHasRepliedToALaterPing() {
+        core.slotCommands().setImporting(6000, id(1), now);
+        release(1, 6000);
+        answerPings(1, 6000, 1, 2, 3, 4, 5, 1, 3, 4, 5);
+        pong(2, broadcast -> {});
+        assertThat(core.state().owner(6000)).isEqualTo(id(1));
+        answerPings(1, 6000, 2);
+        assertThat(core.state().owner(6000)).isEqualTo(id(0));
+    }
+
+    @Test
+    void shouldLeaveAnImportedSlotToAThirdNodeThatRepliesLate() {
+        core.slotCommands().setImporting(6000, id(1), now);
+        release(1, 6000);
+        answerPings(1, 6000, 1, 3, 4, 5, 1, 3, 4, 5);
+        claim(2, 3, at(2).slots().union(SlotSet.of(6000)));
+        answerPings(1, 6000, 2, 2);
+        assertThat(core.state().owner(6000)).isEqualTo(id(2));
+        assertThat(core.state().importingFrom(6000)).isNull();
+    }
+
+    @Test
+    void shouldLeaveAnImportedSlotToAFailedNodeThatMayHaveTakenIt() {
+        core.slotCommands().setImporting(6000, id(1), now);
+        forget(3);
+        fail(2);
+        pong(1, pong -> pong.currentEpoch = 4);
+        releaseAndAnswer(1, 6000);
+        assertThat(core.state().owner(6000)).isEqualTo(id(1));
+    }
+
+    @Test
+    void shouldNotTakeASlotThatItImportsFromAnotherNodeThanItsOwner() {
+        core.slotCommands().setImporting(16_000, id(1), now);
+        releaseAndAnswer(1, 6000);
+        assertThat(core.state().owner(16_000)).isEqualTo(id(2));
+    }
+
+    @Test
+    void shouldFinishAnImportFromBeforeARestartOnlyIfItIsCommandedAgain() {
+        core.slotCommands().setImporting(6000, id(1), now);
+        start(core.state().view(), LargeCluster.OPTIONS, 5000);
+        releaseAndAnswer(1, 6000);
+        assertThat(core.state().owner(6000)).isEqualTo(id(1));
+        assertThat(core.state().importingFrom(6000)).isEqualTo(id(1));
+        core.slotCommands().setImporting(6000, id(1), now);
+        releaseAndAnswer(1, 6000);
+        assertThat(core.state().owner(6000)).isEqualTo(id(0));
+    }
+
     /** Starts as the replica of a primary that has only slot 5. */
     private SlotCommands replicateTheOwnerOfOneSlot(NodeOptions options) {
         start(3, options);
@@ -188,7 +255,7 @@ class OwnerChangesTest extends TestNode {
         if (isDown) {
             fail(2);
         }
-        release(1, 6000);
+        releaseAndAnswer(1, 6000);
         assertThat(core.state().owner(6000)).isEqualTo(id(finishes ? 0 : 1));
     }
 
@@ -196,7 +263,7 @@ class OwnerChangesTest extends TestNode {
     void shouldNotFinishAnImportAsAReplica() {
         start(3, LargeCluster.OPTIONS);
         core.replicatedSlotCommands().setImporting(6000, id(1), now);
-        release(1, 6000);
+        releaseAndAnswer(1, 6000);
         assertThat(core.state().owner(6000)).isEqualTo(id(1));
         assertThat(core.state().importingFrom(6000)).isEqualTo(id(1));
     }
@@ -225,7 +292,7 @@ class OwnerChangesTest extends TestNode {
     void shouldFinishOnlyTheImportThatTheSourceHasGivenUp() {
         core.slotCommands().setImporting(6000, id(1), now);
         core.slotCommands().setImporting(6001, id(1), now);
-        release(1, 6000);
+        releaseAndAnswer(1, 6000);
         assertThat(core.state().owner(6001)).isEqualTo(id(1));
         assertThat(core.state().importingFrom(6001)).isEqualTo(id(1));
         assertThat(core.state().importingFrom(6000)).isNull();
@@ -235,7 +302,7 @@ class OwnerChangesTest extends TestNode {
     void shouldNotFinishAnImportWhileTheWinnerOfAnElectionIsUnknown() {
         core.slotCommands().setImporting(6000, id(1), now);
         pong(2, pong -> pong.currentEpoch = 4);
-        release(1, 6000);
+        releaseAndAnswer(1, 6000);
         assertThat(core.state().owner(6000)).isEqualTo(id(1));
     }
 
@@ -245,7 +312,7 @@ class OwnerChangesTest extends TestNode {
         core.slotCommands().setImporting(0, id(0), now);
         assertThat(events()).contains("CHANGED");
         assertThat(core.state().importingFrom(0)).isEqualTo(id(0));
-        release(0, 0);
+        releaseAndAnswer(0, 0);
         assertThat(core.state().owner(0)).isEqualTo(id(2));
         assertThat(core.state().importingFrom(0)).isNull();
     }

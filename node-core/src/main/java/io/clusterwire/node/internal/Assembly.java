@@ -1,5 +1,6 @@
 package io.clusterwire.node.internal;
 
+import io.clusterwire.node.internal.membership.UnclaimedImports;
 import io.clusterwire.bus.NodeFlags;
 import io.clusterwire.node.internal.failover.Election;
 import io.clusterwire.node.internal.failover.ManualFailover;
@@ -87,7 +88,8 @@ public final class Assembly {
         Gossip gossip = new Gossip(settings, clock, random, schedule, table, forgotten, failures, handshakes);
         heartbeat = new Heartbeat(settings, clock, random, schedule, table, links, outbox, failures, removals);
         PeerRoles peerRoles = new PeerRoles(table, epochs, openSlots, owners);
-        SlotClaims claims = new SlotClaims(settings, table, epochs, openSlots, owners, tentative, serving, outbox);
+        SlotClaims claims = new SlotClaims(settings, table, epochs, openSlots, owners, tentative, outbox);
+        UnclaimedImports imports = new UnclaimedImports(table, epochs, openSlots, owners, serving, heartbeat);
 
         Voter voter = new Voter(settings, clock, events, table, epochs, serving, outbox, claims);
         Election election = new Election(settings, clock, random, events, table, epochs, progress, serving, outbox);
@@ -121,6 +123,7 @@ public final class Assembly {
                 gossip,
                 peerRoles,
                 claims,
+                imports,
                 voter,
                 election,
                 manualFailover,

@@ -1,5 +1,6 @@
 package io.clusterwire.node.internal;
 
+import io.clusterwire.node.internal.membership.UnclaimedImports;
 import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.MessageFlags;
 import io.clusterwire.bus.NodeFlags;
@@ -41,6 +42,7 @@ public final class FrameHandler {
     private final Gossip gossip;
     private final PeerRoles peerRoles;
     private final SlotClaims claims;
+    private final UnclaimedImports imports;
     private final Voter voter;
     private final Election election;
     private final ManualFailover manualFailover;
@@ -60,6 +62,7 @@ public final class FrameHandler {
             Gossip gossip,
             PeerRoles peerRoles,
             SlotClaims claims,
+            UnclaimedImports imports,
             Voter voter,
             Election election,
             ManualFailover manualFailover,
@@ -76,6 +79,7 @@ public final class FrameHandler {
         this.gossip = gossip;
         this.peerRoles = peerRoles;
         this.claims = claims;
+        this.imports = imports;
         this.voter = voter;
         this.election = election;
         this.manualFailover = manualFailover;
@@ -173,7 +177,7 @@ public final class FrameHandler {
         } else if (peer != null && frame.type == BusMessageType.PONG) {
             answered(link, peer);
         }
-        observeConfiguration(sender, frame);
+        observeConfiguration(sender, frame, peer != null && frame.type == BusMessageType.PONG);
     }
 
     private void answered(Link link, KnownNode peer) {
@@ -181,7 +185,7 @@ public final class FrameHandler {
         failures.answered(peer);
     }
 
-    private void observeConfiguration(KnownNode sender, Frame frame) {
+    private void observeConfiguration(KnownNode sender, Frame frame, boolean isReply) {
         boolean wasReplica = sender.isReplica();
         if (!peerRoles.observe(sender, frame)) {
             return;
@@ -197,6 +201,7 @@ public final class FrameHandler {
         } else {
             role.followPrimary();
         }
+        imports.observe(sender, frame.slots, isReply);
         sender.introduced();
         gossip.observe(sender, frame);
         observeExtensions(sender, frame);

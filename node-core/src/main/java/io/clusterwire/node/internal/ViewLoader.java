@@ -153,7 +153,7 @@ public final class ViewLoader {
 
     private void addOpen(ClusterNode line) {
         line.migrating().forEach(open -> openSlots.setTarget(open.slots().first(), table.find(open.node())));
-        line.importing().forEach(open -> openSlots.setSource(open.slots().first(), table.find(open.node())));
+        line.importing().forEach(open -> openSlots.restoreSource(open.slots().first(), table.find(open.node())));
     }
 
     private static IllegalArgumentException invalid(String problem) {

@@ -4,7 +4,6 @@ import io.clusterwire.node.internal.state.Epochs;
 import io.clusterwire.node.internal.state.KnownNode;
 import io.clusterwire.node.internal.state.NodeTable;
 import io.clusterwire.node.internal.state.OpenSlots;
-import io.clusterwire.node.internal.state.ServingState;
 import io.clusterwire.node.internal.state.Settings;
 import io.clusterwire.node.internal.state.SlotOwners;
 import io.clusterwire.node.internal.state.TentativeSlots;
@@ -23,7 +22,6 @@ public final class SlotClaims {
     private final OpenSlots openSlots;
     private final SlotOwners owners;
     private final TentativeSlots tentative;
-    private final ServingState serving;
     private final Outbox outbox;
 
     public SlotClaims(
@@ -33,7 +31,6 @@ public final class SlotClaims {
             OpenSlots openSlots,
             SlotOwners owners,
             TentativeSlots tentative,
-            ServingState serving,
             Outbox outbox) {
         this.settings = settings;
         this.table = table;
@@ -41,7 +38,6 @@ public final class SlotClaims {
         this.openSlots = openSlots;
         this.owners = owners;
         this.tentative = tentative;
-        this.serving = serving;
         this.outbox = outbox;
     }
 
@@ -106,7 +102,6 @@ public final class SlotClaims {
         owners.confirm(claimant, claimed);
         release(claimant, claimed);
         openSlots.followTarget(claimant, epoch, claimed);
-        finishImports(claimant, claimed);
         boolean replaced =
                 hasIds && claimant.slots().isEmpty() && sameShard && Epochs.isLess(primary.configEpoch(), epoch);
         boolean follows = (lost || replaced) && primary.slots().isEmpty() && (succeeds || settings.allowMigration);
@@ -187,18 +182,6 @@ public final class SlotClaims {
         SlotSet released = claimant.slots().minus(claimed);
         for (int slot = released.nextSet(0); slot < SlotHash.SLOT_COUNT; slot = released.nextSet(slot + 1)) {
             owners.release(slot);
-        }
-    }
-
-    /** Takes the slots whose source has finished the migration without this core. */
-    private void finishImports(KnownNode claimant, SlotSet claimed) {
-        // The new epoch would also win back the other slots of a primary that was replaced and does not know yet.
-        boolean mayBeReplaced = table.self().replicas().length > 0 && (!serving.isOk() || epochs.hasUnknownHolder());
-        SlotSet imported =
-                table.self().isPrimary() && !mayBeReplaced ? openSlots.finishImports(claimant, claimed) : SlotSet.EMPTY;
-        if (!imported.isEmpty()) {
-            owners.assign(imported, table.self());
-            epochs.bump();
         }
     }
 }

@@ -17,6 +17,8 @@ public final class OpenSlots {
     private final NodeTable table;
     private final Marks migrating = new Marks();
     private final Marks importing = new Marks();
+    /** The imports that come from the saved state. Their moves may have been cancelled while this core was down. */
+    private final BitSet restored = new BitSet();
 
     public OpenSlots(HostEvents events, NodeTable table) {
         this.events = events;
@@ -85,6 +87,12 @@ public final class OpenSlots {
 
     public void setSource(int slot, @Nullable KnownNode source) {
         importing.set(slot, source);
+        restored.clear(slot);
+    }
+
+    public void restoreSource(int slot, @Nullable KnownNode source) {
+        importing.set(slot, source);
+        restored.set(slot);
     }
 
     public void closeImports(SlotSet closed) {
@@ -118,17 +126,15 @@ public final class OpenSlots {
                 primary);
     }
 
-    /** Ends the imports of slots that their source no longer claims, and returns these slots. */
-    public SlotSet finishImports(KnownNode source, SlotSet claimed) {
+    /** Returns the slots whose import from a node was commanded in this run, except for some. */
+    public SlotSet commandedImports(KnownNode source, SlotSet excluded) {
         if (importing.open.isEmpty()) {
             return SlotSet.EMPTY;
         }
         SlotSet.Builder builder = SlotSet.builder();
         importing.open.stream()
-                .filter(slot -> importing.get(slot) == source && !claimed.contains(slot))
+                .filter(slot -> importing.get(slot) == source && !restored.get(slot) && !excluded.contains(slot))
                 .forEach(builder::add);
-        SlotSet finished = builder.build();
-        closeImports(finished);
-        return finished;
+        return builder.build();
     }
 }
