@@ -186,6 +186,17 @@ public final class NodeOptions {
     }
 
     /**
+     * {@return options that say whether replicas get the CLUSTER SETSLOT of their primary} If they do not, a primary
+     * that becomes a replica closes its open slots, because it would not hear when their moves end. That is always so
+     * before Valkey 8.0, and with Redis.
+     *
+     * @param value true (the default) if the driver uses {@link NodeCore#replicatedSlotCommands}
+     */
+    public NodeOptions replicatesOpenSlots(boolean value) {
+        return with(copy -> copy.replicatesOpenSlots = value);
+    }
+
+    /**
      * {@return options with {@code cluster-require-full-coverage}}
      *
      * @param value true (the default) if the state is fail as soon as one slot is not served

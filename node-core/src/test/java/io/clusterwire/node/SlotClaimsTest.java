@@ -107,6 +107,23 @@ class SlotClaimsTest extends TestNode {
         assertThat(core.state().migratingTo(5)).isEqualTo(at(1).id());
     }
 
+    @ParameterizedTest
+    @CsvSource({"8.8.0, true", "valkey-9.1.0, false"})
+    void shouldHaveNoOpenSlotsAsAReplicaThatDoesNotHearOfTheirEnd(String release, boolean replicatesOpenSlots) {
+        NodeOptions options = options(release, 15_000).replicatesOpenSlots(replicatesOpenSlots);
+        start(0, options);
+        core.slotCommands().setMigrating(5, at(1).id(), NOW);
+        core.slotCommands().setImporting(6000, at(1).id(), NOW);
+        claim(3, 4, at(0).slots());
+        assertThat(core.state().primary()).isEqualTo(at(3).id());
+        assertThat(core.state().migratingTo(5)).isNull();
+        assertThat(core.state().importingFrom(6000)).isNull();
+
+        core.replicatedSlotCommands().setMigrating(5, at(1).id(), NOW); // As earlier releases have saved it.
+        start(core.state().view(), options, 5000);
+        assertThat(core.state().migratingTo(5)).isNull();
+    }
+
     @Test
     void shouldCloseOpenSlotsWhenItJoinsAnotherShard() {
         core.slotCommands().setImporting(16_000, at(2).id(), NOW);

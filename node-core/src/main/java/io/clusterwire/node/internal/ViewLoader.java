@@ -77,7 +77,7 @@ public final class ViewLoader {
             if (member != null) {
                 owners.assign(line.slots(), member);
             }
-            if (member == self) {
+            if (member == self && (self.isPrimary() || settings.replicasFollowMoves())) {
                 addOpen(line);
             }
         }

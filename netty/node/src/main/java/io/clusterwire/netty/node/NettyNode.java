@@ -102,7 +102,7 @@ public final class NettyNode implements AutoCloseable {
             lifetime.onEnd(save -> folder.unlock());
             listeners = new Listeners(setup, network);
             log.name(listeners.address());
-            options = listeners.announce(setup).replicates(backend.replicates());
+            options = listeners.announce(setup).replicates(backend.replicates()).replicatesOpenSlots(StoreAdapter.sendsToReplicas(store));
             lifetime.watch();
         } catch (IOException | RuntimeException e) {
             lifetime.endAndWait(false);

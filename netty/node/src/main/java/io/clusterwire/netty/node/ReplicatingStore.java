@@ -48,6 +48,10 @@ public interface ReplicatingStore extends Store {
      * Sends a CLUSTER SETSLOT to the replicas, which pass it to {@link ClusterHandler#executeFromPrimary}. Called if the node follows Valkey 8.0 or later.
      * The default sends nothing, as Redis does: a successor then does not know which slots were moving.
      *
+     * <p>With the default, a primary that becomes a replica closes its open slots. If the store overrides this method,
+     * the node keeps them. After each full copy, the store must then give the replica the open slots of its primary,
+     * and close the others with SETSLOT STABLE.
+     *
      * @param command name and arguments; not to be changed
      * @param timeoutMillis how long the replicas may take, 0 for no limit
      * @return whether they have confirmed it in time; only then this node executes the command

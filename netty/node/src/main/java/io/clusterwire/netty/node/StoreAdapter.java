@@ -1,5 +1,6 @@
 package io.clusterwire.netty.node;
 
+import java.lang.reflect.Method;
 import io.clusterwire.netty.node.internal.client.Call;
 import io.clusterwire.netty.node.internal.command.Backend;
 import io.clusterwire.nodes.ClusterNode;
@@ -112,6 +113,16 @@ final class StoreAdapter implements Backend {
     @Override
     public CompletionStage<Boolean> sendToReplicas(byte[][] command, long timeoutMillis) {
         return ((ReplicatingStore) store).sendToReplicas(command, timeoutMillis);
+    }
+
+    /** Whether the store overrides {@link ReplicatingStore#sendToReplicas}. A call would show that too late. */
+    static boolean sendsToReplicas(Store store) {
+        try {
+            Method method = store.getClass().getMethod("sendToReplicas", byte[][].class, long.class);
+            return method.getDeclaringClass() != ReplicatingStore.class;
+        } catch (NoSuchMethodException e) {
+            return false;
+        }
     }
 
     @Override

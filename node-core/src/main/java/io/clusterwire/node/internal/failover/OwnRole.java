@@ -130,6 +130,9 @@ public final class OwnRole {
         }
         if (self.isPrimary()) {
             self.change(NodeFlags.MASTER | NodeFlags.MIGRATE_TO, NodeFlags.SLAVE);
+            if (!settings.replicasFollowMoves()) {
+                openSlots.closeAll();
+            }
         }
         table.setPrimary(self, primary);
         self.shard(primary.shard());

@@ -23,6 +23,7 @@ public final class Settings {
     public boolean keepsReleasedSlots;
     public boolean tls;
     public boolean replicates = true;
+    public boolean replicatesOpenSlots = true;
     public PreferredEndpoint preferredEndpoint = PreferredEndpoint.IP;
 
     public Settings(ServerVersion version) {
@@ -64,7 +65,13 @@ public final class Settings {
         keepsReleasedSlots = from.keepsReleasedSlots;
         tls = from.tls;
         replicates = from.replicates;
+        replicatesOpenSlots = from.replicatesOpenSlots;
         preferredEndpoint = from.preferredEndpoint;
+    }
+
+    /** Whether a replica hears from its primary when a move ends. Otherwise it must not keep the move. */
+    public boolean replicasFollowMoves() {
+        return replicatesOpenSlots && version.isValkey(8, 0);
     }
 
     /** Returns the time within which a new node must send its id. */
