@@ -1,5 +1,6 @@
 package io.clusterwire.node;
 
+import io.clusterwire.node.internal.wire.Frame;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.bus.BusMessageType;
