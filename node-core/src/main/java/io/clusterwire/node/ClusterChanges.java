@@ -1,5 +1,7 @@
 package io.clusterwire.node;
 
+import io.clusterwire.slot.NodeId;
+import java.util.Set;
 import static io.clusterwire.node.ClusterArguments.require;
 
 import io.clusterwire.node.ClusterArguments.Refused;
@@ -13,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The subcommands of CLUSTER that change the node and reply OK. Methods return null if the core has accepted the command, otherwise its refusal. */
 final class ClusterChanges {
+    static final Set<String> CHANGING_SLOTS = Set.of(
+            "setslot", "addslots", "addslotsrange", "delslots", "delslotsrange", "flushslots", "reset", "replicate");
+
     private static final int BUS_PORT_INCREMENT = 10_000;
     private static final int MAX_PORT = 65_535;
 
@@ -31,20 +36,29 @@ final class ClusterChanges {
         return switch (arguments.word(1)) {
             case "meet" -> meet(arguments, now);
             case "forget" -> core.commands().forget(arguments.node(2), now);
-            case "replicate" -> replicate(arguments, now);
             case "failover" -> failover(arguments, false, now);
-            case "reset" -> reset(arguments, now);
             case "set-config-epoch" -> core.commands().setConfigEpoch(arguments.integer(2), now);
-            case "addslots", "addslotsrange" -> core.slotCommands().add(slots(arguments, true), now);
-            case "delslots", "delslotsrange" -> core.slotCommands().delete(slots(arguments, false), now);
-            case "setslot" -> setSlot(arguments).run(core.slotCommands(), now);
-            case "flushslots" -> {
-                reportKeys();
-                yield core.slotCommands().flush(now);
-            }
             case "saveconfig" -> {
                 core.commands().saveConfig(now);
                 yield null;
+            }
+            default -> changeSlots(arguments, false, now);
+        };
+    }
+
+    /** Executes one of {@link #CHANGING_SLOTS}, or only checks it. */
+    @Nullable
+    String changeSlots(ClusterArguments arguments, boolean isCheck, long now) {
+        SlotCommands commands = isCheck ? core.slotCommandChecks() : core.slotCommands();
+        return switch (arguments.word(1)) {
+            case "replicate" -> replicate(arguments, isCheck, now);
+            case "reset" -> reset(arguments, isCheck, now);
+            case "addslots", "addslotsrange" -> commands.add(slots(arguments, true), now);
+            case "delslots", "delslotsrange" -> commands.delete(slots(arguments, false), now);
+            case "setslot" -> setSlot(arguments).run(commands, now);
+            case "flushslots" -> {
+                reportKeys();
+                yield commands.flush(now);
             }
             default -> throw new IllegalStateException("subcommand without a handler: " + arguments.word(1));
         };
@@ -100,12 +114,13 @@ final class ClusterChanges {
                 || (count < 8 && ipv6.matches(groups + "::" + groups));
     }
 
-    private @Nullable String replicate(ClusterArguments arguments, long now) {
+    private @Nullable String replicate(ClusterArguments arguments, boolean isCheck, long now) {
         arguments.requireArity(arguments.count() == 3 || version.isValkey(9, 0));
         boolean isNoOne = arguments.word(2).equals("no") && arguments.word(3).equals("one");
         arguments.atMost(isNoOne ? 4 : 3);
         reportKeys();
-        return core.commands().replicate(isNoOne ? null : arguments.node(2), now);
+        NodeId primary = isNoOne ? null : arguments.node(2);
+        return isCheck ? core.commands().checkReplicate(primary) : core.commands().replicate(primary, now);
     }
 
     /** A Valkey primary that shuts down names its successor with REPLICAID; all its replicas receive the command. */
@@ -130,12 +145,12 @@ final class ClusterChanges {
         return core.commands().failover(mode, now);
     }
 
-    private @Nullable String reset(ClusterArguments arguments, long now) {
+    private @Nullable String reset(ClusterArguments arguments, boolean isCheck, long now) {
         arguments.atMost(3);
         boolean isHard = arguments.word(2).equals("hard");
         require(arguments.count() == 2 || isHard || arguments.word(2).equals("soft"), "syntax error");
         reportKeys();
-        return core.commands().reset(isHard, now);
+        return isCheck ? core.commands().checkReset() : core.commands().reset(isHard, now);
     }
 
     /** Reads slots or ranges. Of several faults, it reports the one that servers report. */

@@ -139,6 +139,27 @@ public final class ClusterHandler {
     }
 
     /**
+     * {@return whether a request takes, gives up or moves slots, and {@link #execute} would accept it now} These are
+     * ADDSLOTS, DELSLOTS, their forms for ranges, FLUSHSLOTS, SETSLOT, REPLICATE and RESET. A driver makes its data
+     * durable before them.
+     *
+     * @param request {@code CLUSTER} and its arguments; not changed, not kept
+     * @param now milliseconds since 1970
+     */
+    public boolean changesSlots(byte[][] request, long now) {
+        ClusterArguments arguments = new ClusterArguments(request);
+        Usage usage = SUBCOMMANDS.get(arguments.word(1));
+        try {
+            return usage != null
+                    && ClusterChanges.CHANGING_SLOTS.contains(usage.name)
+                    && usage.allows(request.length)
+                    && changes.changeSlots(arguments, true, now) == null;
+        } catch (Refused e) {
+            return false; // execute() writes the error.
+        }
+    }
+
+    /**
      * Decides whether the replicas must get a request before {@link #execute}. That is so for a valid SETSLOT from Valkey 8.0 on, so that a successor knows
      * which slots move. If they do not confirm it in time, servers reply {@code NOREPLICAS Not enough good replicas to write.}
      *

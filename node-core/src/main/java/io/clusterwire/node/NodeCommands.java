@@ -115,11 +115,23 @@ public final class NodeCommands {
      */
     public @Nullable String replicate(@Nullable NodeId primary, long now) {
         clock.advanceTo(now);
+        String refusal = checkReplicate(primary);
+        if (refusal != null) {
+            return refusal;
+        }
+        KnownNode member = primary == null ? null : table.find(primary);
+        if (member == null && table.self().isReplica()) {
+            role.leaveShard(settings.rules.newShard(random));
+        } else if (member != null && member != table.self().primary()) {
+            role.replicate(member);
+        }
+        return done();
+    }
+
+    @Nullable
+    String checkReplicate(@Nullable NodeId primary) {
         if (primary == null) {
-            if (table.self().isReplica()) {
-                role.leaveShard(settings.rules.newShard(random));
-            }
-            return done();
+            return null;
         }
         if (!settings.replicates) {
             return "The store of this node does not replicate";
@@ -137,13 +149,7 @@ public final class NodeCommands {
         if (table.self().isPrimary() && (!table.self().slots().isEmpty() || owners.hasKeys())) {
             return "To set a master the node must be empty and without assigned slots.";
         }
-        if (!member.canCopy(settings)) {
-            return "The store of this node does not replicate with that node";
-        }
-        if (member != table.self().primary()) {
-            role.replicate(member);
-        }
-        return done();
+        return member.canCopy(settings) ? null : "The store of this node does not replicate with that node";
     }
 
     /**
@@ -183,8 +189,9 @@ public final class NodeCommands {
      */
     public @Nullable String reset(boolean hard, long now) {
         clock.advanceTo(now);
-        if (table.self().isPrimary() && owners.hasKeys()) {
-            return "CLUSTER RESET can't be called with master nodes containing keys";
+        String refusal = checkReset();
+        if (refusal != null) {
+            return refusal;
         }
         role.leaveShard(settings.rules.newShard(random));
         removals.leaveCluster();
@@ -193,6 +200,13 @@ public final class NodeCommands {
             epochs.reset();
         }
         return done();
+    }
+
+    @Nullable
+    String checkReset() {
+        return table.self().isPrimary() && owners.hasKeys()
+                ? "CLUSTER RESET can't be called with master nodes containing keys"
+                : null;
     }
 
     /**

@@ -182,4 +182,65 @@ class DurabilityTest extends ShardFixture {
         return "*4\r\n$7\r\nRESTORE\r\n$%d\r\n%s\r\n$1\r\n0\r\n$%d\r\n%s\r\n"
                 .formatted(key.length(), key, payload.length(), payload);
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noClientIsSentToTheTargetAfterACommitThatFailsOrHangs(boolean hangs) throws Exception {
+        from.put("b", "1");
+        from.put("{b}stays", "1");
+        openSlot();
+        from.delaysCommits = true;
+        PlainClient mover = send(source, migrate("b").replace("60000", hangs ? "1500" : "60000"));
+        CompletableFuture<Boolean> commit = from.nextCommit();
+        PlainClient writer = send(source, "SET b 2");
+        if (!hangs) {
+            commit.completeExceptionally(new CommandException("ERR disk full"));
+        }
+        assertThat(mover.read()).startsWith(hangs ? "-IOERR timeout waiting for the store to commit" : "-ERR disk");
+        awaitLog(hangs ? "has not ended after" : "a commit of the store has failed");
+        assertThat(operator.call("INFO persistence"))
+                .contains("uncommitted_slots:1", hangs ? "pending_commits:1" : "last_commit_status:err");
+        assertThat(List.of(writer.read(), operator.call("GET b"), operator.call("SET {b}new 1")))
+                .allMatch(reply -> reply.startsWith("-TRYAGAIN"));
+        assertThat(operator.call("SET {b}stays 2") + operator.call("SET a 1")).isEqualTo("+OK+OK");
+
+        if (!hangs) {
+            from.nextCommit().completeExceptionally(new CommandException("ERR still full"));
+            commit = from.nextCommit();
+        }
+        assertThat(operator.call("GET b")).startsWith("-TRYAGAIN");
+        commit.complete(true);
+        settle(source);
+        assertThat(operator.call("GET b")).startsWith("-ASK");
+        assertThat(operator.call("INFO persistence"))
+                .contains("uncommitted_slots:0", "pending_commits:0", "last_commit_status:ok");
+    }
+
+    @Test
+    void aCommitFromBeforeADeletionDoesNotEndItsGuard() throws Exception {
+        from.put("b", "1");
+        openSlot();
+        from.delaysCommits = true;
+        connect(source).write(restore("a"));
+        CompletableFuture<Boolean> earlier = from.nextCommit();
+        assertThat(operator.call(migrate("b").replace("60000", "1500"))).contains("to commit");
+        earlier.complete(true);
+        settle(source);
+        assertThat(operator.call("GET b")).startsWith("-TRYAGAIN");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SETSLOT", "SETSLOT x STABLE", "SETSLOT 3300 NONSENSE", "SETSLOT 3300 NODE unknown", "ADDSLOTS 1",
+                "DELSLOTS 99999", "DELSLOTSRANGE 5 4", "FLUSHSLOTS", "RESET", "RESET WRONG", "REPLICATE unknown"
+            })
+    void anInvalidCommandWaitsForNoCommitAndPausesNothing(String command) throws Exception {
+        from.put("b", "1");
+        from.delaysCommits = true;
+        PlainClient sender = send(source, "CLUSTER " + command);
+        assertThat(from.commits).isEmpty();
+        assertThat(sender.read()).startsWith("-ERR");
+        assertThat(operator.call("SET b 2")).isEqualTo("+OK");
+    }
 }

@@ -40,9 +40,13 @@ final class ClusterRequests {
     }
 
     void execute(Call request) {
-        boolean needsCommit = CHANGING_SLOTS.contains(request.word(1))
-                && !request.client().transaction().isRunning();
-        CompletableFuture<?> durable = needsCommit ? store.whenDurable() : CompletableFuture.completedFuture(true);
+        if (!CHANGING_SLOTS.contains(request.word(1)) || !commands.changesSlots(request.arguments(), Member.now())) {
+            run(request);
+            return;
+        }
+        CompletableFuture<?> durable = request.client().transaction().isRunning()
+                ? CompletableFuture.completedFuture(true)
+                : member.commits().commit();
         CompletableFuture<Boolean> executed = new CompletableFuture<>();
         if (durable.isDone()) {
             durable.join();

@@ -144,8 +144,9 @@ public final class Dispatcher implements RequestHandler {
         if (refusal == null) {
             refusal = isLoading ? loading(isExec) : lackOfMemory(name, entry);
         }
-        if (refusal != null && !isEarlyRedirection(refusal, isExec ? transaction.slot() : request.slot())) {
-            refuse(request, refusal);
+        int slot = isExec ? transaction.slot() : request.slot();
+        if (refusal != null && !isEarlyRedirection(refusal, slot)) {
+            refuse(request, member.commits().guard(refusal, slot));
             return true;
         }
         if (refusal != null || isPaused(request, isExec)) {

@@ -116,7 +116,7 @@ final class LateReplies {
                             transfer.handle((result, failure) -> send),
                             same -> finishRead(request, route, same));
         } else {
-            throw new CommandException(refusal);
+            throw new CommandException(member.commits().guard(refusal, request.slot()));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.clusterwire.netty.node.internal.command;
 
+import java.util.Objects;
 import io.clusterwire.netty.node.internal.client.ClientConnection;
 import io.clusterwire.netty.node.internal.io.NodeLog;
 import io.clusterwire.netty.node.internal.member.Member;
@@ -67,6 +68,7 @@ final class ServerInfo {
         sections.put("Cluster", Map.of("cluster_enabled", 1));
         sections.put("Keyspace", keys == 0 ? Map.of() : Map.of("db0", "keys=" + keys + ",expires=0,avg_ttl=0"));
         sections.replaceAll((name, fields) -> new LinkedHashMap<>(fields));
+        member.commits().info(Objects.requireNonNull(sections.get("Persistence")));
         store.info(sections);
         return sections;
     }

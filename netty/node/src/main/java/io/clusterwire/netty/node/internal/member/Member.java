@@ -35,6 +35,7 @@ public final class Member {
     private final Data store;
     private final BusPort bus;
     private final Pauses pauses;
+    private final Commits commits;
     private final Role role;
     private final SlotData data;
     private final EmptyReplicas emptyReplicas;
@@ -88,6 +89,7 @@ public final class Member {
         emptyReplicas = new EmptyReplicas(core, store.replicates(), folder, log);
         warnings = new DataWarnings(core.state(), folder, log);
         pauses = new Pauses(loop, lifetime::later);
+        commits = new Commits(store, loop, lifetime::later, log);
         bus = new BusPort(core, this::input, network, log);
     }
 
@@ -122,6 +124,10 @@ public final class Member {
 
     public Pauses pauses() {
         return pauses;
+    }
+
+    public Commits commits() {
+        return commits;
     }
 
     public RequestRouter newRouter() {

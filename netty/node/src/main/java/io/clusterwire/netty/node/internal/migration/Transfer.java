@@ -42,6 +42,7 @@ final class Transfer implements TargetLink.User {
     private static final RespValue OK = RespText.simple("OK");
     private static final String UNREACHABLE = "IOERR error or timeout connecting to the client";
     private static final String UNREADABLE = "IOERR error or timeout reading from target instance";
+    private static final String UNCOMMITTED = "IOERR timeout waiting for the store to commit the deletion of the keys";
 
     /** In this order, until the result is complete. */
     private enum State {
@@ -56,6 +57,7 @@ final class Transfer implements TargetLink.User {
     }
 
     private final MigrateRequest request;
+    private final int slot;
     private final Values store;
     private final Member member;
     private final TargetLinks links;
@@ -76,8 +78,9 @@ final class Transfer implements TargetLink.User {
     private @Nullable RuntimeException failure;
 
     Transfer(
-            MigrateRequest request, Values store, Member member, TargetLinks links, EventLoop loop, Lifetime lifetime) {
+            MigrateRequest request, int slot, Values store, Member member, TargetLinks links, EventLoop loop, Lifetime lifetime) {
         this.request = request;
+        this.slot = slot;
         this.store = store;
         this.member = member;
         this.links = links;
@@ -86,7 +89,7 @@ final class Transfer implements TargetLink.User {
         unsentKeys = new ArrayDeque<>(request.keys());
     }
 
-    CompletionStage<RespValue> start(int slot) {
+    CompletionStage<RespValue> start() {
         member.pauses().transfer(slot, result);
         progressed();
         member.keys().whenSettled(slot, request.keys(), this::hasElements, () -> step(this::connect));
@@ -120,7 +123,12 @@ final class Transfer implements TargetLink.User {
             complete.run();
             return;
         }
-        store.whenDurable().whenComplete((done, notDurable) -> {
+        timer = loop.schedule(
+                () -> result.completeExceptionally(new CommandException(UNCOMMITTED)),
+                request.timeout(),
+                TimeUnit.MILLISECONDS);
+        member.commits().commitDeletions(slot).whenComplete((done, notDurable) -> {
+            stopTimer();
             if (notDurable == null) {
                 complete.run();
             } else {

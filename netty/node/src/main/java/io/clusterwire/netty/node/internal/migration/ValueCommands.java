@@ -65,11 +65,11 @@ public final class ValueCommands {
     }
 
     private void migrate(Call request) {
-        Transfer transfer = new Transfer(MigrateRequest.read(request), store, member, links, network.loop(), lifetime);
+        Transfer transfer = new Transfer(MigrateRequest.read(request), request.slot(), store, member, links, network.loop(), lifetime);
         request.client()
                 .await(
                         request,
-                        transfer.start(request.slot()),
+                        transfer.start(),
                         reply -> request.reply().value(reply));
     }
 
@@ -103,7 +103,7 @@ public final class ValueCommands {
             store.write(key, time == 0 ? value : value.withExpiry(expiresAt));
         }
         request.replyOk();
-        request.client().replyAfter(request, store::whenDurable);
+        request.client().replyAfter(request, member.commits()::commit);
     }
 
     /** The source of MIGRATE sends SELECT and its keys together, so the keys arrive even if SELECT is refused. */

@@ -1,7 +1,6 @@
 package io.clusterwire.netty.node.internal.migration;
 
 import io.clusterwire.netty.node.StoredValue;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** What moving keys needs from the store. The methods are specified by the public store interfaces. */
@@ -14,7 +13,4 @@ public interface Values {
     void write(byte[] key, StoredValue value);
 
     void delete(byte[] key);
-
-    /** Does not throw: the result fails instead. */
-    CompletableFuture<?> whenDurable();
 }
