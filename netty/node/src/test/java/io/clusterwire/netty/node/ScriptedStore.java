@@ -30,6 +30,8 @@ class ScriptedStore implements MigratingStore, ReplicatingStore, TransactionalSt
     volatile CompletableFuture<RespValue> sharedReply;
 
     volatile ClusterNode primary;
+    /** The result of {@link #sendToReplicas}. */
+    volatile CompletableFuture<Boolean> confirmation = CompletableFuture.completedFuture(true);
 
     void put(String key, String value) {
         values.put(key, StoredValue.ofString(value.getBytes(ISO_8859_1)));
@@ -112,7 +114,7 @@ class ScriptedStore implements MigratingStore, ReplicatingStore, TransactionalSt
     @Override
     public CompletionStage<Boolean> sendToReplicas(byte[][] command, long timeoutMillis) {
         onSendToReplicas.run();
-        return CompletableFuture.completedStage(true);
+        return confirmation;
     }
 
     @Override

@@ -96,10 +96,7 @@ final class ClientCommands {
         long millis = request.integer(2, "ERR timeout is not an integer or out of range");
         require(millis >= 0, "ERR timeout is negative");
         require(millis <= Long.MAX_VALUE - Member.now(), "ERR timeout is out of range");
-        afterTransfers(request, () -> {
-            pauses.pauseClients(mode.equals("all") ? Pauses.Mode.ALL : Pauses.Mode.WRITE, millis);
-            request.replyOk();
-        });
+        afterTransfers(request, () -> pauses.pauseClients(mode.equals("all") ? Pauses.Mode.ALL : Pauses.Mode.WRITE, millis));
     }
 
     /**
@@ -110,13 +107,15 @@ final class ClientCommands {
         CompletionStage<Boolean> ended = pauses.endOfTransfers();
         if (ended == null || request.client().transaction().isRunning()) {
             pause.run();
+            request.replyOk();
             return;
         }
-        CompletableFuture<Boolean> paused = new CompletableFuture<>();
-        pauses.hold(Pauses.ALL_SLOTS, paused); // No further MIGRATE starts.
+        CompletableFuture<Boolean> planned = pauses.planPause(); // No further MIGRATE starts.
         request.client().await(request, ended, done -> {
-            paused.complete(true);
-            pause.run();
+            if (planned.complete(true)) {
+                pause.run();
+            }
+            request.replyOk();
         });
     }
 

@@ -35,12 +35,29 @@ final class ClusterRequests {
         return request.name().equals("cluster") && request.word(1).equals("setslot");
     }
 
+    /** Whether a request has the name of a change of slots. It may be invalid. */
+    static boolean isChange(Call request) {
+        return request.name().equals("cluster") && CHANGING_SLOTS.contains(request.word(1));
+    }
+
+    private boolean isValidChange(Call request) {
+        return isChange(request) && commands.changesSlots(request.arguments(), Member.now());
+    }
+
+    /** Keeps the place of a change that has to wait. */
+    void enqueue(Call request) {
+        member.pauses().queueChange();
+        if (isSetSlot(request) && isValidChange(request)) {
+            member.pauses().queueWrite(slotOf(request));
+        }
+    }
+
     boolean isRefusedWhileLoading(Call request) {
         return commands.isRefusedWhileLoading(request.arguments());
     }
 
     void execute(Call request) {
-        if (!CHANGING_SLOTS.contains(request.word(1)) || !commands.changesSlots(request.arguments(), Member.now())) {
+        if (!isValidChange(request)) {
             run(request);
             return;
         }
@@ -51,8 +68,12 @@ final class ClusterRequests {
         if (durable.isDone()) {
             durable.join();
             replicateAndRun(request, executed);
+            if (!executed.isDone()) {
+                member.pauses().change(executed);
+            }
             return;
         }
+        member.pauses().change(executed);
         // No further key of the slot may be deleted before the command has run.
         member.pauses().hold(slotOf(request), executed);
         request.client().await(request, durable.handle((result, failure) -> true), ended -> {
@@ -69,7 +90,7 @@ final class ClusterRequests {
         });
     }
 
-    private static int slotOf(Call request) {
+    static int slotOf(Call request) {
         return isSetSlot(request) && request.size() > 2 && request.word(2).matches("[0-9]{1,5}")
                 ? Integer.parseInt(request.word(2))
                 : Pauses.ALL_SLOTS;

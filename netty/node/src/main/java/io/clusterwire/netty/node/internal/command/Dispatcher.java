@@ -150,7 +150,7 @@ public final class Dispatcher implements RequestHandler {
             return true;
         }
         if (refusal != null || isPaused(request, isExec)) {
-            member.pauses().await(client);
+            enqueue(request, isExec);
             return false;
         }
         client.session().lastCommand = entry == null && cursor.info() == null ? "NULL" : name;
@@ -191,7 +191,24 @@ public final class Dispatcher implements RequestHandler {
                     ? pauses.stopsWrite(Pauses.ALL_SLOTS)
                     : transaction.isWrite() && pauses.stopsWrite(transaction.slot());
         }
+        if (ClusterRequests.isChange(request) && !transaction.isOpen()) {
+            return pauses.stopsChange() || (mayWrite(request) && pauses.stopsWrite(ClusterRequests.slotOf(request)));
+        }
         return mayWrite(request) && pauses.stopsWrite(request.slot());
+    }
+
+    /** Makes the client wait. Only a request that is known to write makes later writes wait too. */
+    private void enqueue(Call request, boolean isExec) {
+        Pauses pauses = member.pauses();
+        Transaction transaction = request.client().transaction();
+        if (isExec && (transaction.writesAnySlot() || transaction.isWrite())) {
+            pauses.queueWrite(transaction.writesAnySlot() ? Pauses.ALL_SLOTS : transaction.slot());
+        } else if (ClusterRequests.isChange(request)) {
+            cluster.enqueue(request);
+        } else if (keys.isWrite()) {
+            pauses.queueWrite(request.slot());
+        }
+        pauses.await(request.client());
     }
 
     private boolean mayWrite(Call request) {

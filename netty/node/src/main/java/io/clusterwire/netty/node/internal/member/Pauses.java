@@ -1,5 +1,6 @@
 package io.clusterwire.netty.node.internal.member;
 
+import java.util.HashSet;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.util.ArrayList;
@@ -12,7 +13,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The reasons for which requests wait, and the clients that wait. */
+/**
+ * The reasons for which requests wait, and the clients that wait. A waiting request is a reason too: no later write to
+ * its slot overtakes it, and no later change of slots overtakes a waiting one.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // A failure ends a pause too.
 public final class Pauses {
     /** A client whose next request waits. */
@@ -40,6 +44,14 @@ public final class Pauses {
     /** The ends of the MIGRATE commands that are running. */
     private final List<CompletableFuture<?>> transfers = new ArrayList<>();
 
+    /** The CLIENT PAUSE commands that wait for transfers. Each is complete when it has run or is cancelled. */
+    private final Set<CompletableFuture<Boolean>> plannedPauses = new HashSet<>();
+    /** The slots of the writes that wait. */
+    private final Set<Integer> queuedSlots = new HashSet<>();
+
+    private boolean isChangeQueued;
+    private boolean isChangeRunning;
+    private boolean isResumePlanned;
     private boolean isFailingOver;
     private Mode mode = Mode.NONE;
     private @Nullable ScheduledFuture<?> modeEnd;
@@ -52,7 +64,7 @@ public final class Pauses {
     /** Executes {@link NodeCore.Event#PAUSE}. The core ends each pause that it starts, so no clock is compared here. */
     void failOver(long until) {
         isFailingOver = until != 0;
-        later.execute(this::resume);
+        planResume();
     }
 
     /** Makes the writes to a slot wait, and those without keys. */
@@ -82,6 +94,27 @@ public final class Pauses {
                         .handle((result, failure) -> true);
     }
 
+    /** Makes further changes of slots wait until the present one has run. */
+    public void change(CompletionStage<?> until) {
+        isChangeRunning = true;
+        until.whenComplete((result, failure) -> later.execute(() -> {
+            isChangeRunning = false;
+            resume();
+        }));
+    }
+
+    /**
+     * Stops writes for a CLIENT PAUSE that has to wait. Complete the result before the pause begins; if it is complete
+     * by then, CLIENT UNPAUSE has come in between.
+     */
+    public CompletableFuture<Boolean> planPause() {
+        CompletableFuture<Boolean> planned = new CompletableFuture<>();
+        plannedPauses.add(planned);
+        planned.thenRun(() -> plannedPauses.remove(planned));
+        hold(ALL_SLOTS, planned);
+        return planned;
+    }
+
     /** Returns the end of a {@link #hold} of exactly this slot, null if there is none. */
     public @Nullable CompletionStage<?> holdOf(int slot) {
         for (int i = 0; i < held.size(); i++) {
@@ -97,14 +130,19 @@ public final class Pauses {
         mode = mode == Mode.ALL ? mode : wanted;
         if (modeEnd == null || modeEnd.getDelay(TimeUnit.MILLISECONDS) < millis) {
             cancelTimer();
-            modeEnd = loop.schedule(this::unpauseClients, millis, TimeUnit.MILLISECONDS);
+            modeEnd = loop.schedule(this::endPause, millis, TimeUnit.MILLISECONDS);
         }
     }
 
     public void unpauseClients() {
+        List.copyOf(plannedPauses).forEach(planned -> planned.complete(false));
+        endPause();
+    }
+
+    private void endPause() {
         cancelTimer();
         mode = Mode.NONE;
-        later.execute(this::resume);
+        planResume();
     }
 
     void cancelTimer() {
@@ -126,21 +164,50 @@ public final class Pauses {
     public boolean stopsWrite(int slot) {
         return isFailingOver
                 || mode != Mode.NONE
-                || (!held.isEmpty() && (slot == ALL_SLOTS || holdOf(slot) != null || holdOf(ALL_SLOTS) != null));
+                || (!held.isEmpty() && (slot == ALL_SLOTS || holdOf(slot) != null || holdOf(ALL_SLOTS) != null))
+                || (!queuedSlots.isEmpty()
+                        && (slot == ALL_SLOTS || queuedSlots.contains(slot) || queuedSlots.contains(ALL_SLOTS)));
+    }
+
+    /** Whether a change of slots has to wait for an earlier one. As at servers, CLIENT PAUSE stops only SETSLOT. */
+    public boolean stopsChange() {
+        return isChangeRunning || (isChangeQueued && mode == Mode.NONE);
     }
 
     public void await(Waiter client) {
         waiting.add(client);
     }
 
+    /** The request that is about to {@link #await} writes to this slot. */
+    public void queueWrite(int slot) {
+        queuedSlots.add(slot);
+    }
+
+    /** The request that is about to {@link #await} changes slots. */
+    public void queueChange() {
+        isChangeQueued = true;
+    }
+
     public void remove(Waiter client) {
-        waiting.remove(client);
+        if (waiting.remove(client)) {
+            planResume();
+        }
+    }
+
+    private void planResume() {
+        if (!isResumePlanned) {
+            isResumePlanned = true;
+            later.execute(this::resume);
+        }
     }
 
     /** A client that still has to wait is added again, so the order stays. */
     private void resume() {
         List<Waiter> clients = List.copyOf(waiting);
         waiting.clear();
+        queuedSlots.clear();
+        isChangeQueued = false;
+        isResumePlanned = false;
         clients.forEach(Waiter::resume);
     }
 }

@@ -1,0 +1,95 @@
+package io.clusterwire.netty.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.testing.PlainClient;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** Commands that wait take effect in the order in which they arrived, or not at all. */
+class WaitingOrderTest extends ShardFixture {
+    private PlainClient mover;
+
+    /** Starts a MIGRATE that ends when the result is completed. */
+    private CompletableFuture<Boolean> stallMigrate() throws Exception {
+        from.put("b", "1");
+        openSlot();
+        to.delaysCommits = true;
+        mover = send(source, migrate("b"));
+        return to.nextCommit();
+    }
+
+    @Test
+    void unpauseEndsAPauseThatStillWaits() throws Exception {
+        CompletableFuture<Boolean> stalled = stallMigrate();
+        PlainClient pauser = send(source, "CLIENT PAUSE 600000 WRITE");
+        assertThat(operator.call("CLIENT UNPAUSE")).isEqualTo("+OK");
+        stalled.complete(true);
+        assertThat(mover.read() + pauser.read()).isEqualTo("+OK+OK");
+        assertThat(source.isPaused()).isFalse();
+        assertThat(operator.call("SET a 1")).isEqualTo("+OK");
+    }
+
+    @Test
+    void aPauseAfterUnpauseTakesEffect() throws Exception {
+        CompletableFuture<Boolean> stalled = stallMigrate();
+        PlainClient first = send(source, "CLIENT PAUSE 600000 ALL");
+        operator.call("CLIENT UNPAUSE");
+        PlainClient second = send(source, "CLIENT PAUSE 600000 WRITE");
+        stalled.complete(true);
+        assertThat(first.read() + second.read() + operator.call("PING")).isEqualTo("+OK+OK+PONG");
+        assertThat(source.isPaused()).isTrue();
+    }
+
+    @Test
+    void aWriteRightAfterUnpauseFollowsThoseThatHaveWaited() throws Exception {
+        operator.call("CLIENT PAUSE 600000 WRITE");
+        PlainClient writer = send(source, "SET a first");
+        operator.write("CLIENT UNPAUSE\r\nSET a second\r\n");
+        assertThat(operator.read() + operator.read() + writer.read()).isEqualTo("+OK+OK+OK");
+        assertThat(new String(from.values.get("a").asString(), UTF_8)).isEqualTo("second");
+    }
+
+    @Test
+    void aChangeOfSlotsDoesNotOvertakeOneThatWaitsForItsCommit() throws Exception {
+        from.delaysCommits = true;
+        PlainClient first = send(source, "CLUSTER DELSLOTS 5");
+        CompletableFuture<Boolean> commit = from.nextCommit();
+        from.delaysCommits = false;
+        PlainClient second = send(source, "CLUSTER ADDSLOTS 5");
+        commit.complete(true);
+        assertThat(first.read() + second.read()).isEqualTo("+OK+OK");
+        assertThat(source.view().myself().orElseThrow().slots().contains(5)).isTrue();
+    }
+
+    @Test
+    void aChangeOfSlotsDoesNotOvertakeOneThatWaitsForMigrate() throws Exception {
+        CompletableFuture<Boolean> stalled = stallMigrate();
+        PlainClient first = send(source, "CLUSTER SETSLOT 3300 MIGRATING " + TARGET);
+        PlainClient second = send(source, "CLUSTER DELSLOTS 3300");
+        stalled.complete(true);
+        assertThat(first.read() + second.read()).isEqualTo("+OK+OK");
+    }
+
+    @Test
+    void aChangeOfSlotsDoesNotOvertakeOneThatWaitsForTheReplicas() throws Exception {
+        CompletableFuture<Boolean> confirmed = new CompletableFuture<>();
+        from.confirmation = confirmed;
+        PlainClient first = send(source, "CLUSTER SETSLOT 5 MIGRATING " + TARGET);
+        from.confirmation = CompletableFuture.completedFuture(true);
+        PlainClient second = send(source, "CLUSTER SETSLOT 5 STABLE");
+        settle(source);
+        confirmed.complete(true);
+        assertThat(first.read() + second.read()).isEqualTo("+OK+OK");
+        assertThat(source.view().myself().orElseThrow().migrating()).isEmpty();
+    }
+
+    @Test
+    void aRequestWhoseClientHasLeftHoldsUpNoOther() throws Exception {
+        stallMigrate();
+        PlainClient leaving = send(source, "MULTI", "SET a 1", "CLUSTER SETSLOT 5 STABLE", "EXEC");
+        leaving.close();
+        assertThat(operator.call("SET a 2")).isEqualTo("+OK");
+    }
+}
