@@ -106,7 +106,9 @@ public interface Store extends SlotKeys {
     default void stop(boolean save) throws IOException {}
 
     /**
-     * Adds to the reply to INFO, or changes it.
+     * Adds to the reply to INFO, or changes it. Afterwards the node adds the servers' fields to the section
+     * {@code Replication}: those of the link unless it has {@code master_link_status}, and those of the replicas unless
+     * it has {@code connected_slaves}.
      *
      * @param sections the fields by section, such as {@code Replication}; all maps are modifiable
      */

@@ -96,7 +96,7 @@ public final class Dispatcher implements RequestHandler {
         handlers.put(
                 Group.ROLE,
                 catalog.isComplete()
-                        ? request -> RoleReply.write(member, store, request.reply())
+                        ? request -> ReplicationReport.writeRole(member, store, request.reply())
                         : storeCommands::executeRole);
         handlers.put(
                 Group.TRANSACTION, request -> request.client().transaction().execute(request, store));

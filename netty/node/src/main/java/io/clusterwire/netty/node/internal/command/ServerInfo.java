@@ -70,6 +70,11 @@ final class ServerInfo {
         sections.replaceAll((name, fields) -> new LinkedHashMap<>(fields));
         member.commits().info(Objects.requireNonNull(sections.get("Persistence")));
         store.info(sections);
+        sections.computeIfPresent("Replication", (name, ofStore) -> {
+            Map<String, Object> fields = new LinkedHashMap<>(ofStore);
+            ReplicationReport.addInfo(member, store, fields);
+            return fields;
+        });
         return sections;
     }
 

@@ -55,7 +55,7 @@ final class StoreCommands implements Backend.Services {
         }
         if (isUnknown) {
             request.client().retractReply();
-            RoleReply.write(member, store, request.reply());
+            ReplicationReport.writeRole(member, store, request.reply());
         }
     }
 
