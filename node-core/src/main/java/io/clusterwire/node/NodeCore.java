@@ -360,6 +360,21 @@ public final class NodeCore {
     }
 
     /**
+     * Pings each replica of this node that has no outstanding ping. The replies bring the offsets in
+     * {@link NodeState#view} up to date.
+     *
+     * @param now the time
+     */
+    public void pingReplicas(long now) {
+        clock.advanceTo(now);
+        for (KnownNode replica : parts.table.self().replicas()) {
+            if (replica.pingSent() == 0) {
+                parts.heartbeat.ping(replica);
+            }
+        }
+    }
+
+    /**
      * Sends a message of a client to the other nodes. While 16 MiB of messages wait for a durable save, further ones are
      * dropped, and {@link #nextNotice} reports it.
      *

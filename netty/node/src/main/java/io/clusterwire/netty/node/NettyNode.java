@@ -1,5 +1,7 @@
 package io.clusterwire.netty.node;
 
+import java.lang.System.Logger.Level;
+import io.clusterwire.netty.node.internal.member.Drain;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.netty.node.internal.client.ClientContext;
@@ -324,19 +326,45 @@ public final class NettyNode implements AutoCloseable {
         return lifetime.ended();
     }
 
-    /** Ends the node as {@link #close} does, except that the store is not asked to save. No request is executed after it has returned. */
+    /**
+     * Pauses writes, and waits for at most ten seconds until the replicas of this primary have all changes. It does not
+     * wait for a replica that is down or cannot copy the store. {@link #close} calls this method.
+     *
+     * @param until ends the pause when it completes, normally or not, in any thread
+     * @return completes with true when no replica lags, and with false if the time runs out or the node ends first
+     */
+    public CompletableFuture<Boolean> drain(CompletionStage<?> until) {
+        return lifetime.call(() -> new Drain(
+                        started(member), backend, started(clients)::countReplicas, network.loop(), lifetime, log)
+                .start(until));
+    }
+
+    /**
+     * Ends the node as {@link #close} does, except that it waits for no replica and does not ask the store to save. No
+     * request is executed after it has returned.
+     */
     public void kill() {
         lifetime.endAndWait(false);
     }
 
     /**
-     * Closes all connections, stops the store, and frees the ports and the folder. On the event loop, the ports become free after the method has returned.
-     * Further calls only wait for the end.
+     * Waits for lagging replicas with {@link #drain}. Then closes all connections, stops the store, and frees the ports
+     * and the folder. Further calls only wait for the end.
+     *
+     * <p>On the event loop, this method cannot wait: call it when {@code drain} has completed. The ports then become
+     * free after it has returned.
      *
      * @throws UncheckedIOException if the store could not save
      */
     @Override
     public void close() {
+        try {
+            if (backend.replicates() && !network.loop().inEventLoop()) {
+                drain(new CompletableFuture<>()).join();
+            }
+        } catch (IllegalStateException e) {
+            log.line(Level.DEBUG, "waits for no replica: " + e.getMessage());
+        }
         Throwable failure = lifetime.endAndWait(true);
         if (failure != null) {
             throw new UncheckedIOException(

@@ -59,4 +59,15 @@ public interface ReplicatingStore extends Store {
     default CompletionStage<Boolean> sendToReplicas(byte[][] command, long timeoutMillis) {
         return CompletableFuture.completedStage(true);
     }
+
+    /**
+     * Tells {@link NettyNode#drain} when the replicas have all changes so far. Writes are paused. Override it if the
+     * store has acknowledgements of its own, or replicas outside the cluster.
+     *
+     * @return completes, in any thread, when the connected replicas have confirmed these changes. Null (the default) to
+     *     let the node compare the offsets that replicas announce on the cluster bus
+     */
+    default @Nullable CompletionStage<?> whenReplicasCaughtUp() {
+        return null;
+    }
 }

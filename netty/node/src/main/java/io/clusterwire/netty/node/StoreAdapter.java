@@ -115,6 +115,11 @@ final class StoreAdapter implements Backend {
         return ((ReplicatingStore) store).sendToReplicas(command, timeoutMillis);
     }
 
+    @Override
+    public @Nullable CompletionStage<?> whenReplicasCaughtUp() {
+        return ((ReplicatingStore) store).whenReplicasCaughtUp();
+    }
+
     /** Whether the store overrides {@link ReplicatingStore#sendToReplicas}. A call would show that too late. */
     static boolean sendsToReplicas(Store store) {
         try {

@@ -1,5 +1,6 @@
 package io.clusterwire.netty.node;
 
+import org.junit.jupiter.api.AfterEach;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.nodes.ClusterView;
@@ -46,6 +47,12 @@ abstract class ShardFixture extends NodeFixture {
             PlainClient.await(() -> node.isServing()
                     && node.view().nodes().stream().allMatch(other -> other.isMyself() || other.pongReceived() > 0));
         }
+    }
+
+    /** A close would wait for a replica whose offset a test has left behind. */
+    @AfterEach
+    void killShard() {
+        List.of(source, replica, target).forEach(NettyNode::kill);
     }
 
     private ClusterView view(String self) {

@@ -142,15 +142,6 @@ public final class JavaNode implements AutoCloseable {
     @Override
     public void close() {
         resume();
-        try {
-            if (!host.eventLoop().inEventLoop()) {
-                CompletableFuture.anyOf(
-                                host.call(core -> store.drain()), host.ended().exceptionally(failure -> null))
-                        .join();
-            }
-        } catch (IllegalStateException e) {
-            log.log(Level.DEBUG, "no replicas to wait for: " + e.getMessage());
-        }
         host.close();
     }
 }

@@ -208,8 +208,8 @@ final class Replicas {
     }
 
     /** Waits until all connected replicas have the stream as it is now. */
-    CompletableFuture<Integer> awaitAll(long limit) {
-        return await(ReplicaFeed::confirms, () -> count(ReplicaFeed::confirms), limit);
+    CompletableFuture<Integer> awaitAll() {
+        return await(ReplicaFeed::confirms, () -> count(ReplicaFeed::confirms), 0);
     }
 
     CompletionStage<Boolean> sendSetSlot(byte[][] command, long limit) {

@@ -19,9 +19,6 @@ import java.util.stream.IntStream;
 
 /** {@code SHUTDOWN [NOSAVE|SAVE] [NOW] [FORCE] [ABORT]}, and from Valkey 9.0 on {@code [SAFE] [FAILOVER]}. */
 final class Shutdown {
-    /** As {@code shutdown-timeout} of servers, in milliseconds. */
-    private static final long TIMEOUT = 10_000;
-
     private static final RespValue FAILED = RespText.error("ERR Errors trying to SHUTDOWN. Check logs.");
 
     private final NettyNode node;
@@ -51,9 +48,9 @@ final class Shutdown {
         CompletableFuture<RespValue> attempt = outcome.isDone() ? new CompletableFuture<>() : outcome;
         outcome = attempt;
         request.replyLater(attempt);
-        CompletableFuture<Integer> drained = drain(attempt);
+        CompletableFuture<Boolean> drained = node.drain(attempt);
         if (options.contains("now")) {
-            drained.complete(0);
+            drained.complete(false);
         }
         drained.thenRunAsync(
                         () -> {
@@ -80,12 +77,6 @@ final class Shutdown {
                 options.containsAll(List.of("save", "nosave")) || (options.contains("abort") && options.size() > 1);
         require(!isContradictory && options.stream().allMatch(option -> option.matches(known)), "ERR syntax error");
         return options;
-    }
-
-    /** Pauses writes, and waits until the replicas have the last one: one of them will take over. */
-    CompletableFuture<Integer> drain(CompletionStage<?> until) {
-        node.pauseWrites(until);
-        return replicas.awaitAll(TIMEOUT);
     }
 
     /** Saves and ends in one task of the loop, so that no write comes between. */

@@ -294,9 +294,9 @@ final class StringStore implements MigratingStore, ReplicatingStore, Transaction
         return !stream.isReplica() || follower.isUp() ? stream.offset() : -1;
     }
 
-    /** Stops writes for good. The result completes when the replicas have all data, or have had their time. */
-    CompletableFuture<Integer> drain() {
-        return shutdown.drain(new CompletableFuture<>());
+    @Override
+    public CompletionStage<?> whenReplicasCaughtUp() {
+        return replicas.awaitAll();
     }
 
     private boolean trySave() {

@@ -68,6 +68,10 @@ public final class ClientPort {
         network.addPeer(client.channel());
     }
 
+    public long countReplicas() {
+        return connections.stream().filter(ClientConnection::isReplica).count();
+    }
+
     public void closeClients() {
         for (ClientConnection client : List.copyOf(connections)) {
             if (!client.isReplica()) {

@@ -28,4 +28,7 @@ public interface Data extends SlotKeys {
     Progress progress();
 
     CompletionStage<Boolean> sendToReplicas(byte[][] command, long timeoutMillis);
+
+    @Nullable
+    CompletionStage<?> whenReplicasCaughtUp();
 }

@@ -1,0 +1,97 @@
+package io.clusterwire.netty.node.internal.member;
+
+import io.clusterwire.netty.node.internal.io.Lifetime;
+import io.clusterwire.netty.node.internal.io.NodeLog;
+import io.clusterwire.nodes.ClusterNode;
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.Future;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/** Waits until the replicas of a primary have all its writes, because one of them will take over. */
+@SuppressWarnings("FutureReturnValueIgnored") // The timer completes the result in any case.
+public final class Drain {
+    /** As {@code shutdown-timeout} of servers. */
+    private static final long TIMEOUT_MILLIS = 10_000;
+
+    private static final long POLL_MILLIS = 5;
+
+    private final Member member;
+    private final Data store;
+    private final LongSupplier connections;
+    private final EventLoop loop;
+    private final Lifetime lifetime;
+    private final NodeLog log;
+    private final CompletableFuture<Boolean> result = new CompletableFuture<>();
+    private final long since = Member.now();
+
+    /** @param connections counts the clients that the store has marked as replicas */
+    public Drain(Member member, Data store, LongSupplier connections, EventLoop loop, Lifetime lifetime, NodeLog log) {
+        this.member = member;
+        this.store = store;
+        this.connections = connections;
+        this.loop = loop;
+        this.lifetime = lifetime;
+        this.log = log;
+    }
+
+    /** Pauses writes until a stage completes. The result is false if the time has run out, or the node has ended. */
+    public CompletableFuture<Boolean> start(CompletionStage<?> until) {
+        member.pauses().hold(Pauses.ALL_SLOTS, until);
+        if (!store.replicates() || !member.isPrimary()) {
+            return CompletableFuture.completedFuture(true);
+        }
+        Future<?> timer = loop.schedule(this::timedOut, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+        result.whenComplete((done, failure) -> timer.cancel(false));
+        lifetime.ended().whenComplete((done, failure) -> result.complete(false));
+        lifetime.guarded(() -> {
+            CompletionStage<?> confirmed = store.whenReplicasCaughtUp();
+            if (confirmed == null) {
+                poll();
+            } else {
+                confirmed.whenComplete((done, failure) -> result.complete(failure == null));
+            }
+        });
+        return result;
+    }
+
+    private void timedOut() {
+        log.line(Level.WARNING, "a replica has not caught up within " + TIMEOUT_MILLIS + " ms, and may lack writes");
+        result.complete(false);
+    }
+
+    /** Replicas announce their offsets on the cluster bus. */
+    private void poll() {
+        if (result.isDone() || !isAnyLagging()) {
+            result.complete(true);
+            return;
+        }
+        member.call(core -> {
+            core.pingReplicas(Member.now());
+            return true;
+        });
+        loop.schedule(() -> lifetime.guarded(this::poll), POLL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private boolean isAnyLagging() {
+        Data.Progress own = store.progress();
+        List<ClusterNode> replicas = member.state().view().replicasOf(member.state().id()).stream()
+                .filter(node -> member.isCopiedBy(node.id()))
+                .toList();
+        List<ClusterNode> behind = replicas.stream()
+                .filter(node -> own != null && Long.compareUnsigned(node.replicationOffset(), own.offset()) < 0)
+                .toList();
+        boolean hasConnection = connections.getAsLong() > replicas.size() - behind.size();
+        return behind.stream().anyMatch(node -> hasConnection || mayCatchUp(node));
+    }
+
+    /** Not a replica that is down, and not one that has just said that it has no copy at all. */
+    private boolean mayCatchUp(ClusterNode replica) {
+        return replica.linkState().equals(ClusterNode.CONNECTED)
+                && (replica.replicationOffset() != 0 || replica.pongReceived() <= since);
+    }
+}
