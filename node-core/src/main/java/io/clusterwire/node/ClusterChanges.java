@@ -1,16 +1,16 @@
 package io.clusterwire.node;
 
-import io.clusterwire.slot.NodeId;
-import java.util.Set;
 import static io.clusterwire.node.ClusterArguments.require;
 
 import io.clusterwire.node.ClusterArguments.Refused;
 import io.clusterwire.node.NodeCommands.Failover;
 import io.clusterwire.nodes.ServerVersion;
+import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The subcommands of CLUSTER that change the node and reply OK. Methods return null if the core has accepted the command, otherwise its refusal. */
@@ -120,7 +120,9 @@ final class ClusterChanges {
         arguments.atMost(isNoOne ? 4 : 3);
         reportKeys();
         NodeId primary = isNoOne ? null : arguments.node(2);
-        return isCheck ? core.commands().checkReplicate(primary) : core.commands().replicate(primary, now);
+        return isCheck
+                ? core.commands().checkReplicate(primary)
+                : core.commands().replicate(primary, now);
     }
 
     /** A Valkey primary that shuts down names its successor with REPLICAID; all its replicas receive the command. */

@@ -349,6 +349,11 @@ public final class NodeCore {
      * failover from this node. If it is elected all the same, this node stays a primary, and its keys are
      * {@link NodeState#keptSlots kept}. The report is not part of the saved state.
      *
+     * <p>This node does not copy that node either. As a replica, it ranks before that node in an election, and does not
+     * migrate to it. If that node is its primary, or is elected in its shard, this node becomes a primary without
+     * slots. It drops the keys that it has brought from another shard. Otherwise it keeps the slots of that node,
+     * until {@link #filled} reports them empty.
+     *
      * @param node the other node; an unknown one is ignored
      * @param canCopy false if it does not speak the replication protocol of the driver
      */
@@ -356,6 +361,11 @@ public final class NodeCore {
         KnownNode member = parts.table.find(node);
         if (member != null && member != parts.table.self()) {
             member.unableToCopy(!canCopy);
+            parts.role.copiesChanged();
+            if (!canCopy && member == parts.table.self().primary()) {
+                parts.role.abandon(member);
+                parts.cycle.finish();
+            }
         }
     }
 

@@ -1,9 +1,9 @@
 package io.clusterwire.node;
 
-import io.clusterwire.node.internal.wire.Frame;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.bus.BusMessageType;
+import io.clusterwire.node.internal.wire.Frame;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import java.util.List;

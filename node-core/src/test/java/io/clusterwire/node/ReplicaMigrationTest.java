@@ -38,6 +38,8 @@ class ReplicaMigrationTest extends TestNode {
             case "orphan failed" -> receive(BusMessageType.FAIL, 2, fail -> fail.subject = id(1));
             case "orphan without slots" -> core.slotCommands().delete(at(1).slots(), now);
             case "cluster is down" -> core.slotCommands().delete(SlotSet.of(5), now);
+            case "orphan cannot be copied" -> core.copiedBy(id(1), false);
+            case "other replica cannot copy" -> core.copiedBy(id(other), false);
             case "replica was removed" -> forget(4);
             default -> {}
         }
@@ -76,6 +78,8 @@ class ReplicaMigrationTest extends TestNode {
         "orphan failed, 5001, false",
         "orphan without slots, 5001, false",
         "cluster is down, 5001, false",
+        "orphan cannot be copied, 5001, false",
+        "other replica cannot copy, 5001, false",
         "replica was removed, 5001, false"
     })
     void shouldMoveTheReplicaWithTheSmallestId(String change, long wait, boolean moves) {

@@ -113,20 +113,19 @@ final class ModelStore implements MigratingStore, ReplicatingStore {
     @Override
     public List<CommandDescription> commands() {
         return CommandDescription.parse("get 2 readonly 1 1 1 \n set 3 write 1 1 1 \n del 2 write 1 1 1"
-                + (kind == Kind.STORE ? "" : "\n psync -3 admin \n role 1 fast"));
+                + (kind == Kind.STORE ? "" : "\n psync -3 admin"));
+    }
+
+    @Override
+    public void info(Map<String, Map<String, Object>> sections) {
+        if (primary != null && dataTime == 0) {
+            sections.get("Replication").put("master_link_status", "down");
+        }
     }
 
     @Override
     public void execute(Request request) {
-        if (request.name().equals("role")) {
-            request.reply()
-                    .array(5)
-                    .bulkString(primary == null ? "master" : "slave")
-                    .bulkString("127.0.0.1")
-                    .integer(primary == null ? 0 : primary.port())
-                    .bulkString(dataTime == 0 ? "connect" : "connected")
-                    .integer(memory.offset);
-        } else if (request.name().equals("get")) {
+        if (request.name().equals("get")) {
             StoredValue value = read(request.bytes(1));
             request.reply().bulkString(value == null ? "nil" : new String(value.asString(), UTF_8));
         } else if (!device.isDone() || device.isCompletedExceptionally()) {

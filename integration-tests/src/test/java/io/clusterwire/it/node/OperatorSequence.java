@@ -256,7 +256,8 @@ final class OperatorSequence {
             restart();
         } else {
             source.store.repairDisk();
-            cluster.await("redirection", () -> !source.ask("GET " + key(slot, KEYS)).startsWith("-TRYAGAIN"));
+            cluster.await(
+                    "redirection", () -> !source.ask("GET " + key(slot, KEYS)).startsWith("-TRYAGAIN"));
         }
     }
 

@@ -6,9 +6,9 @@ import io.clusterwire.netty.node.NettyNode;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
-import io.clusterwire.slot.NodeId;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.nodes.text.NodesTextReader;
+import io.clusterwire.slot.NodeId;
 import io.clusterwire.testing.PlainClient;
 import io.clusterwire.testkit.TestCluster;
 import java.io.IOException;
@@ -235,7 +235,8 @@ final class SearchCluster implements AutoCloseable {
             return replica.kind != Kind.STORE;
         }
         return primary.primary() == null
-                && replica.ask("ROLE").contains(primary.address.getPort() + ", connected")
+                && replica.ask("INFO replication")
+                        .matches("(?s).*master_port:" + primary.address.getPort() + "\\s.*link_status:up.*")
                 && (replica.store == null
                         ? replica.ask("DBSIZE").equals(primary.ask("DBSIZE"))
                         : replica.store.memory.equals(primary.store.memory));

@@ -1,6 +1,5 @@
 package io.clusterwire.node.internal;
 
-import io.clusterwire.node.internal.membership.UnclaimedImports;
 import io.clusterwire.bus.NodeFlags;
 import io.clusterwire.node.internal.failover.Election;
 import io.clusterwire.node.internal.failover.ManualFailover;
@@ -18,6 +17,7 @@ import io.clusterwire.node.internal.membership.Heartbeat;
 import io.clusterwire.node.internal.membership.PeerRoles;
 import io.clusterwire.node.internal.membership.Removals;
 import io.clusterwire.node.internal.membership.SlotClaims;
+import io.clusterwire.node.internal.membership.UnclaimedImports;
 import io.clusterwire.node.internal.state.CheckSchedule;
 import io.clusterwire.node.internal.state.Epochs;
 import io.clusterwire.node.internal.state.ForgottenNodes;
@@ -129,18 +129,7 @@ public final class Assembly {
                 manualFailover,
                 role);
         composer = new FrameComposer(
-                settings,
-                counts,
-                table,
-                epochs,
-                owners,
-                forgotten,
-                progress,
-                serving,
-                outbox,
-                gossip,
-                election,
-                manualFailover);
+                settings, counts, table, epochs, owners, forgotten, serving, outbox, gossip, election, manualFailover);
         views = new ViewBuilder(settings, clock, counts, table, epochs, openSlots, owners, progress, serving);
         cycle = new InputCycle(clock, schedule, table, serving, outbox, heartbeat, role);
 

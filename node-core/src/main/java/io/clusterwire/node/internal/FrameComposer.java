@@ -12,7 +12,6 @@ import io.clusterwire.node.internal.state.ForgottenNodes;
 import io.clusterwire.node.internal.state.KnownNode;
 import io.clusterwire.node.internal.state.Link;
 import io.clusterwire.node.internal.state.NodeTable;
-import io.clusterwire.node.internal.state.ReplicationProgress;
 import io.clusterwire.node.internal.state.ServingState;
 import io.clusterwire.node.internal.state.Settings;
 import io.clusterwire.node.internal.state.SlotOwners;
@@ -33,7 +32,6 @@ public final class FrameComposer {
     private final Epochs epochs;
     private final SlotOwners owners;
     private final ForgottenNodes forgotten;
-    private final ReplicationProgress progress;
     private final ServingState serving;
     private final Outbox outbox;
     private final Gossip gossip;
@@ -47,7 +45,6 @@ public final class FrameComposer {
             Epochs epochs,
             SlotOwners owners,
             ForgottenNodes forgotten,
-            ReplicationProgress progress,
             ServingState serving,
             Outbox outbox,
             Gossip gossip,
@@ -59,7 +56,6 @@ public final class FrameComposer {
         this.epochs = epochs;
         this.owners = owners;
         this.forgotten = forgotten;
-        this.progress = progress;
         this.serving = serving;
         this.outbox = outbox;
         this.gossip = gossip;
@@ -101,7 +97,7 @@ public final class FrameComposer {
         KnownNode owner = self.slotOwner();
         out.currentEpoch = epochs.current();
         out.configEpoch = owner.configEpoch();
-        out.replicationOffset = progress.offset();
+        out.replicationOffset = election.announcedOffset();
         out.sender = self.id();
         out.senderIndex = self.index;
         out.primary = owner == self ? null : owner.id();

@@ -1,6 +1,5 @@
 package io.clusterwire.node.internal;
 
-import io.clusterwire.node.internal.membership.UnclaimedImports;
 import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.MessageFlags;
 import io.clusterwire.bus.NodeFlags;
@@ -15,6 +14,7 @@ import io.clusterwire.node.internal.membership.Handshakes;
 import io.clusterwire.node.internal.membership.PeerRoles;
 import io.clusterwire.node.internal.membership.Removals;
 import io.clusterwire.node.internal.membership.SlotClaims;
+import io.clusterwire.node.internal.membership.UnclaimedImports;
 import io.clusterwire.node.internal.state.Epochs;
 import io.clusterwire.node.internal.state.KnownNode;
 import io.clusterwire.node.internal.state.Link;

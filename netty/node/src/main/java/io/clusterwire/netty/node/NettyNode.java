@@ -1,7 +1,5 @@
 package io.clusterwire.netty.node;
 
-import java.lang.System.Logger.Level;
-import io.clusterwire.netty.node.internal.member.Drain;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.netty.node.internal.client.ClientContext;
@@ -18,6 +16,8 @@ import io.clusterwire.netty.node.internal.io.Network;
 import io.clusterwire.netty.node.internal.io.NodeFolder;
 import io.clusterwire.netty.node.internal.io.NodeLog;
 import io.clusterwire.netty.node.internal.io.Setup;
+import io.clusterwire.netty.node.internal.member.CopyChecks;
+import io.clusterwire.netty.node.internal.member.Drain;
 import io.clusterwire.netty.node.internal.member.Member;
 import io.clusterwire.netty.node.internal.member.Pauses;
 import io.clusterwire.netty.node.internal.migration.ValueCommands;
@@ -33,6 +33,7 @@ import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -104,7 +105,10 @@ public final class NettyNode implements AutoCloseable {
             lifetime.onEnd(save -> folder.unlock());
             listeners = new Listeners(setup, network);
             log.name(listeners.address());
-            options = listeners.announce(setup).replicates(backend.replicates()).replicatesOpenSlots(StoreAdapter.sendsToReplicas(store));
+            options = listeners
+                    .announce(setup)
+                    .replicates(backend.replicates())
+                    .replicatesOpenSlots(StoreAdapter.sendsToReplicas(store));
             lifetime.watch();
         } catch (IOException | RuntimeException e) {
             lifetime.endAndWait(false);
@@ -173,8 +177,10 @@ public final class NettyNode implements AutoCloseable {
             clients = port;
             Settings settings = new Settings(setup, options, address().getPort(), passwords, started);
             ValueCommands values = new ValueCommands(backend, started, network, lifetime, setup);
+            CopyChecks checks =
+                    new CopyChecks(started, backend, catalog.psync(), network, lifetime, passwords::primary);
             Dispatcher dispatcher =
-                    new Dispatcher(started, backend, catalog, settings, subscriptions, port, values, log);
+                    new Dispatcher(started, backend, catalog, settings, subscriptions, port, values, checks, log);
             store.start(this);
             lifetime.onEnd(store::stop);
             started.start();

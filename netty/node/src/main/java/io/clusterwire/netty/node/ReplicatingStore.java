@@ -11,9 +11,14 @@ import org.jspecify.annotations.Nullable;
  * A store that can hold a copy of another node's data, and so can be elected when that node fails. How the data is copied is up to the store. A node with
  * any other store refuses CLUSTER REPLICATE.
  *
- * <p>A server can copy only a store that executes PSYNC, and calls {@link Request#markReplica} for it. When a server
- * tries to copy any other store, the node logs a warning, and treats it as a replica that
- * {@link io.clusterwire.node.NodeCore#copiedBy cannot copy} the data.
+ * <p>A server can copy only a store that executes PSYNC, and calls {@link Request#markReplica} for it. With any other
+ * store, the node treats a server in its shard as a replica that {@link io.clusterwire.node.NodeCore#copiedBy cannot
+ * copy} the data, and a primary logs a warning. To find such servers, the node asks the other nodes of its shard for
+ * CLUSTER MYID, COMMAND INFO and INFO at their client ports, with {@link NettyNode#primaryPassword}.
+ *
+ * <p>Unless the store declares PSYNC, it has three seconds to show that it can copy a primary that is a server. It must
+ * report {@link Progress} with that source, or the server must list it as a replica, as it does from PSYNC on.
+ * Otherwise the node becomes a primary without slots.
  */
 public interface ReplicatingStore extends Store {
     /**

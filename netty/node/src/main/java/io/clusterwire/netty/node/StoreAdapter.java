@@ -1,9 +1,9 @@
 package io.clusterwire.netty.node;
 
-import java.lang.reflect.Method;
 import io.clusterwire.netty.node.internal.client.Call;
 import io.clusterwire.netty.node.internal.command.Backend;
 import io.clusterwire.nodes.ClusterNode;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

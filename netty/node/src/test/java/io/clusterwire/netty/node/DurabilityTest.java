@@ -232,8 +232,17 @@ class DurabilityTest extends ShardFixture {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "SETSLOT", "SETSLOT x STABLE", "SETSLOT 3300 NONSENSE", "SETSLOT 3300 NODE unknown", "ADDSLOTS 1",
-                "DELSLOTS 99999", "DELSLOTSRANGE 5 4", "FLUSHSLOTS", "RESET", "RESET WRONG", "REPLICATE unknown"
+                "SETSLOT",
+                "SETSLOT x STABLE",
+                "SETSLOT 3300 NONSENSE",
+                "SETSLOT 3300 NODE unknown",
+                "ADDSLOTS 1",
+                "DELSLOTS 99999",
+                "DELSLOTSRANGE 5 4",
+                "FLUSHSLOTS",
+                "RESET",
+                "RESET WRONG",
+                "REPLICATE unknown"
             })
     void anInvalidCommandWaitsForNoCommitAndPausesNothing(String command) throws Exception {
         from.put("b", "1");

@@ -1,5 +1,6 @@
 package io.clusterwire.netty.node;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.resp.RespText;
@@ -19,8 +20,15 @@ import org.junit.jupiter.params.provider.ValueSource;
  * the replica.
  */
 class ForeignReplicaTest extends ShardFixture {
+    private static final Map<String, Object> NO_LINK = Map.of("master_link_status", "down");
+
     @TempDir
     Path folder;
+
+    ForeignReplicaTest() {
+        copy.declaresPsync = true;
+        to.declaresPsync = true;
+    }
 
     @Override
     Path folder() {
@@ -28,6 +36,7 @@ class ForeignReplicaTest extends ShardFixture {
     }
 
     private void failToSynchronize(int port) throws Exception {
+        (port == replica.address().getPort() ? copy : to).replicationInfo = NO_LINK;
         try (PlainClient server = connect(source)) {
             assertThat(server.call("REPLCONF listening-port " + port)).startsWith("-");
             assertThat(server.call("PSYNC ? -1")).startsWith("-");
@@ -149,6 +158,7 @@ class ForeignReplicaTest extends ShardFixture {
         operator.call("CLUSTER SETSLOT 3300 IMPORTING " + TARGET);
         operator.call("CLUSTER SETSLOT 3300 NODE " + SOURCE);
         assertThat(operator.call("SET {b}new 1")).isEqualTo("+OK");
+        copy.replicationInfo = NO_LINK;
         try (PlainClient server = connect(source)) {
             server.call("REPLCONF listening-port " + replica.address().getPort());
         }

@@ -1,5 +1,6 @@
 package io.clusterwire.netty.node;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.clusterwire.nodes.ClusterNode;
@@ -22,6 +23,13 @@ class ScriptedStore implements MigratingStore, ReplicatingStore, TransactionalSt
 
     volatile boolean delaysCommits;
     volatile boolean isLoading;
+    /** Whether it has a copy when it is a replica. */
+    volatile boolean hasCopy = true;
+    /** To be set before the node is built. */
+    volatile boolean declaresPsync;
+
+    volatile Map<String, Object> replicationInfo = Map.of();
+    final AtomicInteger infoCalls = new AtomicInteger();
     volatile boolean hasCountedLastSlot;
     volatile long offset = 1;
     volatile Runnable onSendToReplicas = () -> {};
@@ -65,7 +73,7 @@ class ScriptedStore implements MigratingStore, ReplicatingStore, TransactionalSt
             slowwait 2 readonly,blocking 1 1 1
             blpop -3 write,blocking 1 -2 1
             blmove 6 write,blocking 1 2 1
-            """);
+            """ + (declaresPsync ? "psync -3 admin" : ""));
     }
 
     @Override
@@ -102,6 +110,12 @@ class ScriptedStore implements MigratingStore, ReplicatingStore, TransactionalSt
     }
 
     @Override
+    public void info(Map<String, Map<String, Object>> sections) {
+        infoCalls.incrementAndGet();
+        sections.get("Replication").putAll(replicationInfo);
+    }
+
+    @Override
     public boolean isLoading() {
         return isLoading;
     }
@@ -120,6 +134,9 @@ class ScriptedStore implements MigratingStore, ReplicatingStore, TransactionalSt
     @Override
     public Progress progress() {
         onProgress.run();
+        if (primary != null && !hasCopy) {
+            return null;
+        }
         return primary == null
                 ? new Progress(null, offset, 0)
                 : new Progress(primary.id(), offset, System.currentTimeMillis());

@@ -1,6 +1,5 @@
 package io.clusterwire.netty.node;
 
-import org.junit.jupiter.api.AfterEach;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.nodes.ClusterView;
@@ -9,6 +8,7 @@ import io.clusterwire.testing.PlainClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /**

@@ -331,10 +331,9 @@ class SlotChangesTest extends ShardFixture {
 
     @ParameterizedTest
     @CsvSource({"CLUSTER SETSLOT, cluster|setslot", "CLUSTER SETSLOT x STABLE, Invalid or out of range slot"})
-    void aSetSlotWithoutASlotGetsItsErrorAfterTheCommit(String command, String error) throws Exception {
+    void aSetSlotWithoutASlotGetsItsErrorWithoutACommit(String command, String error) throws Exception {
         from.delaysCommits = true;
         PlainClient client = send(source, command);
-        from.nextCommit().complete(true);
         assertThat(client.read()).contains(error);
     }
 

@@ -15,6 +15,7 @@ import io.clusterwire.node.internal.state.ServingState;
 import io.clusterwire.node.internal.state.Settings;
 import io.clusterwire.node.internal.wire.Frame;
 import io.clusterwire.node.internal.wire.Outbox;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 /** The election that this core starts as a replica when its primary has failed, or in a manual failover. */
 public final class Election {
     private static final long MIN_TIMEOUT = 2000;
+    /** Greater than any count of bytes, and positive for servers, whose offsets are signed. */
+    private static final long HEAD_START = 1L << 62;
 
     private enum State {
         IDLE,
@@ -86,6 +89,25 @@ public final class Election {
     /** Returns the epoch for which votes are requested. */
     public long epoch() {
         return epoch;
+    }
+
+    /** Returns the replication offset for the header of a frame. */
+    public long announcedOffset() {
+        return progress.offset() | headStart();
+    }
+
+    /**
+     * A server that cannot copy the primary still announces the offset of its former shard, and the voters cannot know.
+     * It delays its election only for a replica with a greater offset. So this core announces one while the primary is
+     * silent.
+     */
+    private long headStart() {
+        KnownNode primary = table.self().primary();
+        if (primary == null || !primary.is(KnownNode.SUSPECTED_OR_FAILED) || progress.offset() == 0) {
+            return 0;
+        }
+        boolean hasEmptyRival = Arrays.stream(primary.replicas()).anyMatch(other -> !other.canCopy(settings));
+        return hasEmptyRival && obstacle(false) == null ? HEAD_START : 0;
     }
 
     /** Returns whether this core must replace its primary without an operator. */
@@ -203,15 +225,18 @@ public final class Election {
 
     private int betterReplicas() {
         int count = 0;
+        long headStart = headStart();
         for (KnownNode other : table.self().slotOwner().replicas()) {
-            int order = Long.compareUnsigned(other.replicationOffset(), progress.offset());
+            int order = Long.compareUnsigned(other.replicationOffset() | headStart, progress.offset() | headStart);
             if (order == 0 && settings.rules.ranksByPriority) {
                 order = Long.compare(
                         table.self().texts().priority(), other.texts().priority());
             }
             boolean isBetter = order > 0
                     || (order == 0 && other.id().compareTo(table.self().id()) < 0);
-            count += other != table.self() && isBetter && !other.is(NodeFlags.NOFAILOVER) ? 1 : 0;
+            count += other != table.self() && isBetter && other.canCopy(settings) && !other.is(NodeFlags.NOFAILOVER)
+                    ? 1
+                    : 0;
         }
         return count;
     }

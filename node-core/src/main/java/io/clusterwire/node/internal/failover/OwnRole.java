@@ -112,9 +112,15 @@ public final class OwnRole {
         progress.shardChanged(table.self().isReplica());
     }
 
-    /** Makes this core a replica, unless it cannot hold a copy or would lose keys that it keeps. It owns no slot any more. */
+    /** Makes this core a replica, unless it cannot hold a copy or would lose keys that it keeps. It owns no slot. */
     public void replicate(KnownNode primary) {
         KnownNode self = table.self();
+        if (self.isReplica() && !primary.canCopy(settings)) {
+            if (self.isInShardOf(primary)) {
+                abandon(primary);
+            }
+            return;
+        }
         if (self.isPrimary()
                 && (!primary.canCopy(settings) || (!owners.kept().isEmpty() && !self.isInShardOf(primary)))) {
             events.notice("stays a primary without slots: "
@@ -137,6 +143,26 @@ public final class OwnRole {
         table.setPrimary(self, primary);
         self.shard(primary.shard());
         changed();
+    }
+
+    /** Called when another node has been reported as able or unable to copy the data. */
+    public void copiesChanged() {
+        migration.searchAgain();
+    }
+
+    /**
+     * Leaves the shard of a primary that this replica cannot copy. If that primary was elected in the shard of the
+     * data, this core may have the only copy, and keeps it.
+     */
+    public void abandon(KnownNode primary) {
+        events.notice("becomes a primary without slots: it does not replicate " + primary.id());
+        boolean isObsolete = progress.isOfOtherShard();
+        detach();
+        if (isObsolete) {
+            owners.drop(SlotSet.ALL.minus(owners.kept()));
+        } else {
+            owners.keep(owners.filled(SlotSet.ALL).union(primary.slots()));
+        }
     }
 
     /** Makes this core the primary of its shard, with all slots of the old one. */

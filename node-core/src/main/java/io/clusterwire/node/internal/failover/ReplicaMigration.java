@@ -38,6 +38,10 @@ public final class ReplicaMigration {
         return target != null;
     }
 
+    void searchAgain() {
+        searched = -1;
+    }
+
     /** Returns the primary to replicate from now on, null for no change. */
     @Nullable
     KnownNode tick() {
@@ -70,7 +74,11 @@ public final class ReplicaMigration {
             boolean isAlive = member.isPrimary() && !member.hasFailed();
             int healthy = isAlive ? member.healthyReplicas() : 0;
             most = Math.max(most, healthy);
-            if (!isAlive || healthy > 0 || member.slots().isEmpty() || !member.is(NodeFlags.MIGRATE_TO)) {
+            if (!isAlive
+                    || healthy > 0
+                    || !member.canCopy(settings)
+                    || member.slots().isEmpty()
+                    || !member.is(NodeFlags.MIGRATE_TO)) {
                 orphanedSince.remove(member);
             } else {
                 orphanedSince.putIfAbsent(member, clock.now());
@@ -89,7 +97,7 @@ public final class ReplicaMigration {
         }
         int reachable = 0;
         for (KnownNode replica : primary.replicas()) {
-            reachable += replica.is(KnownNode.SUSPECTED_OR_FAILED) ? 0 : 1;
+            reachable += replica.is(KnownNode.SUSPECTED_OR_FAILED) || !replica.canCopy(settings) ? 0 : 1;
         }
         return reachable > settings.migrationBarrier && hasSmallestId(most);
     }
@@ -101,6 +109,7 @@ public final class ReplicaMigration {
             if (other != null
                     && other.isReplica()
                     && !other.hasFailed()
+                    && other.canCopy(settings)
                     && other.primary() != null
                     && other.primary().healthyReplicas() == most
                     && other.id().compareTo(table.self().id()) < 0) {

@@ -27,6 +27,7 @@ public final class ReplicationProgress {
 
     private long defectTime;
     private boolean isLoading;
+    private boolean isOfOtherShard;
 
     public ReplicationProgress(Settings settings, Clock clock, HostEvents events) {
         this.settings = settings;
@@ -36,6 +37,11 @@ public final class ReplicationProgress {
 
     public long offset() {
         return defect == null ? offset : 0;
+    }
+
+    /** Whether this node has changed its shard, and has copied nothing since. */
+    public boolean isOfOtherShard() {
+        return isOfOtherShard;
     }
 
     public boolean isUsable() {
@@ -61,6 +67,7 @@ public final class ReplicationProgress {
         }
         boolean wasDefective = defect != null;
         defect = null;
+        isOfOtherShard &= timeOfDay == 0;
         offset = newOffset;
         if (wasDefective || timeOfDay != reportedTime || time == clock.now()) {
             reportedTime = timeOfDay;
@@ -81,6 +88,7 @@ public final class ReplicationProgress {
             invalidate("the data is that of another shard");
         }
         dataTime = 0;
+        isOfOtherShard = true;
     }
 
     public void invalidate(String reason) {
@@ -91,6 +99,7 @@ public final class ReplicationProgress {
     /** Called when this node becomes a primary: whatever it has is the history of its shard now. */
     public void promoted() {
         offset = offset();
+        isOfOtherShard = false;
         defect = null;
     }
 

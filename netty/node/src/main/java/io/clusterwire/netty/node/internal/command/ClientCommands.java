@@ -96,7 +96,8 @@ final class ClientCommands {
         long millis = request.integer(2, "ERR timeout is not an integer or out of range");
         require(millis >= 0, "ERR timeout is negative");
         require(millis <= Long.MAX_VALUE - Member.now(), "ERR timeout is out of range");
-        afterTransfers(request, () -> pauses.pauseClients(mode.equals("all") ? Pauses.Mode.ALL : Pauses.Mode.WRITE, millis));
+        afterTransfers(
+                request, () -> pauses.pauseClients(mode.equals("all") ? Pauses.Mode.ALL : Pauses.Mode.WRITE, millis));
     }
 
     /**

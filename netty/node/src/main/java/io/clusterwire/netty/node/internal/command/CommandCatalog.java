@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.clusterwire.netty.node.CommandDescription;
 import io.clusterwire.netty.node.internal.client.Call;
 import io.clusterwire.netty.node.internal.client.Transaction;
+import io.clusterwire.netty.node.internal.member.CopyChecks;
 import io.clusterwire.netty.node.internal.migration.ValueCommands;
 import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespScalar;
@@ -138,6 +139,13 @@ public final class CommandCatalog {
     /** Whether the store has declared its commands, so that all others are unknown. */
     boolean isComplete() {
         return isComplete;
+    }
+
+    public CopyChecks.Psync psync() {
+        if (!isComplete) {
+            return CopyChecks.Psync.UNKNOWN;
+        }
+        return entries.containsKey("psync") ? CopyChecks.Psync.DECLARED : CopyChecks.Psync.LACKING;
     }
 
     /** Returns the name of the request that a cursor is on. Allocates nothing for a known command without subcommands. */

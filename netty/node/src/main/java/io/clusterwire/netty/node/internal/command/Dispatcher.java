@@ -9,6 +9,7 @@ import io.clusterwire.netty.node.internal.client.Transaction;
 import io.clusterwire.netty.node.internal.command.CommandCatalog.Group;
 import io.clusterwire.netty.node.internal.io.HeapReserve;
 import io.clusterwire.netty.node.internal.io.NodeLog;
+import io.clusterwire.netty.node.internal.member.CopyChecks;
 import io.clusterwire.netty.node.internal.member.Member;
 import io.clusterwire.netty.node.internal.member.Pauses;
 import io.clusterwire.netty.node.internal.migration.ValueCommands;
@@ -68,6 +69,7 @@ public final class Dispatcher implements RequestHandler {
             Subscriptions subscriptions,
             ClientPort clients,
             ValueCommands values,
+            CopyChecks checks,
             NodeLog log) {
         this.store = store;
         this.log = log;
@@ -78,7 +80,7 @@ public final class Dispatcher implements RequestHandler {
         cursor = new CommandCursor(catalog.table());
         keys = new RequestKeys(cursor);
         router = member.newRouter();
-        handshakes = new ReplicaHandshakes(member, catalog);
+        handshakes = new ReplicaHandshakes(checks, catalog);
         storeCommands = new StoreCommands(store, member, keys, handshakes, clients, version);
         cluster = new ClusterRequests(member, store);
         ServerInfo info = new ServerInfo(member, store, settings, clients.connections());

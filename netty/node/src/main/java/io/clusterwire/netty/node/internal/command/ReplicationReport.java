@@ -1,6 +1,5 @@
 package io.clusterwire.netty.node.internal.command;
 
-import java.util.Map;
 import io.clusterwire.netty.node.internal.member.Data;
 import io.clusterwire.netty.node.internal.member.Member;
 import io.clusterwire.nodes.ClusterNode;
@@ -8,6 +7,7 @@ import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.resp.RespWriter;
 import io.clusterwire.slot.NodeId;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /** ROLE and INFO replication, from the progress of the store and the offsets that replicas announce on the bus. */

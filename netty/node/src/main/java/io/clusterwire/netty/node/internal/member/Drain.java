@@ -79,7 +79,11 @@ public final class Drain {
 
     private boolean isAnyLagging() {
         Data.Progress own = store.progress();
-        List<ClusterNode> replicas = member.state().view().replicasOf(member.state().id()).stream()
+        List<ClusterNode> replicas = member
+                .state()
+                .view()
+                .replicasOf(member.state().id())
+                .stream()
                 .filter(node -> member.isCopiedBy(node.id()))
                 .toList();
         List<ClusterNode> behind = replicas.stream()

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Knows the nodes that cannot copy the store, and warns when one of them is a replica of this node. */
+/** Records the nodes that cannot copy the store, and warns when one of them is a replica of this node. */
 final class EmptyReplicas {
     private final NodeCore core;
     private final boolean replicates;
@@ -32,11 +32,19 @@ final class EmptyReplicas {
         this.folder = folder;
         this.log = log;
         unable = new TreeSet<>(folder.emptyReplicas());
+        unable.remove(
+                core.state().primary() == null
+                        ? core.state().id()
+                        : core.state().primary()); // Checked anew.
         unable.forEach(id -> core.copiedBy(id, false));
     }
 
     boolean canCopy(NodeId id) {
         return replicates && !unable.contains(id);
+    }
+
+    boolean isEmpty() {
+        return unable.isEmpty();
     }
 
     void report(NodeId id, boolean canCopy) throws IOException {

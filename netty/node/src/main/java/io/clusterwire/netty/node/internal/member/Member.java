@@ -157,7 +157,11 @@ public final class Member {
         return emptyReplicas.canCopy(node);
     }
 
-    public void copiedBy(NodeId node, boolean canCopy) {
+    boolean hasEmptyReplicas() {
+        return !emptyReplicas.isEmpty();
+    }
+
+    void copiedBy(NodeId node, boolean canCopy) {
         input(() -> {
             try {
                 emptyReplicas.report(node, canCopy);
@@ -309,6 +313,9 @@ public final class Member {
         }
         if (role.follow()) {
             data.allWritten(); // Replication adds keys without requests.
+            if (!core.state().keptSlots().isEmpty()) {
+                data.report(); // A former replica keeps slots without knowing which of them have keys.
+            }
         }
     }
 

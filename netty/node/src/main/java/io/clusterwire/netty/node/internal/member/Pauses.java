@@ -1,9 +1,9 @@
 package io.clusterwire.netty.node.internal.member;
 
-import java.util.HashSet;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

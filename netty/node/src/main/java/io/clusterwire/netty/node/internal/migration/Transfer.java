@@ -78,7 +78,13 @@ final class Transfer implements TargetLink.User {
     private @Nullable RuntimeException failure;
 
     Transfer(
-            MigrateRequest request, int slot, Values store, Member member, TargetLinks links, EventLoop loop, Lifetime lifetime) {
+            MigrateRequest request,
+            int slot,
+            Values store,
+            Member member,
+            TargetLinks links,
+            EventLoop loop,
+            Lifetime lifetime) {
         this.request = request;
         this.slot = slot;
         this.store = store;

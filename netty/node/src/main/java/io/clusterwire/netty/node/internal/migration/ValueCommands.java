@@ -65,12 +65,10 @@ public final class ValueCommands {
     }
 
     private void migrate(Call request) {
-        Transfer transfer = new Transfer(MigrateRequest.read(request), request.slot(), store, member, links, network.loop(), lifetime);
+        Transfer transfer = new Transfer(
+                MigrateRequest.read(request), request.slot(), store, member, links, network.loop(), lifetime);
         request.client()
-                .await(
-                        request,
-                        transfer.start(),
-                        reply -> request.reply().value(reply));
+                .await(request, transfer.start(), reply -> request.reply().value(reply));
     }
 
     /** RESTORE key ttl payload [REPLACE] [ABSTTL] [IDLETIME seconds | FREQ count]. The last two matter only for eviction. */

@@ -1,0 +1,193 @@
+package io.clusterwire.netty.node.internal.member;
+
+import io.clusterwire.netty.node.internal.io.Lifetime;
+import io.clusterwire.netty.node.internal.io.Network;
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.slot.NodeId;
+import io.netty.util.concurrent.Future;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which nodes do not replicate with a {@code ReplicatingStore}, from what they say about themselves. It asks
+ * the nodes of the shard, the primaries to which this replica could migrate, and the nodes on record.
+ *
+ * <ul>
+ *   <li>A node with a working link to the primary of the shard replicates with the store.
+ *   <li>A node that executes PSYNC does not, if the primary of the shard lacks PSYNC. Each replica finds that out by
+ *       itself, because it needs the result when the primary is dead.
+ *   <li>Nor does a primary that executes PSYNC, if the store has neither copied it nor begun to after three seconds.
+ * </ul>
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // A probe does not fail.
+public final class CopyChecks {
+    /** What is known about PSYNC at the store of this node. */
+    public enum Psync {
+        DECLARED,
+        /** The store declares no commands. */
+        UNKNOWN,
+        LACKING
+    }
+
+    /** Less than the five seconds after which a real replica of the same primary would migrate away. */
+    private static final long TRIAL_MILLIS = 3000;
+
+    private static final long TICK_MILLIS = 250;
+    private static final long DOUBT_MILLIS = 1000;
+    private static final long SETTLED_MILLIS = 10_000;
+
+    private static final class Peer {
+        long askAt;
+        Probe.@Nullable Answer answer;
+        /** Whether its link has worked, or this node's link to it. */
+        boolean isProven;
+    }
+
+    private final Member member;
+    private final Data store;
+    private final Network network;
+    private final Lifetime lifetime;
+    private final Supplier<byte[]> password;
+    private final Psync declared;
+    /** Those that are asked. Cleared when the shard gets another primary. */
+    private final Map<NodeId, Peer> peers = new HashMap<>();
+
+    private boolean hasRefusedPsync;
+    private @Nullable NodeId primary;
+    private long primarySince;
+
+    public CopyChecks(
+            Member member, Data store, Psync declared, Network network, Lifetime lifetime, Supplier<byte[]> password) {
+        this.member = member;
+        this.store = store;
+        this.declared = declared;
+        this.network = network;
+        this.lifetime = lifetime;
+        this.password = password;
+        if (store.replicates()) {
+            Future<?> ticks = network.loop()
+                    .scheduleWithFixedDelay(
+                            () -> lifetime.guarded(this::tick), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+            lifetime.onEnd(save -> ticks.cancel(false));
+        }
+    }
+
+    /** The store has accepted or refused the PSYNC of a client, which has given this as its address. */
+    public void handshakeEnded(String ip, int port, boolean isAccepted) {
+        hasRefusedPsync = !isAccepted;
+        member.state().view().nodes().stream()
+                .filter(node -> !node.isMyself() && ip.equals(node.host()))
+                .filter(node -> node.port() == port || node.tlsPort() == port)
+                .forEach(node -> member.copiedBy(node.id(), isAccepted));
+    }
+
+    private static long millis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    private NodeId shardPrimary() {
+        return Objects.requireNonNullElse(
+                member.state().primary(), member.state().id());
+    }
+
+    private void tick() {
+        if (declared == Psync.DECLARED && !member.hasEmptyReplicas()) {
+            return;
+        }
+        if (!shardPrimary().equals(primary)) {
+            primary = shardPrimary();
+            primarySince = millis();
+            peers.clear();
+        }
+        ClusterView view = member.state().view();
+        boolean mayMigrate =
+                !member.isPrimary() && view.replicasOf(shardPrimary()).size() > 1;
+        for (ClusterNode node : view.nodes()) {
+            boolean matters = isInShard(node) || (mayMigrate && isOrphan(node, view));
+            if (node.isMyself()
+                    || node.host() == null
+                    || node.port() == 0
+                    || (!matters && member.isCopiedBy(node.id()))) {
+                peers.remove(node.id());
+            } else {
+                askIfDue(node, matters);
+            }
+        }
+        peers.keySet().removeIf(id -> view.node(id).isEmpty());
+    }
+
+    private boolean isInShard(ClusterNode node) {
+        return node.id().equals(primary) || Objects.equals(node.primaryId(), primary);
+    }
+
+    private static boolean isOrphan(ClusterNode node, ClusterView view) {
+        return node.slotCount() > 0
+                && view.replicasOf(node.id()).stream().allMatch(replica -> replica.hasFlag(ClusterNode.FAIL));
+    }
+
+    private void askIfDue(ClusterNode node, boolean matters) {
+        Peer peer = peers.get(node.id());
+        if (peer != null && millis() < peer.askAt) {
+            return;
+        }
+        Peer asked = peers.computeIfAbsent(node.id(), id -> new Peer());
+        asked.askAt = Long.MAX_VALUE;
+        boolean isAfterTrial = millis() - primarySince >= TRIAL_MILLIS;
+        Probe.ask(network, node, password.get())
+                .thenAccept(answer -> lifetime.later(() -> {
+                    if (answer != null
+                            && peers.get(node.id()) == asked
+                            && shardPrimary().equals(primary)) {
+                        asked.answer = answer;
+                        judge(node, asked, answer, isAfterTrial);
+                    }
+                    boolean isInDoubt = isInShard(node) ? !asked.isProven : matters && member.isCopiedBy(node.id());
+                    asked.askAt = millis() + (isInDoubt ? DOUBT_MILLIS : SETTLED_MILLIS);
+                    if (isInDoubt && !isAfterTrial) {
+                        asked.askAt = Math.min(asked.askAt, primarySince + TRIAL_MILLIS);
+                    }
+                }));
+    }
+
+    private void judge(ClusterNode node, Peer peer, Probe.Answer answer, boolean isAfterTrial) {
+        ClusterView view = member.state().view();
+        if (node.id().equals(primary)) {
+            Data.Progress progress = store.progress();
+            peer.isProven |=
+                    !answer.hasPsync() || (progress != null && node.id().equals(progress.source()));
+            List<ClusterNode> others =
+                    view.nodes().stream().filter(other -> !other.isMyself()).toList();
+            if (peer.isProven || answer.hasReplicaBesides(others)) {
+                member.copiedBy(node.id(), true);
+            } else if (isAfterTrial && declared != Psync.DECLARED && !store.isLoading()) {
+                member.copiedBy(node.id(), false); // The core leaves that primary.
+                member.copiedBy(node.id(), !lacksPsync()); // Any other store may have failed only for the moment.
+            }
+        } else if (isInShard(node) && answer.follows(view.node(shardPrimary()).orElseThrow())) {
+            peer.isProven = true;
+            member.copiedBy(node.id(), true);
+        } else if (answer.hasPsync() && !peer.isProven && shardLacksPsync()) {
+            member.copiedBy(node.id(), false);
+        } else if (!isInShard(node) && (!answer.hasPsync() || declared == Psync.DECLARED)) {
+            member.copiedBy(node.id(), true); // One of the two nodes runs another program by now.
+        }
+    }
+
+    private boolean lacksPsync() {
+        return declared == Psync.LACKING || (declared == Psync.UNKNOWN && hasRefusedPsync);
+    }
+
+    private boolean shardLacksPsync() {
+        if (member.isPrimary()) {
+            return lacksPsync();
+        }
+        Peer peer = peers.get(primary);
+        return declared != Psync.DECLARED && peer != null && peer.answer != null && !peer.answer.hasPsync();
+    }
+}

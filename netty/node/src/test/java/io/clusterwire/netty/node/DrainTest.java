@@ -1,0 +1,71 @@
+package io.clusterwire.netty.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.testing.PlainClient;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** An orderly end loses no confirmed write. */
+class DrainTest extends ShardFixture {
+    private boolean drain() {
+        return source.drain(new CompletableFuture<>()).join();
+    }
+
+    @Test
+    void closePausesWritesAndWaitsForALaggingReplica() throws Exception {
+        from.offset = 2;
+        AtomicInteger pings = new AtomicInteger();
+        copy.onProgress = pings::incrementAndGet;
+        CompletableFuture<Void> closed = CompletableFuture.runAsync(source::close, task -> new Thread(task).start());
+        PlainClient.await(() -> pings.get() > 50);
+        PlainClient writer = send(source, "SET a 1");
+        assertThat(operator.call("GET a")).isEqualTo("nil");
+        assertThat(closed).isNotDone();
+        copy.offset = 2;
+        closed.join();
+        assertThat(writer.read()).isEqualTo(PlainClient.CLOSED);
+        assertThat(log).noneMatch(line -> line.contains("has not caught up"));
+    }
+
+    @Test
+    void nothingIsAwaitedIfNoReplicaLags() {
+        assertThat(source.drain(new CompletableFuture<>())).isCompletedWithValue(true);
+        assertThat(replica.drain(new CompletableFuture<>())).isCompletedWithValue(true);
+    }
+
+    @Test
+    void aDeadReplicaIsNotAwaited() throws Exception {
+        from.offset = 2;
+        replica.kill();
+        PlainClient.await(() -> source.view().replicasOf(source.id()).stream()
+                .noneMatch(node -> node.linkState().equals(ClusterNode.CONNECTED)));
+        assertThat(drain()).isTrue();
+    }
+
+    @Test
+    void aReplicaWithoutACopyOrAConnectionIsNotAwaited() {
+        from.offset = 2;
+        copy.hasCopy = false;
+        assertThat(drain()).isTrue();
+    }
+
+    @Test
+    void killEndsTheWait() {
+        from.offset = 2;
+        CompletableFuture<Boolean> drained = source.drain(new CompletableFuture<>());
+        source.kill();
+        assertThat(drained.join()).isFalse();
+    }
+
+    @Test
+    @Tag("long")
+    void theWaitIsBounded() throws Exception {
+        from.offset = 2;
+        source.close();
+        awaitLog("a replica has not caught up within 10000 ms");
+    }
+}
