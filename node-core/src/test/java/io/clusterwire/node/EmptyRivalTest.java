@@ -84,4 +84,24 @@ class EmptyRivalTest extends TestNode {
         claim(1, 4, at(1).slots().union(at(0).slots()));
         assertThat(core.state().primary()).isEqualTo(id(0));
     }
+
+    /** Voters refuse for two node timeouts after the last failover from the same primary. */
+    @Test
+    void shouldAskAgainAsSoonAsTheVotersCanVote() {
+        SlotSet slots = at(0).slots();
+        follow(5, 0);
+        claim(5, 4, slots);
+        follow(0, 5);
+        claim(0, 5, slots);
+        assertThat(core.state().primary()).isEqualTo(id(0));
+        advanceTo(20_000);
+        receive(BusMessageType.FAIL, 1, fail -> fail.subject = id(0));
+        advanceTo(22_000);
+        assertThat(notices()).filteredOn(line -> line.endsWith("started")).hasSize(1);
+        advanceTo(29_900);
+        assertThat(notices()).noneMatch(line -> line.endsWith("started"));
+        advanceTo(30_001);
+        advanceTo(31_000);
+        assertThat(notices()).filteredOn(line -> line.endsWith("started")).hasSize(1);
+    }
 }

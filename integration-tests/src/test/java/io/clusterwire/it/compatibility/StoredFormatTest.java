@@ -1,5 +1,6 @@
 package io.clusterwire.it.compatibility;
 
+import io.clusterwire.testkit.internal.node.JavaNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.examples.Address;
@@ -8,10 +9,12 @@ import io.clusterwire.examples.Connection;
 import io.clusterwire.examples.EmbeddedCluster;
 import io.clusterwire.examples.node.NodeHost;
 import io.clusterwire.examples.store.MapStore;
+import io.clusterwire.examples.store.ReplicatedStore;
 import io.clusterwire.netty.node.NettyNode;
 import io.clusterwire.netty.node.StoredValue;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.nodes.ServerVersion;
+import io.clusterwire.nodes.text.NodesTextReader;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.slot.HashTag;
 import java.io.IOException;
@@ -26,7 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Opens a folder in format 1, which the Java node of commit 4a4c497 wrote, and the folder {@code kept} of a
- * {@link MapStore} of commit 6f4746a. Never write those files again.
+ * {@link MapStore} of commit 6f4746a, and the folder {@code empty} of a {@link ReplicatedStore} of commit 34a38a9.
+ * Never write those files again.
  */
 class StoredFormatTest {
     private static final String SELF = "be8ed95c0d15d9f21d020809962faa61562a2929";
@@ -98,5 +102,36 @@ class StoredFormatTest {
         assertThat(client.call("PEXPIRETIME", "text")).hasToString(":-1");
         assertThat(client.call("EXISTS", "expired")).hasToString(":0");
         assertThat(client.call("DBSIZE")).hasToString(":6");
+    }
+
+    /** Only the file tells that the replica, which has taken over meanwhile, has no copy. */
+    @Test
+    void keepsTheKeysIfANodeOfTheEmptyReplicasIsElected(@TempDir Path folder) throws Exception {
+        Path released = Path.of("src/test/resources/released/empty");
+        Files.copy(released.resolve("empty-replicas"), folder.resolve("empty-replicas"));
+        String server = Files.readString(released.resolve("empty-replicas")).strip();
+        ReplicatedStore store = new ReplicatedStore();
+        store.write(new byte[] {'b'}, StoredValue.ofString(new byte[1]));
+        try (JavaNode successor = JavaNode.bind(null, builder -> builder);
+                NettyNode node = NettyNode.builder(store).folder(folder).bind()) {
+            NettyNode elected = successor.host();
+            String saved = Files.readString(released.resolve("nodes.conf"))
+                    .replaceFirst("(" + server + " 127.0.0.1):[0-9]+@[0-9]+", "$1" + ports(elected));
+            Files.writeString(folder.resolve("nodes.conf"), saved);
+            node.start(null);
+            String self = node.id() + " 127.0.0.1" + ports(node) + " master - 0 0 0 connected\n";
+            String other = server + " 127.0.0.1" + ports(elected) + " myself,master - 0 0 9 connected 0-16383\n";
+            successor.start(NodesTextReader.NODES_CONF.parse(self + other));
+            Await.until(
+                    "the kept slot",
+                    Duration.ofMinutes(1),
+                    () -> node.call(core -> core.state().keptSlots().contains(3300)));
+            assertThat(node.view().myself().orElseThrow().primaryId()).isNull();
+            assertThat(store.count(3300)).isOne();
+        }
+    }
+
+    private static String ports(NettyNode node) {
+        return ":" + node.address().getPort() + "@" + node.busPort();
     }
 }

@@ -50,7 +50,8 @@ class CopyChecksTest extends ShardFixture {
         Files.writeString(folder.resolve("empty-replicas"), REPLICA + "\n");
         source = closing(builder(from).folder(folder).start());
         PlainClient.await(() -> !isOnRecord(REPLICA));
-        PlainClient.await(() -> ask(source, "ROLE").contains("" + replica.address().getPort()));
+        PlainClient.await(
+                () -> ask(source, "ROLE").contains("" + replica.address().getPort()));
     }
 
     @Test
@@ -121,7 +122,9 @@ class CopyChecksTest extends ShardFixture {
                 .contains("slave0:ip=127.0.0.1,port=" + replica.address().getPort() + ",state=online,offset=1,lag=")
                 .doesNotContain("master_link_status");
         assertThat(ask(replica, "INFO replication"))
-                .contains("master_host:127.0.0.1", "master_port:" + source.address().getPort())
+                .contains(
+                        "master_host:127.0.0.1",
+                        "master_port:" + source.address().getPort())
                 .contains("master_link_status:up", "slave_repl_offset:1", "connected_slaves:0")
                 .doesNotContain("down_since");
         copy.hasCopy = false;

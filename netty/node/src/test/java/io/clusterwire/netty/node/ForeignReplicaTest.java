@@ -1,6 +1,5 @@
 package io.clusterwire.netty.node;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.resp.RespText;
@@ -8,6 +7,7 @@ import io.clusterwire.testing.PlainClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,5 @@
 package io.clusterwire.netty.node;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.clusterwire.nodes.ClusterNode;
@@ -14,6 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A store whose late replies, commits, load and replication offset are in the hands of the test. */
 class ScriptedStore implements MigratingStore, ReplicatingStore, TransactionalStore {

@@ -16,7 +16,9 @@ import io.clusterwire.node.internal.state.Settings;
 import io.clusterwire.node.internal.wire.Frame;
 import io.clusterwire.node.internal.wire.Outbox;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +64,9 @@ public final class Election {
 
     /** The voters that have refused for a reason that a new epoch can remove. */
     private final Set<KnownNode> refusers = new HashSet<>();
+
+    /** When a replica last took over from each node, in the shard of this core. */
+    private final Map<KnownNode, Long> replacedAt = new HashMap<>();
 
     private @Nullable String reportedObstacle;
 
@@ -160,6 +165,8 @@ public final class Election {
         long timeout = Math.max(2 * settings.nodeTimeout, MIN_TIMEOUT);
         if (state == State.IDLE || clock.now() - time > 2 * timeout) {
             schedule(isManual);
+        } else if (!isManual && wasTooEarly()) {
+            schedule(true);
         }
         if (state == State.SCHEDULED && !isManual) {
             updateRanks();
@@ -173,6 +180,24 @@ public final class Election {
             notice("expired: " + voters.size() + " votes (expected: " + serving.majority() + " in time)");
         }
         return state == State.REQUESTED && count();
+    }
+
+    /** Called when a replica has taken over from the primary of this core. */
+    void replaced(KnownNode old) {
+        replacedAt.keySet().removeIf(KnownNode::isRemoved);
+        replacedAt.put(old, clock.now());
+    }
+
+    /**
+     * Whether the voters have only now begun to vote again for replicas of this primary, which was replaced before. An
+     * empty rival starts later than this core, and would get the first votes.
+     */
+    private boolean wasTooEarly() {
+        if (state != State.REQUESTED || !voters.isEmpty() || !settings.rules.limitsVotesPerPrimary) {
+            return false;
+        }
+        long votingAt = replacedAt.getOrDefault(table.self().slotOwner(), 0L) + 2 * settings.nodeTimeout;
+        return time <= votingAt && clock.now() > votingAt && headStart() != 0;
     }
 
     private boolean isLost() {
@@ -193,14 +218,14 @@ public final class Election {
         return possible < serving.majority();
     }
 
-    private void schedule(boolean isManual) {
+    private void schedule(boolean isUrgent) {
         enter(State.SCHEDULED);
         voters.clear();
         rank = 0;
         primaryRank = 0;
         time = clock.now();
         // Refusals stay until the next request. Without a delay, a lasting one would cost an epoch for each round trip.
-        if (!isManual || !refusers.isEmpty()) {
+        if (!isUrgent || !refusers.isEmpty()) {
             ReleaseRules rules = settings.rules;
             int unit = (int) rules.delayUnit(settings.nodeTimeout);
             time += unit + random.below(unit);

@@ -133,6 +133,8 @@ public final class OwnRole {
         }
         if (!self.isInShardOf(primary)) {
             leaveHistory();
+        } else if (self.slotOwner() != primary) {
+            election.replaced(self.slotOwner());
         }
         if (self.isPrimary()) {
             self.change(NodeFlags.MASTER | NodeFlags.MIGRATE_TO, NodeFlags.SLAVE);
@@ -172,6 +174,7 @@ public final class OwnRole {
         if (old != null) {
             owners.assign(old.slots(), table.self());
             voter.succeed(old);
+            election.replaced(old);
         }
     }
 

@@ -45,7 +45,7 @@ public final class Pauses {
     private final List<CompletableFuture<?>> transfers = new ArrayList<>();
 
     /** The CLIENT PAUSE commands that wait for transfers. Each is complete when it has run or is cancelled. */
-    private final Set<CompletableFuture<Boolean>> plannedPauses = new HashSet<>();
+    private final List<CompletableFuture<Boolean>> plannedPauses = new ArrayList<>();
     /** The slots of the writes that wait. */
     private final Set<Integer> queuedSlots = new HashSet<>();
 
@@ -109,8 +109,8 @@ public final class Pauses {
      */
     public CompletableFuture<Boolean> planPause() {
         CompletableFuture<Boolean> planned = new CompletableFuture<>();
+        plannedPauses.removeIf(CompletableFuture::isDone);
         plannedPauses.add(planned);
-        planned.thenRun(() -> plannedPauses.remove(planned));
         hold(ALL_SLOTS, planned);
         return planned;
     }
@@ -135,7 +135,7 @@ public final class Pauses {
     }
 
     public void unpauseClients() {
-        List.copyOf(plannedPauses).forEach(planned -> planned.complete(false));
+        plannedPauses.forEach(planned -> planned.complete(false));
         endPause();
     }
 
