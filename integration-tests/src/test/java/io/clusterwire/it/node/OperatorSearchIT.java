@@ -1,5 +1,8 @@
 package io.clusterwire.it.node;
 
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.clusterwire.it.node.OperatorSequence.Script;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.it.support.LiveServers;
@@ -39,12 +42,19 @@ class OperatorSearchIT {
         search(2, seed -> null);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void keepsTheKeysInAKnownSequenceAmongServers(Script script) {
+        LiveServers.builder();
+        assertThat(run(1, null, script)).isNull();
+    }
+
     private void search(long seeds, LongFunction<ServerVersion> rules) {
         long first = Long.getLong("search.first", 1);
         ExecutorService threads = Executors.newFixedThreadPool(Integer.getInteger("search.threads", 4));
         try {
             List<CompletableFuture<String>> runs = LongStream.range(first, first + Long.getLong("search.seeds", seeds))
-                    .mapToObj(seed -> CompletableFuture.supplyAsync(() -> run(seed, rules.apply(seed)), threads))
+                    .mapToObj(seed -> CompletableFuture.supplyAsync(() -> run(seed, rules.apply(seed), null), threads))
                     .toList();
             assertThat(runs.stream().map(CompletableFuture::join).filter(Objects::nonNull))
                     .as("the seeds that have failed")
@@ -55,12 +65,12 @@ class OperatorSearchIT {
     }
 
     /** Returns null if the seed passes. */
-    private String run(long seed, ServerVersion rules) {
+    private String run(long seed, ServerVersion rules, Script script) {
         SearchCluster cluster = new SearchCluster(rules, folder.resolve("seed" + seed));
         OperatorSequence sequence = new OperatorSequence(cluster, seed);
         try (cluster) {
             cluster.start();
-            sequence.run();
+            sequence.run(script);
             return null;
         } catch (Exception | AssertionError e) {
             new AssertionError("seed " + seed + ": " + sequence.history, e).printStackTrace();

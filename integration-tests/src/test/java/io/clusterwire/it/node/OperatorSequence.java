@@ -44,11 +44,23 @@ final class OperatorSequence {
         random = new Random(seed * 0x9E3779B97F4A7C15L);
     }
 
-    void run() throws Exception {
+    /** Sequences that have lost keys, or left a slot without service. */
+    enum Script {
+        CANCELLED_IMPORT,
+        CANCEL_BETWEEN_FAILOVERS,
+        DRAINED_SERVERS,
+        DRAINED_STORE
+    }
+
+    /** @param script null for random actions */
+    void run(Script script) throws Exception {
         for (int each = 0; each < SearchCluster.SLOTS; each++) {
             write(each, KEYS);
         }
-        for (int i = 0; i < ACTIONS; i++) {
+        if (script != null) {
+            play(script, cluster.nodes);
+        }
+        for (int i = 0; script == null && i < ACTIONS; i++) {
             int before = history.size();
             while (history.size() == before) {
                 act();
@@ -64,6 +76,25 @@ final class OperatorSequence {
         }
         cluster.settle();
         check();
+    }
+
+    private void play(Script script, List<Node> nodes) throws Exception {
+        switch (script) {
+            case CANCELLED_IMPORT -> {
+                openMove(3, nodes.get(3));
+                end(target);
+                giveToAnother();
+            }
+            case CANCEL_BETWEEN_FAILOVERS -> {
+                openMove(0, cluster.anchor());
+                cancelBetweenFailovers(true);
+            }
+            case DRAINED_SERVERS -> {
+                drain(nodes.get(4), nodes.get(0));
+                crashAndElect(nodes.get(0));
+            }
+            case DRAINED_STORE -> drain(nodes.get(0), nodes.get(4));
+        }
     }
 
     /** Does nothing if the action that it draws is not possible now. */
@@ -86,7 +117,7 @@ final class OperatorSequence {
                 case 1 -> cancelMove();
                 case 2 -> breakCommit();
                 case 3 -> pauseDuringMigrate();
-                case 4 -> cancelBetweenFailovers();
+                case 4 -> cancelBetweenFailovers(random.nextBoolean());
                 case 5 -> end(target);
                 default -> disturb(random.nextBoolean() ? source : target);
             }
@@ -120,18 +151,22 @@ final class OperatorSequence {
     private void startMove(int next, Node to) throws Exception {
         Node from = cluster.owner(next);
         if (from != to && !from.isDown) {
-            slot = next;
-            source = from;
-            target = to;
-            hasMovedKeys = false;
-            history.add("open " + slot + " from " + source + " to " + target);
-            open();
+            openMove(next, to);
             if (random.nextInt(3) == 0) {
                 history.add("move a key");
                 migrate(source, target, key(slot, 0), 60_000, " REPLACE");
                 write(slot, 2);
             }
         }
+    }
+
+    private void openMove(int next, Node to) throws IOException {
+        slot = next;
+        source = cluster.owner(next);
+        target = to;
+        hasMovedKeys = false;
+        history.add("open " + slot + " from " + source + " to " + target);
+        open();
     }
 
     private void open() throws IOException {
@@ -198,8 +233,7 @@ final class OperatorSequence {
         restart();
     }
 
-    private void cancelBetweenFailovers() throws Exception {
-        boolean isSource = random.nextBoolean();
+    private void cancelBetweenFailovers(boolean isSource) throws Exception {
         if (failOver(isSource ? source : target)) {
             cancelMove();
             cluster.settle();
@@ -213,16 +247,20 @@ final class OperatorSequence {
         Node to = any(node -> node.kind != from.kind && node.primary() == null && replicaOf(node) != null);
         to = to != null ? to : any(node -> node.kind != from.kind && node.primary() == null);
         if (down == null && to != null && from != cluster.anchor()) {
-            history.add("drain " + from);
-            for (int each = 0; each < SearchCluster.SLOTS; each++) {
-                if (cluster.owner(each) == from) {
-                    startMove(each, to);
-                    finishMove();
-                    cluster.settle();
-                }
-            }
+            drain(from, to);
             if (random.nextBoolean()) {
                 crashAndElect(to);
+            }
+        }
+    }
+
+    private void drain(Node from, Node to) throws Exception {
+        history.add("drain " + from);
+        for (int each = 0; each < SearchCluster.SLOTS; each++) {
+            if (cluster.owner(each) == from) {
+                startMove(each, to);
+                finishMove();
+                cluster.settle();
             }
         }
     }
