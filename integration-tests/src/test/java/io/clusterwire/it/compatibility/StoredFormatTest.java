@@ -1,6 +1,5 @@
 package io.clusterwire.it.compatibility;
 
-import io.clusterwire.testkit.internal.node.JavaNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.examples.Address;
@@ -17,6 +16,7 @@ import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.nodes.text.NodesTextReader;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.slot.HashTag;
+import io.clusterwire.testkit.internal.node.JavaNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

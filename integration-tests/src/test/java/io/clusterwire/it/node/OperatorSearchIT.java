@@ -1,10 +1,8 @@
 package io.clusterwire.it.node;
 
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.clusterwire.it.node.OperatorSequence.Script;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.it.node.OperatorSequence.Script;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.nodes.ServerVersion;
 import java.nio.file.Path;
@@ -18,6 +16,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Runs seeded sequences of operators' actions in a cluster of stores and servers. Whenever no move is open, each

@@ -1,19 +1,17 @@
 package io.clusterwire.it.node;
 
-import io.clusterwire.examples.Await;
-import java.util.regex.Pattern;
-import java.time.Duration;
-import io.clusterwire.slot.NodeId;
-import io.clusterwire.slot.HashTag;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.cli.console.Terminal;
 import io.clusterwire.cli.nodes.NodesCommand;
+import io.clusterwire.examples.Await;
 import io.clusterwire.examples.store.ReplicatedStore;
 import io.clusterwire.netty.node.NettyNode;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.nodes.ServerVersion;
+import io.clusterwire.slot.HashTag;
+import io.clusterwire.slot.NodeId;
 import io.clusterwire.testing.PlainClient;
 import io.clusterwire.testing.Programs;
 import java.io.ByteArrayInputStream;
@@ -21,9 +19,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -105,7 +105,8 @@ class StoreToolsIT {
         }
         PlainClient.await(() -> nodes.stream()
                 .allMatch(node -> node.isServing()
-                        && nodes.stream().allMatch(other -> node.view().node(other.id()).isPresent())));
+                        && nodes.stream()
+                                .allMatch(other -> node.view().node(other.id()).isPresent())));
         for (int i = 0; i < KEYS; i++) {
             assertThat(ask(nodes.get(0), "SET " + key(i) + " value")).isEqualTo("+OK");
         }

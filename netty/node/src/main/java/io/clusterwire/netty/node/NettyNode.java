@@ -72,6 +72,9 @@ import org.jspecify.annotations.Nullable;
  *       connection that uses most is closed.
  * </ul>
  *
+ * <p>An idle connection holds no buffer. An idle node keeps one buffer for replies of at most 256 KiB, and for ten
+ * seconds at most 16 connections of MIGRATE.
+ *
  * <p>While the heap is full, writes get the error OOM. Reads, deletions and MIGRATE go on. If the store declares commands with the flag
  * {@code denyoom}, only those are refused. To notice a full heap in time, the nodes of a JVM share one daemon thread and a reserve of at most 16 MiB,
  * plus about a thousandth of the heap.

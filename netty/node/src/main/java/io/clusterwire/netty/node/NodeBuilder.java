@@ -216,7 +216,7 @@ public final class NodeBuilder {
     }
 
     /**
-     * Sets the log.
+     * Sets the log. If the logger throws, the exception is printed to standard error, and the node goes on.
      *
      * @param logger the default has the name of the class {@link NettyNode}
      * @return this builder

@@ -11,7 +11,10 @@ import java.util.concurrent.CompletionStage;
  * The data behind a {@link NettyNode}. All methods except {@link #commands} are called on the node's event loop, one at a time, and must not block it for
  * long: other nodes take a node that is silent for the node timeout as failed.
  *
- * <p>An exception during a request is logged, and its client gets an error. An exception at any other time ends the node.
+ * <p>An exception during a request is logged, and only its client gets an error. An exception at any other time ends
+ * the node, which can then no longer tell what the store has: that concerns {@link #drop}, the methods of replication,
+ * and the regular calls of {@link #count} and {@link #isLoading}. An {@link AssertionError} or
+ * {@link StackOverflowError} counts as an exception. Each method may call the node.
  *
  * @see MigratingStore
  * @see ReplicatingStore

@@ -3,6 +3,7 @@ package io.clusterwire.netty.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.resp.RespText;
+import io.clusterwire.slot.SlotHash;
 import io.clusterwire.testing.PlainClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -251,5 +252,29 @@ class ForeignReplicaTest extends ShardFixture {
         failToSynchronize(replica.address().getPort());
 
         assertThat(folder.resolve("empty-replicas")).doesNotExist();
+    }
+
+    /** The examples of the manual. */
+    @Test
+    void aKeyThatTheStoreHasAddedItselfIsKeptAndCanBeCopiedToTheOwner() throws Exception {
+        NettyNode node = source;
+        byte[] key = {'b'};
+        from.put("b", "1");
+        node.call(core -> {
+            core.filled(SlotHash.slot(key), true);
+            return true;
+        });
+        failToSynchronize(replica.address().getPort());
+        ask(replica, "CLUSTER FAILOVER TAKEOVER");
+        PlainClient.await(() -> node.call(core -> core.state().keptSlots().contains(3300)));
+
+        assertThat(operator.call("CLUSTER SETSLOT 3300 IMPORTING " + REPLICA)).isEqualTo("+OK");
+        assertThat(operator.call("CLUSTER GETKEYSINSLOT 3300 100")).isEqualTo("[b]");
+        assertThat(operator.call("MIGRATE 127.0.0.1 " + replica.address().getPort() + "  0 60000 KEYS b"))
+                .isEqualTo("+OK");
+        assertThat(operator.call("CLUSTER SETSLOT 3300 STABLE")).isEqualTo("+OK");
+        assertThat(ask(replica, "GET b")).isEqualTo("1");
+        assertThat(node.<Boolean>call(core -> core.state().keptSlots().isEmpty()))
+                .isTrue();
     }
 }

@@ -4,7 +4,7 @@ import io.clusterwire.node.internal.host.Clock;
 import io.clusterwire.node.internal.host.HostEvents;
 import org.jspecify.annotations.Nullable;
 
-/** How much of the history of its shard this node has, as the host reports it. */
+/** How much of the history of its shard this node has, as the driver reports it. */
 public final class ReplicationProgress {
     /** Added to the maximum age of the data: {@code repl-ping-replica-period}. */
     private static final long PING_PERIOD = 10_000;
@@ -19,7 +19,7 @@ public final class ReplicationProgress {
     /** Until when the data is known to be current, 0 if there has been no synchronisation. */
     private long dataTime;
 
-    /** The same as the host reported it. It is converted once, because the clock of the host can be set later. */
+    /** The time as the driver reported it. It is converted once, because the driver's clock can be set later. */
     private long reportedTime;
 
     /** Why the data must not be promoted, null if it is a copy of the primary's. */
@@ -51,12 +51,12 @@ public final class ReplicationProgress {
     /**
      * Adopts a report. After a defect, only the report of a new synchronisation counts.
      *
-     * @param namesPrimary whether the host has named the present primary as the source of the data
+     * @param namesPrimary whether the driver has named the present primary as the source of the data
      */
     public void report(long newOffset, long timeOfDay, boolean namesPrimary) {
         long time = clock.fromTimeOfDay(timeOfDay);
         if (defect != null && !namesPrimary && events.isReplicationChangePending()) {
-            // The host still describes its old primary.
+            // The driver still describes its old primary.
             defectTime = clock.now();
             offset = newOffset;
             reportedTime = timeOfDay;

@@ -240,7 +240,7 @@ public final class ClientConnection extends BoundedConnection implements Pauses.
     }
 
     /** Returns the error for the client, and logs a failure that is not meant for it. */
-    private String explain(String command, Throwable failure) {
+    public String explain(String command, Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause instanceof CommandException) {

@@ -134,17 +134,11 @@ public final class Dispatcher implements RequestHandler {
         if (store.replicates()) {
             handshakes.observe(request);
         }
-        boolean isLoading = member.isLoading() && (isExec ? transaction.needsData() : needsData(request, entry));
-        String refusal = refusal(request, entry);
-        if (refusal == null) {
-            refusal = redirection(request, isExec);
-            // A key that is not loaded yet has not moved.
-            refusal = isLoading && refusal != null && refusal.startsWith("ASK ") ? null : refusal;
-        } else if (entry != null && name.equals("exec")) {
-            refusal = EXEC_ABORTED + refusal.replaceFirst("^ERR ", "");
-        }
-        if (refusal == null) {
-            refusal = isLoading ? loading(isExec) : lackOfMemory(name, entry);
+        String refusal;
+        try {
+            refusal = check(request, entry, isExec);
+        } catch (Throwable e) {
+            refusal = client.explain(name, e); // The checks call the store.
         }
         int slot = isExec ? transaction.slot() : request.slot();
         if (refusal != null && !isEarlyRedirection(refusal, slot)) {
@@ -173,6 +167,23 @@ public final class Dispatcher implements RequestHandler {
             client.session().isAsking &= transaction.isOpen() || name.equals("asking");
         }
         return true;
+    }
+
+    /** Returns the error or redirection for a request, null if there is none. */
+    private @Nullable String check(Call request, CommandCatalog.@Nullable Entry entry, boolean isExec) {
+        boolean isLoading =
+                member.isLoading() && (isExec ? request.client().transaction().needsData() : needsData(request, entry));
+        String refusal = refusal(request, entry);
+        if (refusal != null) {
+            boolean aborts = entry != null && request.name().equals("exec");
+            return aborts ? EXEC_ABORTED + refusal.replaceFirst("^ERR ", "") : refusal;
+        }
+        refusal = redirection(request, isExec);
+        // A key that is not loaded yet has not moved.
+        if (refusal != null && !(isLoading && refusal.startsWith("ASK "))) {
+            return refusal;
+        }
+        return isLoading ? loading(isExec) : lackOfMemory(request.name(), entry);
     }
 
     /** While MIGRATE runs, the deletion of a missing key may not be durable yet. */

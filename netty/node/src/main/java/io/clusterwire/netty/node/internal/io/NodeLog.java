@@ -23,7 +23,7 @@ public final class NodeLog {
     }
 
     public void line(Level level, String line) {
-        logger.log(level, prefix + line);
+        write(() -> logger.log(level, prefix + line));
     }
 
     /** Warns of something that peers repeat ten times a second: at most every ten seconds, and otherwise at the level DEBUG. */
@@ -36,7 +36,16 @@ public final class NodeLog {
     }
 
     public void error(String line, Throwable cause) {
-        logger.log(Level.ERROR, prefix + line, cause);
+        write(() -> logger.log(Level.ERROR, prefix + line, cause));
+    }
+
+    @SuppressWarnings("CatchAndPrintStackTrace") // There is no other log.
+    private static void write(Runnable line) {
+        try {
+            line.run();
+        } catch (RuntimeException | AssertionError | StackOverflowError e) {
+            e.printStackTrace();
+        }
     }
 
     /** Replaces line ends by blanks. */

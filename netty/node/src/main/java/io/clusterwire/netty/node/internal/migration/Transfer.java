@@ -107,7 +107,7 @@ final class Transfer implements TargetLink.User {
             StoredValue value = store.read(key);
             return value != null
                     && (value.type() == StoredValue.Type.LIST || value.type() == StoredValue.Type.SORTED_SET);
-        } catch (RuntimeException e) {
+        } catch (Throwable e) {
             return false; // The key is read again for its copy, and the client gets the error then.
         }
     }
