@@ -81,7 +81,7 @@ final class ReplicationReport {
 
     /** For how many milliseconds the copy of a primary has not been current. */
     private static long age(Data.Progress progress, NodeId primary) {
-        return primary.equals(progress.source()) && progress.dataTime() != 0
+        return Objects.equals(primary, progress.source()) && progress.dataTime() != 0
                 ? Math.max(0, Member.now() - progress.dataTime())
                 : NEVER;
     }

@@ -100,7 +100,7 @@ public final class CopyChecks {
         if (declared == Psync.DECLARED && !member.hasEmptyReplicas()) {
             return;
         }
-        if (!shardPrimary().equals(primary)) {
+        if (!Objects.equals(shardPrimary(), primary)) {
             primary = shardPrimary();
             primarySince = millis();
             peers.clear();
@@ -123,7 +123,7 @@ public final class CopyChecks {
     }
 
     private boolean isInShard(ClusterNode node) {
-        return node.id().equals(primary) || Objects.equals(node.primaryId(), primary);
+        return Objects.equals(node.id(), primary) || Objects.equals(node.primaryId(), primary);
     }
 
     private static boolean isOrphan(ClusterNode node, ClusterView view) {
@@ -141,9 +141,7 @@ public final class CopyChecks {
         boolean isAfterTrial = millis() - primarySince >= TRIAL_MILLIS;
         Probe.ask(network, node, password.get())
                 .thenAccept(answer -> lifetime.later(() -> {
-                    if (answer != null
-                            && peers.get(node.id()) == asked
-                            && shardPrimary().equals(primary)) {
+                    if (answer != null && peers.get(node.id()) == asked && Objects.equals(shardPrimary(), primary)) {
                         asked.answer = answer;
                         judge(node, asked, answer, isAfterTrial);
                     }
@@ -157,10 +155,9 @@ public final class CopyChecks {
 
     private void judge(ClusterNode node, Peer peer, Probe.Answer answer, boolean isAfterTrial) {
         ClusterView view = member.state().view();
-        if (node.id().equals(primary)) {
+        if (Objects.equals(node.id(), primary)) {
             Data.Progress progress = store.progress();
-            peer.isProven |=
-                    !answer.hasPsync() || (progress != null && node.id().equals(progress.source()));
+            peer.isProven |= !answer.hasPsync() || (progress != null && Objects.equals(node.id(), progress.source()));
             List<ClusterNode> others =
                     view.nodes().stream().filter(other -> !other.isMyself()).toList();
             if (peer.isProven || answer.hasReplicaBesides(others)) {
