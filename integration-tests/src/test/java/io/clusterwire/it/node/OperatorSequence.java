@@ -356,9 +356,10 @@ final class OperatorSequence {
         primary.end(false);
         setNodeTimeout(3000);
         cluster.await("election", () -> cluster.owner(owned) != primary && cluster.owner(owned) != null);
-        setNodeTimeout(SearchCluster.NODE_TIMEOUT);
         Node successor = cluster.owner(owned);
         assertThat(successor.kind).as("the kind of the successor").isEqualTo(Kind.STORE);
+        cluster.settle(); // On a busy machine, a running node may count as failed. That lasts two node timeouts.
+        setNodeTimeout(SearchCluster.NODE_TIMEOUT);
         replaced(primary, successor);
     }
 

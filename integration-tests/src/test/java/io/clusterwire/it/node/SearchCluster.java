@@ -218,12 +218,13 @@ final class SearchCluster implements AutoCloseable {
         });
     }
 
+    /** Redis goes on listing a former replica with the epoch of its primary, which matters only with slots. */
     private static boolean agrees(ClusterNode seen, ClusterNode own) {
         return Objects.equals(seen.primaryId(), own.primaryId())
                 && !seen.hasFlag(ClusterNode.FAIL)
                 && !seen.hasFlag(ClusterNode.SUSPECTED)
                 && seen.slots().equals(own.slots())
-                && (own.primaryId() != null || seen.configEpoch() == own.configEpoch());
+                && (own.slotCount() == 0 || seen.configEpoch() == own.configEpoch());
     }
 
     /** A store must not stay the replica of a server. Nothing can keep a server from following a store. */
