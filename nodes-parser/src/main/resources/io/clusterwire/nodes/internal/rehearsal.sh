@@ -1,9 +1,13 @@
 # can NODE COMMAND: whether the node has the command, and permits it. The command is sent with arguments that the node
-# rejects after it has checked the name and the ACL permissions, or with which it only reads.
+# rejects after it has checked the name and the ACL permissions, or with which it only reads. Dry runs call this, so a
+# command that is not listed is never sent: DEL rehearsal would delete a key.
 can() {
     case $2 in
         ASKING | EXEC | MULTI | TIME | 'CLUSTER GETSLOTMIGRATIONS' | 'CLUSTER MYID') probe='' ;;
         'CLUSTER MIGRATION') probe='STATUS ALL' ;;
+        DUMP | PTTL | SCAN | SELECT | 'CONFIG GET' | 'MEMORY USAGE' | 'CLUSTER COUNTKEYSINSLOT' | 'CLUSTER KEYSLOT' | \
+            'CLUSTER ADDSLOTS' | 'CLUSTER DELSLOTS' | 'CLUSTER FAILOVER' | 'CLUSTER FORGET' | 'CLUSTER REPLICATE' | \
+            'CLUSTER SET-CONFIG-EPOCH') probe=rehearsal ;;
         EVAL | 'CONFIG SET' | 'CLUSTER GETKEYSINSLOT' | 'CLUSTER MEET' | 'CLUSTER SETSLOT') probe='rehearsal rehearsal' ;;
         RESTORE) probe='rehearsal rehearsal rehearsal' ;;
         'CLUSTER MIGRATESLOTS') probe='rehearsal rehearsal rehearsal rehearsal' ;;
@@ -16,7 +20,7 @@ $2" 0
             ! is_refused
             return
             ;;
-        *) probe=rehearsal ;;
+        *) stop "this script has no harmless way to rehearse $2" ;;
     esac
     # shellcheck disable=SC2086 # the words of a command
     ask "$1" $2 $probe
