@@ -55,6 +55,7 @@ $(reading "$3" "$4")" "$size_seconds"
 # equal values, and $differing to lines of TYPE "KEY". Equal values can have different dumps.
 compare_duplicates() {
     names=$4
+    passes_input "$1" || stop "BUSYKEY. To compare the copies, the command of --cli must pass on its standard input"
     ask_for_keys "$2" "$3" DUMP "$names"
     [ -z "$(first_error)" ] || stop "BUSYKEY, and $called cannot compare the keys: $(first_error)"
     dumps=$reply

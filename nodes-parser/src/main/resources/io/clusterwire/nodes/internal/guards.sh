@@ -2,7 +2,7 @@
 reply_limit=${REPLY_SECONDS:-15}
 wait_limit=${WAIT_SECONDS:-600}
 place=start allowed=yes can_skip=no quiet=no
-obstacles='' other_way='' obstacle_status=1
+obstacles='' other_way='' obstacle_status=1 input=unknown
 
 # stop TEXT: ends a step or a plan, and lists the obstacles that are known by now.
 stop() {
@@ -57,20 +57,38 @@ ask() {
 # The commands that a node is given one more second for, if they are sent together.
 reads_per_second=50
 
+# passes_input NODE: whether the command of --cli passes on its standard input. The command line client also prints no
+# reply if the node is down, so a PING in the arguments tells the two apart.
+passes_input() {
+    for _ in 1 2; do
+        [ "$input" = unknown ] || break
+        ask "$1" - PING 0 --no-raw
+        if [ -n "$reply" ]; then input=yes; else ask "$1" PING; fi
+    done
+    [ "$input" = yes ] || { input=no; return 1; }
+}
+
 # ask_all NODE DATABASE LINES [SECONDS]: sends several commands, and stops unless each has a reply. Texts are quoted in
-# both directions, so that no byte of a key is special. The seconds are added to the time limit.
+# both directions and contain no blank, so that no byte of a key is special. The seconds are added to the time limit.
+# Without standard input, each command is a call of its own: ASKING then has no effect, and no line may have a password.
 ask_all() {
     commands=$(say "$3" | grep -c '')
-    if [ "$2" = 0 ]; then
-        ask "$1" - "$3" $((${4:-0} + commands / reads_per_second)) --no-raw
-    else
+    if [ "$2" != 0 ]; then
         ask "$1" SELECT "$2"
         [ "$reply" = OK ] || stop "$called refused SELECT $2: $reply"
+    fi
+    if passes_input "$1"; then
         ask "$1" - "$3" $((${4:-0} + commands / reads_per_second)) --no-raw -n "$2"
+    else
+        reply=$(say "$3" | while read -r words; do
+            # shellcheck disable=SC2086 # the words of a command
+            call "$1" - '' "${4:-0}" --quoted-input --no-raw -n "$2" $words || { say "$reply" >"$errors"; break; }
+            say "$reply"
+        done)
     fi
     reply=$(say "$reply" | awk -v commands="$commands" "$replies_awk") \
-        || stop "$called did not reply to all of $commands commands. Does the command of --cli pass on its standard input?" \
-            "$(tail -n 1 "$errors")"
+        || stop "${1#*@} did not reply to all of $commands commands: $(grep . "$errors" | tail -n 1)." \
+            "Collect and check again"
 }
 
 # first_error: the first error among the replies of ask_all.

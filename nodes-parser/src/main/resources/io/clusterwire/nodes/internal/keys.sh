@@ -30,13 +30,13 @@ list_keys() {
 many_keys=200
 
 # size_keys NODE DATABASE [ASKING]: sets $sized to the keys of $listing as SLOT BYTES "KEY". A key that cannot be
-# measured counts as an $average one.
+# measured counts as an $average one. Each EVAL gets 500 keys, which fit into the arguments of a program.
 size_keys() {
     sized=''
     [ -n "$listing" ] || return 0
-    if [ "$(say "$listing" | grep -c '')" -ge "$many_keys" ] && can "$1" EVAL; then
-        ask_all "$1" "$2" "${3:+$3
-}EVAL \"$(one_line "$sizes_lua")\" 0 $(field 2 "$listing" | tr '\n' ' ')"
+    if { ! passes_input "$1" || [ "$(say "$listing" | grep -c '')" -ge "$many_keys" ]; } && can "$1" EVAL; then
+        ask_all "$1" "$2" "$(say "$listing" | start="${3:+$3$newline}EVAL $(one_word "$sizes_lua") 0" \
+            awk '{ printf "%s %s", NR % 500 == 1 ? (NR > 1 ? "\n" : "") ENVIRON["start"] : "", $2 }')"
         reply=$(say "$reply" | sed -n 's/^ *[0-9]*) //p')
     else
         ask_all "$1" "$2" "$(say "$listing" | awk -v asking="${3-}" '{ if (asking) print asking; print "MEMORY USAGE", $2 }')"
@@ -45,8 +45,9 @@ size_keys() {
     sized=$(printf '%s\n' "$reply" "$listing" | awk -v average="$average" "$sized_keys_awk")
 }
 
-one_line() {
-    printf %s "$1" | tr '\n' ' '
+# one_word LUA: a script without double quotes and backslashes, as a word for ask_all.
+one_word() {
+    printf '"%s"' "$(printf %s "$1" | tr '\n' ' ' | sed 's/ /\\x20/g')"
 }
 
 # hides_keys NODE: whether the node leaves the keys of slots that it neither owns nor imports out of all counts but INFO.

@@ -3,11 +3,11 @@ quoted() {
     printf '"%s"' "$(printf %s "$1" | od -An -v -tx1 | tr -d ' \n' | sed 's/../\\x&/g')"
 }
 
-# set_login: sets $credentials to the arguments of AUTH, and $login to the same as an option of MIGRATE. They travel in
-# standard input, and servers leave them out of the slow log.
+# set_login NODE: sets $credentials to the arguments of AUTH, and $login to the same as an option of MIGRATE. They are
+# sent only through standard input, and servers leave them out of the slow log.
 set_login() {
     password=${REDISCLI_AUTH-${VALKEYCLI_AUTH-}} login_user=${MIGRATE_USER-$cli_user} credentials='' login=''
-    [ -n "$password" ] || return 0
+    [ -n "$password" ] && passes_input "$1" || return 0
     credentials="${login_user:+$(quoted "$login_user") }$(quoted "$password")"
     login="AUTH${login_user:+2} $credentials"
 }
@@ -66,8 +66,14 @@ find_probe_key() {
     searched=$(slots_of "$(owned "$me")" outside "$accepted")
     keyspace "$1"
     for database in $(databases); do
-        for group in $(groups_of "$searched_slots" "$(slots_of "$searched" in "$3")") \
-            $(groups_of "$searched_slots" "$(slots_of "$searched" outside "$3")"); do
+        filled=$searched size=$searched_slots
+        if ! passes_input "$1"; then # Each slot costs a call.
+            size=1
+            ! can "$1" EVAL || { filled=''; list_filled "$1" "$database" visible; }
+            filled=$(slots_of "$searched" in "$filled")
+        fi
+        for group in $(groups_of "$size" "$(slots_of "$filled" in "$3")") \
+            $(groups_of "$size" "$(slots_of "$filled" outside "$3")"); do
             list_keys "$1" "$database" "$group" 1
             listing=$(say "$listing" | head -n "$least_samples")
             size_keys "$1" "$database"
@@ -94,7 +100,7 @@ require_route() {
         *IOERR*) obstacle "${1#*@} does not reach $destination: $(first_error). Check the firewall, and tls-cluster at the source." \
             "The key that was tried must also fit into proto-max-bulk-len and client-query-buffer-limit of the target" ;;
         *'replied with error'*) obstacle "MIGRATE from ${1#*@} to $destination fails: $(first_error)." \
-            "It logs in with MIGRATE_USER and REDISCLI_AUTH of this script" ;;
+            "It logs in with MIGRATE_USER and REDISCLI_AUTH, if the command of --cli passes on its standard input" ;;
         *) not_checked "whether ${1#*@} reaches $destination: $reply" ;;
     esac
 }
@@ -103,7 +109,7 @@ require_route() {
 rehearse_migration() {
     other_way="
   The keys stay where they are. Another way to move them: DUMP and PTTL at the source, and RESTORE at the target after ASKING."
-    set_login
+    set_login "$1"
     find_ports "$1" "$2"
     rehearse "$1" 'CLUSTER SETSLOT'
     require_acknowledgements "$1"

@@ -36,7 +36,7 @@ gather() {
     rehearse "$1" 'CLUSTER SETSLOT' 'CLUSTER GETKEYSINSLOT' MIGRATE ASKING
     # A dry run ends before it knows the owners of hidden keys.
     if [ "$allowed" = no ] && hides_keys "$1" && look "$1"; then
-        set_login
+        set_login "$1"
         for owner in $(members "$(say "$view" | awk 'NF > 8')" 'myself|fail|fail[?]'); do
             require_login "$owner"
         done

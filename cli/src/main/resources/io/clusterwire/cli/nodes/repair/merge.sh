@@ -3,6 +3,7 @@ rehearse_merge() {
     other_way="
   The keys stay where they are. Another way to keep them: SAVE at ${1#*@}, and load its data files into a server without cluster mode."
     rehearse "$1" MULTI EXEC 'CONFIG GET' 'CONFIG SET' EVAL SCAN DUMP PTTL 'MEMORY USAGE' 'CLUSTER KEYSLOT'
+    passes_input "$1" || obstacle "the command of --cli does not pass on its standard input, which MULTI needs"
     inspect "$1"
     stray_counts=$counts
     require_databases "$1" "$stray_counts"
@@ -51,7 +52,7 @@ merge_keys() {
         while :; do
             ask "$1" - "MULTI
 CONFIG SET cluster-allow-reads-when-down yes
-EVAL \"$(one_line "$export_keys_lua")\" 0 $cursor
+EVAL $(one_word "$export_keys_lua") 0 $cursor
 CONFIG SET cluster-allow-reads-when-down ${setting:-no}
 EXEC" 0 -n "$database"
             cursor=$(say "$reply" | sed -n 's/^cursor //p')
