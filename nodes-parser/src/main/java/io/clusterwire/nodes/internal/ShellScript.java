@@ -50,7 +50,7 @@ public final class ShellScript {
 
     /** Offers the functions that check nodes, rehearse commands and move keys. */
     public ShellScript withMoves() {
-        for (String file : "guards rehearsal preflight keys duplicates migrate move-keys".split(" ", -1)) {
+        for (String file : "guards rehearsal preflight keys duplicates migrate hand-over move-keys".split(" ", -1)) {
             include(ShellScript.class, file + ".sh");
         }
         return this;

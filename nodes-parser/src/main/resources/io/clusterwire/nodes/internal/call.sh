@@ -33,11 +33,11 @@ cli_at() {
     case ${at%:*} in
         *[!0-9a-f]*) ;;
         ????????????????????????????????????????)
-            say 'this is not an address, but the internal secret of Redis 8, as Valkey lists it' >"$errors"
+            say 'this is not an address, but the internal secret of Redis 8, as Valkey lists it' >&2
             return 1
             ;;
     esac
-    cli -h "${at%:*}" -p "${at##*:}" "$@" 2>"$errors"
+    cli -h "${at%:*}" -p "${at##*:}" "$@"
 }
 
 # call [ID@]HOST:PORT WORD...: sets $reply to the reply. Without one it fails, and $reply is the reason.
@@ -47,9 +47,9 @@ call() {
     shift
     if [ "$1" = - ]; then
         time_limit=$((reply_limit + $3))
-        reply=$(say "$2" | { shift 3; cli_at "$called" "$@"; })
+        reply=$(say "$2" | { shift 3; cli_at "$called" "$@" 2>"$errors"; })
     else
-        reply=$(cli_at "$called" "$@" </dev/null)
+        reply=$(cli_at "$called" "$@" </dev/null 2>"$errors")
     fi
     set -- $?
     case $1 in

@@ -2,7 +2,11 @@
 reply_limit=${REPLY_SECONDS:-15}
 wait_limit=${WAIT_SECONDS:-600}
 place=start allowed=yes can_skip=no quiet=no
-obstacles='' other_way='' obstacle_status=1 input=unknown
+obstacles='' other_way='' obstacle_status=1 input=unknown streaming=unknown
+trap 'say "interrupted. Run the script again to continue" >&2; exit 130' HUP INT TERM
+
+newline='
+'
 
 # stop TEXT: ends a step or a plan, and lists the obstacles that are known by now.
 stop() {

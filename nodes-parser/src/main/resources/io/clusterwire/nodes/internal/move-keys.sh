@@ -19,39 +19,6 @@ mark_slots() {
     done
 }
 
-# accepted_lines LINES: prints each line as soon as standard input has the reply OK for it.
-accepted_lines() {
-    while read -r answer; do
-        case $answer in
-            \([0-9]*s\)) continue ;;
-            OK) say "${1%%"$newline"*}" ;;
-        esac
-        set -- "${1#*"$newline"}"
-    done
-}
-
-newline='
-'
-
-# hand_over SOURCE TARGET SLOTS: gives slots to the target. The source comes first: it refuses while it has keys. The
-# target would not, and the source would delete them. Clients are redirected in a circle between the two commands, so
-# the target gets each slot as soon as the source has replied.
-hand_over() {
-    lines=$(for_slots "$3" 'CLUSTER SETSLOT' "NODE ${2%%@*}")
-    permit "send to ${1#*@}: ${lines%%"$newline"*}"
-    time_limit=$((reply_limit + group_slots / slots_per_second))
-    taken=$(say "$lines" | cli_at "$1" --no-raw | accepted_lines "$lines" | cli_at "$2" --no-raw | grep -cx OK)
-    [ "$taken" != "$(count_of "$3")" ] || return 0
-    look "$1"
-    kept=$(slots_of "$3" in "$(owned "$me")") followed=$(field 4 "$me")
-    for slot in $(each_slot "$(slots_of "$3" outside "$kept"),$kept"); do
-        place="slot $slot"
-        # A source becomes a replica of the target with its last slot.
-        [ "$followed" = "${2%%@*}" ] || send "$1" CLUSTER SETSLOT "$slot" NODE "${2%%@*}"
-        send "$2" CLUSTER SETSLOT "$slot" NODE "${2%%@*}"
-    done
-}
-
 # start_progress SLOTS: starts to count that many slots.
 start_progress() {
     total_slots=$1 moved_slots=0 started=$(date +%s) reported=0

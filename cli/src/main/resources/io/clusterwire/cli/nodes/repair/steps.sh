@@ -53,7 +53,7 @@ step() {
         skipped=$((skipped + 1))
         return
     fi
-    ("$@")
+    (trap 'exit 130' HUP INT TERM; "$@") # With a trap, the shell waits for its current command.
     case $?:$allow in
         0:*) say "  done" ;;
         4:*) skipped=$((skipped + 1)) ;;
