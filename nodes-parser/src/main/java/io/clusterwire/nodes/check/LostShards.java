@@ -82,7 +82,7 @@ final class LostShards {
     /** A person gets these commands from the next check, when the node owns no slots. */
     private static Repair forget(MemberRepair members, ClusterNode node) {
         Repair repair = members.remove(node.id(), "").onlyIfGone(true);
-        return new Repair(repair.kind(), repair.subject(), repair.action(), List.of());
+        return new Repair(repair.kind(), repair.subject(), repair.action(), List.of(), null);
     }
 
     private static Map<NodeCli, SlotSet> divide(SlotSet slots, List<NodeCli> heirs) {

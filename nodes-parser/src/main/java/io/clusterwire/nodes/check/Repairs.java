@@ -112,10 +112,7 @@ final class Repairs {
 
     /** The repairs that findings have got, in the order to run them. */
     List<Diagnosis.Action> actions() {
-        return chosen.values().stream()
-                .sorted(Comparator.comparing(Repair::kind))
-                .map(Repair::action)
-                .toList();
+        return Repair.actions(chosen.values().stream().sorted(Comparator.comparing(Repair::kind)).toList());
     }
 
     private Finding choose(Finding finding, List<Repair> repairs) {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Repairs of slot ownership. Each starts with counting the keys, because the text does not show where they are. */
@@ -85,14 +86,12 @@ final class SlotRepair {
         SlotSet slots = finding.slots();
         if (!leaving && marked != null && marked.node.slots().containsAll(slots)) {
             String note = "The node imports a slot that it owns: this only clears the IMPORTING state.";
-            String summary = "Clear the IMPORTING state of " + Findings.slots(slots) + " at the owner, "
-                    + marked.address() + ".";
-            return List.of(Repair.of(
+            return List.of(Repair.ofSlots(
                     Repair.Kind.UNMARK,
-                    slots,
                     Risk.NONE,
-                    summary,
-                    List.of(marked, slots),
+                    all -> "Clear the IMPORTING state of " + Findings.slots(all) + " at the owner, " + marked.address() + ".",
+                    List.of(marked),
+                    slots,
                     List.of(step(marked, slots, Risk.NONE, note, "STABLE"))));
         }
         if (finding.nodes().size() < 2) {
@@ -127,15 +126,15 @@ final class SlotRepair {
 
     /** Ends the import of slots that go to a third node. The keys that have arrived follow when that migration is finished. */
     private List<Repair> withdraw(NodeCli node, SlotSet slots) {
-        String summary = "End the import of " + Findings.slots(slots) + " at " + node.address()
+        Function<SlotSet, String> summary = all -> "End the import of " + Findings.slots(all) + " at " + node.address()
                 + ", because another node is the target.";
-        String note = summary + " The next check reports its keys of these slots as stranded.";
-        List<Repair> repairs = new ArrayList<>(List.of(Repair.of(
+        String note = summary.apply(slots) + " The next check reports its keys of these slots as stranded.";
+        List<Repair> repairs = new ArrayList<>(List.of(Repair.ofSlots(
                 Repair.Kind.WITHDRAW,
-                List.of(slots, node.id()),
                 Risk.OUTAGE,
                 summary,
-                List.of(node, slots),
+                List.of(node),
+                slots,
                 List.of(step(node, slots, Risk.OUTAGE, note, "STABLE")))));
         repairs.addAll(ofStranded(node.id()));
         return repairs;
@@ -166,15 +165,9 @@ final class SlotRepair {
                         cancel,
                         Risk.DATA_LOSS,
                         "If the source has keys and the target has none: cancel the move. This sets the target to IMPORTING, counts again, and prints nothing if it cannot cancel or if the target uses other databases. A key that is created at this moment becomes unreachable."));
-        String summary = "Finish the move of " + Findings.slots(slots) + " from " + source.address() + " to "
+        Function<SlotSet, String> summary = all -> "Finish the move of " + Findings.slots(all) + " from " + source.address() + " to "
                 + target.address() + ", with all keys.";
-        return List.of(Repair.of(
-                Repair.Kind.FINISH_MOVE,
-                List.of(slots, target.id()),
-                Risk.OUTAGE,
-                summary,
-                List.of(source, target, slots),
-                steps));
+        return List.of(Repair.ofSlots(Repair.Kind.FINISH_MOVE, Risk.OUTAGE, summary, List.of(source, target), slots, steps));
     }
 
     private static String setSlot(NodeCli node, String slot, String state) {

@@ -9,8 +9,9 @@ slots_per_second=4
 # mark_slots NODE SLOTS STATE: if the node refuses a slot, sends them one by one, which retries or stops.
 # Sends: CLUSTER SETSLOT
 mark_slots() {
+    [ -n "$2" ] || return 0
     permit "send to ${1#*@}: $(for_slots "$2" 'CLUSTER SETSLOT' "$3" | head -n 1)"
-    ask_all "$1" 0 "$(for_slots "$2" 'CLUSTER SETSLOT' "$3")" $((group_slots / slots_per_second))
+    ask_all "$1" 0 "$(for_slots "$2" 'CLUSTER SETSLOT' "$3")" $((($(count_of "$2") + group_slots) / slots_per_second))
     say "$reply" | grep -qvx OK || return 0
     for slot in $(each_slot "$2"); do
         place="slot $slot"
@@ -114,9 +115,7 @@ is_unmarked() {
     look "$1"
     stale=$(slots_of "$3" in "$(marked "$me")")
     look "$2"
-    for slot in $(each_slot "$(slots_of "$stale" outside "$(marked "$me")")"); do
-        send "$2" CLUSTER SETSLOT "$slot" STABLE
-    done
+    mark_slots "$2" "$(slots_of "$stale" outside "$(marked "$me")")" STABLE
     [ -z "$stale" ]
 }
 
@@ -146,9 +145,7 @@ finish_move() {
         # After a failover of the source, a Redis target still lists the former primary for the slots that it imports,
         # and can be down for that.
         look "$2"
-        for slot in $(each_slot "$(slots_of "$leaving" outside "$(owned "$(line_of "$1")"),$(owned "$me")")"); do
-            send "$2" CLUSTER SETSLOT "$slot" NODE "${1%%@*}"
-        done
+        mark_slots "$2" "$(slots_of "$leaving" outside "$(owned "$(line_of "$1")"),$(owned "$me")")" "NODE ${1%%@*}"
         require_service "$1" "$2"
         [ -n "${total_slots-}" ] || start_progress "$(count_of "$leaving")"
         move_each_key "$1" "$2" "$leaving"

@@ -1,25 +1,29 @@
-# send_back HOLDER SLOT: moves the keys of a slot to its owner. The holder can use them only while it imports the slot.
+# send_back HOLDER SLOTS: after find_owner, moves the keys of its slots to the owner. The holder can use them only while
+# it imports the slots.
 send_back() {
-    find_owner "$1" "$2"
-    if [ -n "$(slots_of "$2" in "$(marked "$me")")" ]; then
-        peer=$(line_of "$(say "$me" | sed -n "s/.*\[$2->-\([^]]*\)].*/\1/p")")
-        if ! flagged 'fail|fail[?]|noaddr' "$peer" || [ -n "$(owned "$peer")" ]; then
-            waiting="$waiting $2"
-            return
+    cancelled=''
+    for slot in $(each_slot "$(slots_of "$2" in "$(marked "$me")")"); do
+        peer=$(line_of "$(say "$me" | sed -n "s/.*\[$slot->-\([^]]*\)].*/\1/p")")
+        if flagged 'fail|fail[?]|noaddr' "$peer" && [ -z "$(owned "$peer")" ]; then
+            cancelled=${cancelled:+$cancelled,}$slot
+        else
+            waiting=${waiting:+$waiting,}$slot
         fi
-        say "  ${owner#*@} moves slot $2 to a node that is down and has been replaced: cancelling that"
-        send "$owner" CLUSTER SETSLOT "$2" STABLE
-    fi
-    require_service "$1" "$owner"
-    [ "$owner" = "$rehearsed_owner" ] || rehearse_gathering "$1" "$2"
-    look "$1"
-    was_open=$(slots_of "$2" in "$(marked "$me")")
-    send "$1" CLUSTER SETSLOT "$2" IMPORTING "${owner%%@*}"
-    require_room "$1" "$owner" "$2" # Redis shows the keys only now.
-    [ -z "$obstacles" ] || [ -n "$was_open" ] || ask "$1" CLUSTER SETSLOT "$2" STABLE
-    require_no_obstacle
-    move_keys "$1" "$owner" "$2" "$owner"
-    send "$1" CLUSTER SETSLOT "$2" STABLE
+    done
+    [ -z "$cancelled" ] || say "  ${owner#*@} moves slots $cancelled to a node that is down and has been replaced: cancelling that"
+    mark_slots "$owner" "$cancelled" STABLE
+    for returning in $(groups_of "$group_slots" "$(slots_of "$2" outside "$waiting")"); do
+        require_service "$1" "$owner"
+        [ "$owner" = "$rehearsed_owner" ] || rehearse_gathering "$1" "$returning"
+        look "$1"
+        were_closed=$(slots_of "$returning" outside "$(marked "$me")")
+        mark_slots "$1" "$returning" "IMPORTING ${owner%%@*}"
+        require_room "$1" "$owner" "$returning" # Redis shows the keys only now.
+        [ -z "$obstacles" ] || [ -z "$were_closed" ] || ask_all "$1" 0 "$(for_slots "$were_closed" 'CLUSTER SETSLOT' STABLE)"
+        require_no_obstacle
+        move_keys "$1" "$owner" "$returning" "$owner"
+        mark_slots "$1" "$returning" STABLE
+    done
 }
 
 # rehearse_gathering HOLDER SLOTS: checks that $owner can get the keys of these slots.
@@ -51,8 +55,10 @@ gather() {
         share=$(slots_of "$stranded" in "$(owned "$(say "$holder_view" | grep "^${owner%%@*} ")")")
         [ -z "$share" ] || rehearse_gathering "$1" "$share"
     done
-    for slot in $(each_slot "$stranded"); do
-        send_back "$1" "$slot"
+    while [ -n "$stranded" ]; do
+        find_owner "$1" "$stranded"
+        stranded=$(slots_of "$stranded" outside "$owner_slots")
+        send_back "$1" "$owner_slots"
     done
-    [ -z "$waiting" ] || postpone "the keys of slots$waiting stay, because these slots are being moved. Collect and check again"
+    [ -z "$waiting" ] || postpone "the keys of slots $waiting stay, because these slots are being moved. Collect and check again"
 }

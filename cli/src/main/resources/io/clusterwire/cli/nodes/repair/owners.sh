@@ -55,13 +55,13 @@ assign() {
 
 # take NODE OTHER SLOTS: the mark makes the node take a new epoch, which all nodes accept.
 take() {
-    for slot in $(each_slot "$3"); do
-        offer "$1" CLUSTER SETSLOT "$slot" IMPORTING "${2%%@*}"
-        case $reply in
-            OK | *'already the owner'*) ;; # With the mark of an interrupted run, Valkey takes the slot by itself.
-            *) stop "$called refused CLUSTER SETSLOT: $reply" ;;
-        esac
-        send "$1" CLUSTER SETSLOT "$slot" NODE "${1%%@*}"
+    for group in $(groups_of "$group_slots" "$3"); do
+        permit "send to ${1#*@}: CLUSTER SETSLOT ${group%%,*} IMPORTING ${2%%@*}"
+        ask_all "$1" 0 "$(for_slots "$group" 'CLUSTER SETSLOT' "IMPORTING ${2%%@*}")" $((group_slots / slots_per_second))
+        # With the mark of an interrupted run, Valkey takes the slot by itself.
+        refusal=$(say "$reply" | sed '/^OK$/d; /already the owner/d; s/^(error) //' | head -n 1)
+        [ -z "$refusal" ] || stop "${1#*@} refused CLUSTER SETSLOT: $refusal"
+        mark_slots "$1" "$group" "NODE ${1%%@*}"
     done
     await_known "$1" "$3"
 }

@@ -99,9 +99,11 @@ require_down() {
         || stop "a member still reaches node $1. Check the network, or wait for the node timeout"
 }
 
-# find_owner NODE SLOT: sets $owner to the healthy primary that has the slot in the view of the node and in its own, and looks at it.
+# find_owner NODE SLOTS: sets $owner to the healthy primary that has the first slot in the view of the node and in its
+# own, and looks at it. Sets $owner_slots to those of the slots that it owns.
 find_owner() {
     look "$1"
+    set -- "$1" "${2%%[,-]*}" "$2"
     owner=$(say "$view" | awk -v slot="$2" "$owner_line_awk")
     if flagged myself "$owner"; then
         owner=$1
@@ -111,6 +113,7 @@ find_owner() {
     [ -n "$owner" ] || postpone "slot $2 has no healthy owner. Collect and check again"
     look "$owner"
     [ -n "$(slots_of "$2" in "$(owned "$me")")" ] || stop "${owner#*@} does not own slot $2 any more. Collect and check again"
+    owner_slots=$(slots_of "$3" in "$(owned "$me")")
 }
 
 is_primary() {

@@ -1,13 +1,9 @@
 # unmark NODE SLOTS: removes the mark of slots that a node owns and imports.
 unmark() {
     rehearse "$1" 'CLUSTER SETSLOT'
-    for slot in $(each_slot "$2"); do
-        look "$1"
-        case $me in
-            *"[$slot-<-"*) ;;
-            *) continue ;;
-        esac
-        [ -n "$(slots_of "$slot" in "$(owned "$me")")" ] || stop "${1#*@} does not own slot $slot. Collect and check again"
-        send "$1" CLUSTER SETSLOT "$slot" STABLE
-    done
+    look "$1"
+    imported=$(slots_of "$2" in "$(say "$me" | tr ' ' '\n' | sed -n 's/^.\(.*\)-<-.*/\1/p' | tr '\n' ,)")
+    foreign=$(slots_of "$imported" outside "$(owned "$me")")
+    [ -z "$foreign" ] || stop "${1#*@} does not own slot $foreign. Collect and check again"
+    mark_slots "$1" "$imported" STABLE
 }

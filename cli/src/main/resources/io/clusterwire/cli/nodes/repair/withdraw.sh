@@ -2,11 +2,15 @@
 withdraw() {
     rehearse "$1" 'CLUSTER SETSLOT'
     look "$1"
-    for slot in $(each_slot "$(slots_of "$(slots_of "$2" in "$(marked "$me")")" outside "$(owned "$me")")"); do
-        find_owner "$1" "$slot"
-        case $me in
-            *"[$slot->-${1%%@*}]"*) stop "${owner#*@} now moves slot $slot to ${1#*@}. Collect and check again" ;;
-        esac
-        send "$1" CLUSTER SETSLOT "$slot" STABLE
+    imported=$(slots_of "$(slots_of "$2" in "$(marked "$me")")" outside "$(owned "$me")")
+    while [ -n "$imported" ]; do
+        find_owner "$1" "$imported"
+        for slot in $(each_slot "$owner_slots"); do
+            case $me in
+                *"[$slot->-${1%%@*}]"*) stop "${owner#*@} now moves slot $slot to ${1#*@}. Collect and check again" ;;
+            esac
+        done
+        mark_slots "$1" "$owner_slots" STABLE
+        imported=$(slots_of "$imported" outside "$owner_slots")
     done
 }
