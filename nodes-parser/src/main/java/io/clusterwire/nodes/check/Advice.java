@@ -5,6 +5,9 @@ final class Advice {
     static final String MARK_AT_REPLICA =
             "If the primary lacks this state, there is no migration to finish. Replicas refuse CLUSTER SETSLOT. From Valkey 8.0 on, SETSLOT with STABLE at the primary clears the state. Otherwise check again when the replica is promoted.";
 
+    static final String REPLIED =
+            "This input also has the reply of such a node, so it was running. Check the network between the bus ports of the nodes. After a restart or a repair of the network, collect again: the flags take a few node timeouts to clear.";
+
     private Advice() {}
 
     /** The advice for a finding that has no commands. It must not promise a step of the repair script. */
@@ -29,9 +32,9 @@ final class Advice {
         return (code.equals(Finding.QUORUM_LOST)
                         ? "Commands with keys are rejected. Query a second node first: an isolated node reports the same. "
                         : "")
-                + "No healthy replica has these keys: start the primary again, with its data files and its nodes.conf."
+                + "There is no healthy replica to promote: start the primary again, with its data files and its nodes.conf."
                 + (replaceable
-                        ? " If it is lost for good, its slots can be served again without their keys. For a replacement node to get them, let that node meet the cluster, and collect again."
+                        ? " If it is lost for good, its slots can be served again, without the keys that only it had. For a replacement node to get them, let that node meet the cluster, and collect again."
                         : "");
     }
 

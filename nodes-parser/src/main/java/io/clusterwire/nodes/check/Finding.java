@@ -192,8 +192,12 @@ public record Finding(
 
     /** This finding as one about the view with that name. */
     Finding in(String view) {
+        return withDetail(DETAIL_VIEW, view);
+    }
+
+    Finding withDetail(String name, Object value) {
         Map<String, @Nullable Object> more = new LinkedHashMap<>(details);
-        more.put(DETAIL_VIEW, view);
+        more.put(name, value);
         return new Finding(code, severity, nodes, slots, message, more, repair);
     }
 
@@ -203,6 +207,9 @@ public record Finding(
 
     /** {@return what to do about findings of this code, in one or a few sentences; empty for nothing} */
     public String advice() {
+        if (details.containsKey(HealthCheck.REPLIED)) {
+            return Advice.REPLIED;
+        }
         if (details.containsKey(DETAIL_HEALTHY_REPLICAS)) {
             return Advice.withoutReplica(code, !repair.isEmpty());
         }

@@ -92,7 +92,7 @@ final class GroupCheck {
         List<Finding> checks = new ArrayList<>();
         found.forEach((facts, findings) -> {
             for (Finding finding : repairs.addTo(facts, findings.sorted())) {
-                checks.add(named ? finding.in(facts.name) : finding);
+                checks.add(HealthCheck.noteReplies(named ? finding.in(facts.name) : finding, ownLines.keySet()));
             }
         });
         checks.sort(Findings.MOST_SEVERE_FIRST);

@@ -26,6 +26,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds members that are down, suspected or out of reach, and what the loss of more members would cause. */
 final class HealthCheck {
+    /** The detail of a finding about unreachable nodes whose own views are in the input: {@code true}. */
+    static final String REPLIED = "replied";
+
+    private static final Set<String> OF_UNREACHABLE_NODES = Set.of(
+            Finding.QUORUM_LOST, Finding.FAILED_PRIMARY, Finding.FAILED_MEMBER, Finding.SUSPECTED, Finding.LINK_DOWN);
+
     private final ViewFacts facts;
     private final Findings findings;
     private final boolean showsAllReplicas;
@@ -88,6 +94,13 @@ final class HealthCheck {
                 : " All " + facts.impaired.stream().filter(HealthCheck::isDown).count()
                         + " unreachable nodes are on host " + node.host()
                         + ": check whether that host is down, overloaded or cut off.";
+    }
+
+    /** Adds the detail {@link #REPLIED} if a finding is about unreachable nodes that are all among {@code replied}. */
+    static Finding noteReplies(Finding finding, Set<NodeId> replied) {
+        return OF_UNREACHABLE_NODES.contains(finding.code()) && !finding.nodes().isEmpty() && replied.containsAll(finding.nodes())
+                ? finding.withDetail(REPLIED, true)
+                : finding;
     }
 
     void run() {

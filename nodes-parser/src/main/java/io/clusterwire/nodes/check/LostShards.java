@@ -19,7 +19,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Repairs for shards of which no node runs: their slots go to an empty primary, or else to the remaining primaries. The keys are lost. */
+/**
+ * Repairs for shards of which no node runs: their slots go to an empty primary, or else to the remaining primaries. The
+ * keys are lost, except those that a migration has left at a running node.
+ */
 final class LostShards {
     /** Most primaries among which the slots of one shard are divided; a rebalance can follow. */
     private static final int MOST_HEIRS = 8;
@@ -27,10 +30,11 @@ final class LostShards {
     private final Map<NodeId, List<Repair>> repairs = new HashMap<>();
 
     /**
-     * Finds the lost shards. {@code running} are the nodes that some view shows as healthy, {@code claimed} the slots that nodes claim in their own views,
-     * and {@code returning} the owners whose shards have a stray node.
+     * Finds the lost shards. {@code running} are the nodes that some view shows as healthy, {@code claimed} the slots
+     * that nodes claim in their own views, {@code open} those that they migrate or import, and {@code returning} the
+     * owners whose shards have a stray node.
      */
-    LostShards(Collection<ViewFacts> views, Set<NodeId> running, SlotSet claimed, Set<NodeId> returning) {
+    LostShards(Collection<ViewFacts> views, Set<NodeId> running, SlotSet claimed, SlotSet open, Set<NodeId> returning) {
         ViewFacts facts = views.stream()
                 .filter(each -> ViewFacts.hasLines(each.format()) && !each.impaired.isEmpty())
                 .min(Comparator.comparingInt(each -> each.missingSlots().size()))
@@ -42,7 +46,9 @@ final class LostShards {
                 .filter(node -> !running.contains(node.id())
                         && !returning.contains(node.id())
                         && !node.slots().intersects(claimed)
-                        && facts.replicasOf(node.id()).stream().noneMatch(replica -> running.contains(replica.id())))
+                        && views.stream()
+                                .flatMap(view -> view.replicasOf(node.id()).stream())
+                                .noneMatch(replica -> running.contains(replica.id())))
                 .toList();
         if (lost.isEmpty()) {
             return;
@@ -62,11 +68,20 @@ final class LostShards {
             List<NodeCli> heirs = spares.isEmpty()
                     ? primaries.subList(0, Math.min(Math.min(MOST_HEIRS, primary.slotCount()), primaries.size()))
                     : List.of(spares.remove());
-            List<Repair> all = new ArrayList<>(List.of(replace(facts, primary, divide(primary.slots(), heirs))));
+            boolean survivors = open.intersects(primary.slots()) || views.stream().anyMatch(view -> suggestsKeys(view, primary, running));
+            List<Repair> all = new ArrayList<>(List.of(replace(facts, primary, divide(primary.slots(), heirs), survivors)));
             facts.replicasOf(primary.id()).forEach(replica -> all.add(forget(members, replica)));
             all.add(forget(members, primary));
             repairs.put(primary.id(), all);
         }
+    }
+
+    /** Whether a view shows that a running node can have keys of a lost primary: stranded ones, or as their owner. */
+    private static boolean suggestsKeys(ViewFacts facts, ClusterNode lost, Set<NodeId> running) {
+        Map<String, String> usage = facts.observation.usage();
+        return !usage.getOrDefault("stranded_keys", "0").equals("0")
+                || usage.containsKey("not_checked_stranded_keys")
+                || facts.voters().stream().anyMatch(node -> running.contains(node.id()) && node.slots().intersects(lost.slots()));
     }
 
     /** Whether there is no lost shard, for which empty primaries are kept. */
@@ -99,20 +114,24 @@ final class LostShards {
         return shares;
     }
 
-    private static Repair replace(ViewFacts facts, ClusterNode lost, Map<NodeCli, SlotSet> shares) {
+    /** With {@code survivors}, running nodes can have keys of the slots. Only the script finds them. */
+    private static Repair replace(ViewFacts facts, ClusterNode lost, Map<NodeCli, SlotSet> shares, boolean survivors) {
         String heirs =
                 Findings.list(shares.keySet().stream().map(NodeCli::address).toList());
-        String loss = "All keys of " + Findings.slots(lost.slots()) + " are lost";
+        String loss = survivors
+                ? "A running primary can have keys of " + Findings.slots(lost.slots())
+                        + " from a migration: it then gets their slots, and keeps these keys. Keys that only the shard had are not restored"
+                : "All keys of " + Findings.slots(lost.slots()) + " are lost";
         List<Object> arguments = new ArrayList<>(List.of(lost.id()));
         shares.forEach((heir, slots) -> arguments.addAll(List.of(heir, slots)));
-        String question = "No running node has a copy of shard " + Findings.shortId(lost.id())
+        String question = "No running node is a replica of " + Findings.shortId(lost.id())
                 + ". If this still lists it as down and none of its nodes will return, the script of --repair with --gone gives its slots to "
                 + heirs + ". " + loss + ".";
         List<RepairStep> steps =
                 new ArrayList<>(List.of(shares.keySet().iterator().next().step(Risk.NONE, question, "CLUSTER NODES")));
         // Otherwise the keys can be at a replica or under a new id, or this view is that of a minority: only the script
         // can tell.
-        if (lost.hasFlag(ClusterNode.FAIL)
+        if (!survivors && lost.hasFlag(ClusterNode.FAIL)
                 && !lost.hasFlag(ClusterNode.NOADDR)
                 && facts.replicasOf(lost.id()).isEmpty()
                 && !facts.quorum.isLost()) {

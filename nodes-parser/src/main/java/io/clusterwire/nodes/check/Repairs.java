@@ -53,6 +53,8 @@ final class Repairs {
     private final OpenSlots moves;
     /** Nodes that have printed a view themselves. */
     private final Set<NodeId> alive = new HashSet<>();
+    /** These, and the nodes that a view with a majority reaches. The view of an isolated node does not outweigh that. */
+    private final Set<NodeId> reachedByMajority = new HashSet<>();
     /** Nodes that some view shows as healthy or as owners of slots: they are never forgotten. */
     private final Set<NodeId> inUse = new HashSet<>();
 
@@ -77,6 +79,11 @@ final class Repairs {
             boolean usable = allowsRepair(facts);
             if (usable) {
                 views.add(facts);
+                if (facts.format() == TopologyFormat.NODES && !facts.quorum.isLost()) {
+                    facts.voters().stream()
+                            .filter(node -> ViewFacts.isHealthy(node) && node.linkState().equals(ClusterNode.CONNECTED))
+                            .forEach(node -> reachedByMajority.add(node.id()));
+                }
             }
             for (ClusterNode node : facts.view.nodes()) {
                 if (reachable.containsKey(node.id())) {
@@ -90,6 +97,7 @@ final class Repairs {
                 }
             }
         }
+        reachedByMajority.addAll(alive);
         claimed = own.build();
         moves = new OpenSlots(group.current);
         open = moves.all();
@@ -104,7 +112,7 @@ final class Repairs {
                 .map(Strays.Stray::shard)
                 .filter(Objects::nonNull)
                 .forEach(shard -> returning.add(shard.id()));
-        lost = new LostShards(views, reachable.keySet(), claimed, returning);
+        lost = new LostShards(views, reachable.keySet(), claimed, open, returning);
         confirmed = group.views.stream()
                 .flatMap(facts -> facts.dump.context().troubles().stream())
                 .anyMatch(trouble -> trouble.kind() == Trouble.Kind.UNREACHABLE);
@@ -132,7 +140,7 @@ final class Repairs {
             return findings;
         }
         ViewRepairs view = new ViewRepairs(
-                new FailoverRepair(facts, alive, replication),
+                new FailoverRepair(facts, facts.quorum.isLost() ? reachedByMajority : alive, replication),
                 new MemberRepair(facts, replaced, open),
                 new SlotRepair(facts));
         Finding placement =

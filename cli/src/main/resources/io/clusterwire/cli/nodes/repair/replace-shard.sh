@@ -19,10 +19,7 @@ inherit() {
     [ -n "$2" ] || return 0
     is_primary "$1" || stop "${1#*@} is a replica now. Collect and check again"
     say "  ${1#*@} gets slots $2"
-    listed=$(slots_of "$2" in "$(owned "$(line_of "$old")")")
     has_greater_epoch "$1" || break_tie "$1"
-    # shellcheck disable=SC2046 # one word for each slot
-    [ -z "$listed" ] || send "$1" CLUSTER DELSLOTS $(each_slot "$listed")
     add_slots "$1" "$2"
     await_known "$1" "$2"
 }
@@ -37,18 +34,20 @@ replace_shard() {
     require_down "$old"
     survivors=$(members "$(say "$own$view" | awk -v id="$old" '$4 "" == id')" 'fail|fail[?]' | head -n 1)
     [ -z "$survivors" ] || stop "replica ${survivors#*@} is running, and can have the keys. Collect and check again"
-    others=$(slots_of "$unserved" in "$(owned "$(say "$view" | awk -v id="$old" '$1 "" != id')")")
+    # A node that has replied does not claim these slots, whatever this view lists.
+    others=$(slots_of "$unserved" in "$(owned "$(say "$view" | awk -v ids="$live $old@" '!index(ids, " " $1 "@")')")")
     [ -z "$others" ] || stop "slots $others have another owner now. Collect and check again"
     old_epoch=$(field 7 "$seen" | sort -n | tail -n 1)
     old_epoch=${old_epoch:-0}
-    say "  discards: all keys that node $old had in slots $unserved. If it ever returns, it deletes them"
     for recipient in "$@"; do
         case $recipient in
             *@*) rehearse "$recipient" 'CLUSTER BUMPEPOCH' 'CLUSTER DELSLOTS' 'CLUSTER ADDSLOTS' ;;
         esac
     done
+    say "  discards: the keys of slots $unserved that only node $old has. If it ever returns, it deletes them"
     find_holders "$unserved"
     for share in $shares; do
+        say "  keeps: the keys of slots ${share%%=*} at ${share##*@}"
         rehearse "${share#*=}" 'CLUSTER BUMPEPOCH' 'CLUSTER DELSLOTS' 'CLUSTER ADDSLOTS'
     done
     for share in $shares; do
