@@ -12,7 +12,7 @@ import java.util.Map;
 /** Writes the repairs of a diagnosis as a shell script: the steps, and then the functions that they use. */
 final class RepairScript {
     private static final String HEAD = """
-        # Repairs a cluster. Without arguments it is a dry run; the options follow the steps.
+        # Without --allow, this script is a dry run of the repair of a cluster. The options follow the steps.
         # shellcheck disable=SC2016,SC2034,SC2317,SC2329 # awk programs in variables; shared functions; indirect calls
         set -fu
 
@@ -37,6 +37,7 @@ final class RepairScript {
         # Each step checks the ids of its nodes, its conditions and every reply. The script stops at the first refusal.
         # It can be interrupted and run again. REPLY_SECONDS (15) limits each reply, WAIT_SECONDS (600) each wait.
         # ALLOW_EVICTION=1 moves keys that do not fit. KEEP_OWNER_COPY=1 resolves BUSYKEY with the values that clients read.
+        # DEL is sent only for the second copy of a key that two nodes have (BUSYKEY), never for the copy that clients read.
         # Password: set REDISCLI_AUTH.
         """;
     private static final List<String> FILES = List.of(
@@ -75,8 +76,9 @@ final class RepairScript {
         ShellScript script = functions(diagnosis.cli());
         Map<String, String> changes = new HashMap<>();
         StringBuilder top = new StringBuilder(HEAD);
+        int number = 0;
         for (Diagnosis.Action action : actions) {
-            top.append(changes.computeIfAbsent(action.name(), script::changes))
+            top.append("# Step " + ++number + "\n").append(changes.computeIfAbsent(action.name(), script::changes))
                     .append("\nstep " + action.risk() + " "
                             + word(action.summary().replace("…", "...")))
                     .append(" \\\n    " + (action.onlyIfGone() ? "if_gone " : "") + action.name());

@@ -10,6 +10,8 @@ import io.clusterwire.slot.SlotRange;
 /** Writes a plan as a shell script: the moves, and then the functions that make them. */
 final class PlanScript {
     private static final String USAGE = """
+        # DEL is for the second copy of a key that two nodes have (BUSYKEY), never for the copy that clients read.
+        # A source that gives away its last slot becomes a replica of the target.
         # Risk: clients are redirected, and commands with several keys can get TRYAGAIN.
         #   sh move.sh --dry-run    checks every move, says how it would be made, and changes nothing
         #   sh move.sh              makes the same checks, and then moves the slots
@@ -24,7 +26,7 @@ final class PlanScript {
 
     static String of(ClusterView view, SlotPlan plan, String cli) {
         ShellScript script = new ShellScript(cli).withMoves().include(ShellScript.class, "move-slots.sh");
-        StringBuilder top = new StringBuilder("# Moves " + plan.slotCount() + " slots.\n");
+        StringBuilder top = new StringBuilder("# Moves " + plan.slotCount() + " slots. Without --dry-run, this script acts at once.\n");
         top.append(script.changes("move")).append('\n').append(USAGE).append("set -fu\n\n");
         top.append("# move SOURCE-HOST PORT ID TARGET-HOST PORT ID FIRST-SLOT LAST-SLOT...\nmoves() {\n");
         for (SlotPlan.Move move : plan.moves()) {

@@ -191,8 +191,8 @@ run_plan() {
     move_count=$1 rehearsing=yes promised='' all_slots=''
     shift
     case $* in
-        '') ;;
-        --dry-run) allowed=no ;;
+        '') say "This is not a dry run: the script checks all moves, and then makes them." ;;
+        --dry-run) allowed=no; say "This is a dry run: the script changes nothing." ;;
         *) stop "found the argument $* (expected: --dry-run, or none to move the slots at once)" ;;
     esac
     moves

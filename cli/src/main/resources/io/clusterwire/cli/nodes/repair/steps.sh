@@ -78,6 +78,7 @@ require_no_blocked_step() {
 # run_steps STEPS RISK: rehearses all steps, and then runs them. Each step also rehearses itself.
 run_steps() {
     number=0 pending=0 skipped=0 blocked='' rehearsing=yes
+    [ -n "$allow" ] || say "This is a dry run: without --allow, the script changes nothing."
     [ -z "$allow" ] || [ "$1" = 1 ] || steps
     require_no_blocked_step
     number=0 rehearsing=no
