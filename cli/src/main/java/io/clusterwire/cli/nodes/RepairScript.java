@@ -78,7 +78,8 @@ final class RepairScript {
         StringBuilder top = new StringBuilder(HEAD);
         int number = 0;
         for (Diagnosis.Action action : actions) {
-            top.append("# Step " + ++number + "\n").append(changes.computeIfAbsent(action.name(), script::changes))
+            top.append("# Step " + ++number + "\n")
+                    .append(changes.computeIfAbsent(action.name(), script::changes))
                     .append("\nstep " + action.risk() + " "
                             + word(action.summary().replace("…", "...")))
                     .append(" \\\n    " + (action.onlyIfGone() ? "if_gone " : "") + action.name());

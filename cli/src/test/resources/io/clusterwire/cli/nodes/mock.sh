@@ -62,6 +62,6 @@ cli() {
     esac
 }
 
-gone=yes
+gone=yes streaming=no
 eval "$CODE"
 require_no_obstacle

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds members that are down, suspected or out of reach, and what the loss of more members would cause. */
 final class HealthCheck {
-    /** The detail of a finding about unreachable nodes whose own views are in the input: {@code true}. */
+    /** The detail of a finding about unreachable nodes whose own views are all in the input: their number. */
     static final String REPLIED = "replied";
 
     private static final Set<String> OF_UNREACHABLE_NODES = Set.of(
@@ -98,8 +98,10 @@ final class HealthCheck {
 
     /** Adds the detail {@link #REPLIED} if a finding is about unreachable nodes that are all among {@code replied}. */
     static Finding noteReplies(Finding finding, Set<NodeId> replied) {
-        return OF_UNREACHABLE_NODES.contains(finding.code()) && !finding.nodes().isEmpty() && replied.containsAll(finding.nodes())
-                ? finding.withDetail(REPLIED, true)
+        return OF_UNREACHABLE_NODES.contains(finding.code())
+                        && !finding.nodes().isEmpty()
+                        && replied.containsAll(finding.nodes())
+                ? finding.withDetail(REPLIED, finding.nodes().size())
                 : finding;
     }
 

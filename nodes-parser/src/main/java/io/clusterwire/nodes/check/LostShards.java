@@ -68,8 +68,10 @@ final class LostShards {
             List<NodeCli> heirs = spares.isEmpty()
                     ? primaries.subList(0, Math.min(Math.min(MOST_HEIRS, primary.slotCount()), primaries.size()))
                     : List.of(spares.remove());
-            boolean survivors = open.intersects(primary.slots()) || views.stream().anyMatch(view -> suggestsKeys(view, primary, running));
-            List<Repair> all = new ArrayList<>(List.of(replace(facts, primary, divide(primary.slots(), heirs), survivors)));
+            boolean survivors = open.intersects(primary.slots())
+                    || views.stream().anyMatch(view -> suggestsKeys(view, primary, running));
+            List<Repair> all =
+                    new ArrayList<>(List.of(replace(facts, primary, divide(primary.slots(), heirs), survivors)));
             facts.replicasOf(primary.id()).forEach(replica -> all.add(forget(members, replica)));
             all.add(forget(members, primary));
             repairs.put(primary.id(), all);
@@ -81,7 +83,9 @@ final class LostShards {
         Map<String, String> usage = facts.observation.usage();
         return !usage.getOrDefault("stranded_keys", "0").equals("0")
                 || usage.containsKey("not_checked_stranded_keys")
-                || facts.voters().stream().anyMatch(node -> running.contains(node.id()) && node.slots().intersects(lost.slots()));
+                || facts.voters().stream()
+                        .anyMatch(node ->
+                                running.contains(node.id()) && node.slots().intersects(lost.slots()));
     }
 
     /** Whether there is no lost shard, for which empty primaries are kept. */
@@ -131,7 +135,8 @@ final class LostShards {
                 new ArrayList<>(List.of(shares.keySet().iterator().next().step(Risk.NONE, question, "CLUSTER NODES")));
         // Otherwise the keys can be at a replica or under a new id, or this view is that of a minority: only the script
         // can tell.
-        if (!survivors && lost.hasFlag(ClusterNode.FAIL)
+        if (!survivors
+                && lost.hasFlag(ClusterNode.FAIL)
                 && !lost.hasFlag(ClusterNode.NOADDR)
                 && facts.replicasOf(lost.id()).isEmpty()
                 && !facts.quorum.isLost()) {

@@ -21,7 +21,12 @@ import org.jspecify.annotations.Nullable;
  * @param steps the form for a person
  * @param batch how it is joined with the same repair of other slots; null if it is not
  */
-record Repair(Kind kind, Object subject, Diagnosis.Action action, List<RepairStep> steps, @Nullable Batch batch) {
+record Repair(
+        Kind kind,
+        Object subject,
+        Diagnosis.Action action,
+        List<RepairStep> steps,
+        @Nullable Batch batch) {
     /** The slots of a repair, its other arguments, and its summary for any slots. */
     record Batch(SlotSet slots, List<String> nodes, Function<SlotSet, String> summary) {}
 
@@ -52,7 +57,12 @@ record Repair(Kind kind, Object subject, Diagnosis.Action action, List<RepairSte
 
     /** A repair whose arguments are nodes and then slots. A script runs those of one kind and the same nodes together. */
     static Repair ofSlots(
-            Kind kind, Risk risk, Function<SlotSet, String> summary, List<NodeCli> nodes, SlotSet slots, List<RepairStep> steps) {
+            Kind kind,
+            Risk risk,
+            Function<SlotSet, String> summary,
+            List<NodeCli> nodes,
+            SlotSet slots,
+            List<RepairStep> steps) {
         Batch batch = new Batch(slots, nodes.stream().map(Repair::word).toList(), summary);
         // Views can name different sources for one move, so only the last node identifies the repair.
         Object subject = List.of(slots, nodes.get(nodes.size() - 1).id());

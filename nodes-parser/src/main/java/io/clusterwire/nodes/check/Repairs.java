@@ -81,7 +81,8 @@ final class Repairs {
                 views.add(facts);
                 if (facts.format() == TopologyFormat.NODES && !facts.quorum.isLost()) {
                     facts.voters().stream()
-                            .filter(node -> ViewFacts.isHealthy(node) && node.linkState().equals(ClusterNode.CONNECTED))
+                            .filter(node -> ViewFacts.isHealthy(node)
+                                    && node.linkState().equals(ClusterNode.CONNECTED))
                             .forEach(node -> reachedByMajority.add(node.id()));
                 }
             }
@@ -120,7 +121,9 @@ final class Repairs {
 
     /** The repairs that findings have got, in the order to run them. */
     List<Diagnosis.Action> actions() {
-        return Repair.actions(chosen.values().stream().sorted(Comparator.comparing(Repair::kind)).toList());
+        return Repair.actions(chosen.values().stream()
+                .sorted(Comparator.comparing(Repair::kind))
+                .toList());
     }
 
     private Finding choose(Finding finding, List<Repair> repairs) {

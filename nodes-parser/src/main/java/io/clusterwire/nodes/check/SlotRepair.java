@@ -89,7 +89,8 @@ final class SlotRepair {
             return List.of(Repair.ofSlots(
                     Repair.Kind.UNMARK,
                     Risk.NONE,
-                    all -> "Clear the IMPORTING state of " + Findings.slots(all) + " at the owner, " + marked.address() + ".",
+                    all -> "Clear the IMPORTING state of " + Findings.slots(all) + " at the owner, " + marked.address()
+                            + ".",
                     List.of(marked),
                     slots,
                     List.of(step(marked, slots, Risk.NONE, note, "STABLE"))));
@@ -165,9 +166,10 @@ final class SlotRepair {
                         cancel,
                         Risk.DATA_LOSS,
                         "If the source has keys and the target has none: cancel the move. This sets the target to IMPORTING, counts again, and prints nothing if it cannot cancel or if the target uses other databases. A key that is created at this moment becomes unreachable."));
-        Function<SlotSet, String> summary = all -> "Finish the move of " + Findings.slots(all) + " from " + source.address() + " to "
-                + target.address() + ", with all keys.";
-        return List.of(Repair.ofSlots(Repair.Kind.FINISH_MOVE, Risk.OUTAGE, summary, List.of(source, target), slots, steps));
+        Function<SlotSet, String> summary = all -> "Finish the move of " + Findings.slots(all) + " from "
+                + source.address() + " to " + target.address() + ", with all keys.";
+        return List.of(
+                Repair.ofSlots(Repair.Kind.FINISH_MOVE, Risk.OUTAGE, summary, List.of(source, target), slots, steps));
     }
 
     private static String setSlot(NodeCli node, String slot, String state) {

@@ -25,6 +25,7 @@ find_streaming() {
     patience=$((2 * ($(date +%s) - before) + 3))
     if passes_input "$1" && [ -n "$work" ] && { [ -p "$work/ring" ] || mkfifo "$work/ring"; }; then
         rm -f "$work/pong" "$work/streams"
+        # shellcheck disable=SC2094 # the input stays open until the reply is there
         { say PING; ! within "$patience" test -s "$work/pong" || : >"$work/streams"; } |
             cli_at "$1" --no-raw >"$work/pong" 2>"$errors"
         [ ! -e "$work/streams" ] || streaming=yes
