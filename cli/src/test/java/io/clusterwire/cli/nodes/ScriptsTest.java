@@ -254,6 +254,17 @@ class ScriptsTest {
     }
 
     @Test
+    void shouldSayFirstWhetherItActs() throws Exception {
+        assertThat(repair(OPEN))
+                .startsWith("#!/bin/sh\n# Without --allow, this script is a dry run")
+                .contains("# Step 1\n");
+        assertThat(plan(HEALTHY).lines().limit(3)).contains("# Without --dry-run, this script acts at once.");
+        assertThat(run(repair(OPEN), OPEN, "").out()).startsWith("This is a dry run");
+        assertThat(run(plan(HEALTHY), HEALTHY, DOWN, "--dry-run").out()).startsWith("This is a dry run");
+        assertThat(run(plan(HEALTHY), HEALTHY, DOWN).out()).startsWith("This is not a dry run");
+    }
+
+    @Test
     void shouldWaitForAHungNodeOnlyOnce() throws Exception {
         run(
                 repair(FAILED),

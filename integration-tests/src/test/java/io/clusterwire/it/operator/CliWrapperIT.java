@@ -43,11 +43,11 @@ class CliWrapperIT {
     }
 
     @ParameterizedTest(name = "release {0}: {1}")
-    @CsvSource(delimiter = '#', textBlock = """
-        6f4746a # exec CLI "$@" </dev/null
-        34a38a9 # input=$(cat); printf %s "$input" | CLI "$@"
-        34a38a9 # output=$(CLI "$@") && printf '%s\\n' "$output"
-        34a38a9 # echo Defaulted container >&2; exec CLI "$@"
+    @CsvSource(delimiterString = "::", quoteCharacter = '`', textBlock = """
+        6f4746a :: exec CLI "$@" </dev/null
+        34a38a9 :: input=$(cat); printf %s "$input" | CLI "$@"
+        34a38a9 :: output=$(CLI "$@") && printf '%s\\n' "$output"
+        34a38a9 :: echo Defaulted container >&2; exec CLI "$@"
         """)
     void aPlanMovesKeysOfAnyBytes(String release, String code) throws Exception {
         Programs.cli();

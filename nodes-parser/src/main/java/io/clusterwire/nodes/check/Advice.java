@@ -6,7 +6,8 @@ final class Advice {
             "If the primary lacks this state, there is no migration to finish. Replicas refuse CLUSTER SETSLOT. From Valkey 8.0 on, SETSLOT with STABLE at the primary clears the state. Otherwise check again when the replica is promoted.";
 
     static final String REPLIED =
-            "This input also has the reply of such a node, so it was running. Check the network between the bus ports of the nodes. After a restart or a repair of the network, collect again: the flags take a few node timeouts to clear.";
+            "Such a node is running: it has replied to the collect script. Check the network between the bus ports."
+                    + " If the node or the network has just returned, collect again after a few node timeouts.";
 
     private Advice() {}
 
@@ -32,7 +33,7 @@ final class Advice {
         return (code.equals(Finding.QUORUM_LOST)
                         ? "Commands with keys are rejected. Query a second node first: an isolated node reports the same. "
                         : "")
-                + "There is no healthy replica to promote: start the primary again, with its data files and its nodes.conf."
+                + "No healthy replica can replace it: start the primary again, with its data files and its nodes.conf."
                 + (replaceable
                         ? " If it is lost for good, its slots can be served again, without the keys that only it had. For a replacement node to get them, let that node meet the cluster, and collect again."
                         : "");

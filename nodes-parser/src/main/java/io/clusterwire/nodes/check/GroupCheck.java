@@ -90,9 +90,14 @@ final class GroupCheck {
                 .forEach(facts -> summary.add(facts, findings(facts).sorted()));
         List<Finding> viewChecks = between.sorted().stream().map(repairs::addTo).toList();
         List<Finding> checks = new ArrayList<>();
+        // Pasted listings can be of different times. The collect script adds INFO replication to each.
+        Set<NodeId> collected = new HashSet<>();
+        group.current.stream()
+                .filter(facts -> !facts.observation.replication().isEmpty())
+                .forEach(facts -> facts.view.myself().ifPresent(node -> collected.add(node.id())));
         found.forEach((facts, findings) -> {
             for (Finding finding : repairs.addTo(facts, findings.sorted())) {
-                checks.add(HealthCheck.noteReplies(named ? finding.in(facts.name) : finding, ownLines.keySet()));
+                checks.add(HealthCheck.noteReplies(named ? finding.in(facts.name) : finding, collected));
             }
         });
         checks.sort(Findings.MOST_SEVERE_FIRST);

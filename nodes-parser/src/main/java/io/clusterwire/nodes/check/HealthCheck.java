@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds members that are down, suspected or out of reach, and what the loss of more members would cause. */
 final class HealthCheck {
-    /** The detail of a finding about unreachable nodes whose own views are all in the input: their number. */
+    /** The detail of a finding about unreachable nodes that have all replied to the collect script: their number. */
     static final String REPLIED = "replied";
 
     private static final Set<String> OF_UNREACHABLE_NODES = Set.of(

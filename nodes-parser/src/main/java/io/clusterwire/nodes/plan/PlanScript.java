@@ -26,8 +26,8 @@ final class PlanScript {
 
     static String of(ClusterView view, SlotPlan plan, String cli) {
         ShellScript script = new ShellScript(cli).withMoves().include(ShellScript.class, "move-slots.sh");
-        StringBuilder top = new StringBuilder(
-                "# Moves " + plan.slotCount() + " slots. Without --dry-run, this script acts at once.\n");
+        StringBuilder top = new StringBuilder("# Moves " + plan.slotCount() + " slots.\n");
+        top.append("# Without --dry-run, this script acts at once.\n");
         top.append(script.changes("move")).append('\n').append(USAGE).append("set -fu\n\n");
         top.append("# move SOURCE-HOST PORT ID TARGET-HOST PORT ID FIRST-SLOT LAST-SLOT...\nmoves() {\n");
         for (SlotPlan.Move move : plan.moves()) {

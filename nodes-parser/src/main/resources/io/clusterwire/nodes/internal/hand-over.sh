@@ -30,7 +30,9 @@ find_streaming() {
             cli_at "$1" --no-raw >"$work/pong" 2>"$errors"
         [ ! -e "$work/streams" ] || streaming=yes
     fi
-    [ "$streaming" = yes ] || say "  note: the command of --cli does not stream replies, so each slot takes two more calls"
+    [ "$streaming" = no ] || return 0
+    ask "$1" PING # A node that is down does not reply either.
+    say "  note: the command of --cli does not stream replies, so each slot takes two more calls"
 }
 
 # pass_on LINES: prints the next line for each OK or reply to PING on standard input, and fails at an error.

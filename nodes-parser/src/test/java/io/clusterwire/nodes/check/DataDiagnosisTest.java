@@ -125,6 +125,49 @@ class DataDiagnosisTest {
     }
 
     @Test
+    void shouldNotCallKeysLostThatARunningNodeCanHave() throws IOException {
+        String handedOver = FAILED.replace("0-5460", "9-5460").replace(SLOTS, "0-8 " + SLOTS);
+        for (String text : List.of(
+                at(1, handedOver) + at(3, FAILED),
+                at(1, FAILED) + "stranded_keys:9\n",
+                at(1, FAILED.replace("0-5460", "0-5460 [5461-<-" + id(2) + "]")))) {
+            Diagnosis found = diagnose(text);
+
+            assertThat(found.actions().get(0).summary()).as(text).contains("keeps these keys");
+            assertThat(found.report().findings().flatMap(finding -> finding.repair().stream()))
+                    .noneMatch(step ->
+                            step.note().contains("are lost") || step.command().contains("ADDSLOTS"));
+        }
+    }
+
+    @Test
+    void shouldNotCallAShardLostIfAnotherViewListsItsReplica() throws IOException {
+        Diagnosis found = diagnose(at(1, FAILED), at(3, FAILED + line(5, "slave", 2, "")));
+
+        assertThat(actions(found)).containsExactly("meet 1 5", "promote c FORCE - 5");
+    }
+
+    @Test
+    void shouldNotAdviseStartingANodeThatWasCollected() throws IOException {
+        String failed = at(1, HEALTHY.replace(line(2, "master", 0, SLOTS), line(2, "master,fail", 0, SLOTS)));
+
+        assertThat(finding(diagnose(failed), Finding.FAILED_PRIMARY).advice()).contains("Start the primary");
+        assertThat(finding(diagnose(failed, at(2, HEALTHY) + copy(2, "role:master", 1)), Finding.FAILED_PRIMARY)
+                        .advice())
+                .contains("Check the network")
+                .doesNotContain("Start");
+    }
+
+    @Test
+    void shouldFinishTheOpenSlotsBetweenTwoNodesInOneAction() throws IOException {
+        String marks = " [0->-" + id(2) + "] [1->-" + id(2) + "] [5->-" + id(3) + "] [7->-" + id(2) + "]";
+        Diagnosis found = diagnose(HEALTHY.replace("0-5460", "0-5460" + marks));
+
+        assertThat(actions(found)).containsExactly("finish_move 1 2 0-1,7", "finish_move 1 3 5");
+        assertThat(found.actions().get(0).summary()).contains("slots 0-1, 7 (3)");
+    }
+
+    @Test
     void shouldReplaceAMajorityOnlyIfAClientCannotReachItEither() throws IOException {
         String minority = at(
                 1,

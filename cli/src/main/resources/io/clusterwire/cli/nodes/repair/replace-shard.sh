@@ -44,7 +44,7 @@ replace_shard() {
             *@*) rehearse "$recipient" 'CLUSTER BUMPEPOCH' 'CLUSTER DELSLOTS' 'CLUSTER ADDSLOTS' ;;
         esac
     done
-    say "  discards: the keys of slots $unserved that only node $old has. If it ever returns, it deletes them"
+    say "  discards: all keys of slots $unserved that only node $old has. If it ever returns, it deletes them"
     find_holders "$unserved"
     for share in $shares; do
         say "  keeps: the keys of slots ${share%%=*} at ${share##*@}"
