@@ -52,12 +52,17 @@ class ReleasedScriptsTest {
         repair  | sh script --discard a:1 --discard b:2     | 1  | called
         repair  | sh script --keep=a:1 --merge=b:2          | 1  | called
         repair  | sh script --discard=a:1 --allow outage    | 1  | called
+        repair  | sh script --skip 9 --skip 10              | 1  | called
+        repair  | sh script --skip 1 --allow outage         | 0  | skipped: --skip 1
+        repair  | sh script --skip 0                        | 64 | usage
+        repair  | sh script --skip                          | 64 | usage
         repair  | sh script --keep                          | 64 | usage
         repair  | sh script --merge host                    | 64 | usage
         repair  | REDISCLI_AUTH=secret sh script            | 1  | password secret
         repair  | REPLY_SECONDS=soon sh script              | 1  | is soon
         repair  | WAIT_SECONDS=soon sh script               | 1  | is soon
         plan    | sh script                                 | 1  | called
+        plan    | sh script --dry-run                       | 1  | called
         plan    | sh script --unknown                       | 1  | found the argument --unknown
         plan    | REDISCLI_AUTH=secret sh script            | 1  | password secret
         plan    | REPLY_SECONDS=soon sh script              | 1  | is soon
@@ -81,11 +86,13 @@ class ReleasedScriptsTest {
     @ParameterizedTest
     @CsvSource({
         "plan, ALLOW_EVICTION",
+        "plan, IGNORE_FUNCTIONS",
         "plan, KEEP_OWNER_COPY",
         "plan, KEY_BY_KEY",
         "plan, MIGRATE_USER",
         "plan, VALKEYCLI_AUTH",
         "repair, ALLOW_EVICTION",
+        "repair, IGNORE_FUNCTIONS",
         "repair, KEEP_OWNER_COPY",
         "repair, MIGRATE_USER",
         "repair, VALKEYCLI_AUTH"

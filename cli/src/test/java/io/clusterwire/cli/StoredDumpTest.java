@@ -15,15 +15,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Opens dumps that released collect scripts saved of Valkey 9.1: format 1 of commit 0a671ca, and format 2 of commit
- * 6f4746a ({@code collected-usage}), which adds keyspace, memory and stranded keys. Each {@code .show.jsonl} is what
- * that commit read from its dump. Never write those files again.
+ * Opens dumps that released collect scripts saved of Valkey 9.1: format 1 of commit 0a671ca; format 2 of commit
+ * 6f4746a ({@code collected-usage}), which adds keyspace, memory and stranded keys; and format 3 of commit 34a38a9
+ * ({@code collected-probes}), which adds probes and their failures. Each {@code .show.jsonl} is what that commit read
+ * from its dump. Never write those files again.
  */
 class StoredDumpTest {
     private static final String FOLDER = "src/test/resources/released/";
 
     @ParameterizedTest
-    @ValueSource(strings = {"collected", "collected-broken", "collected-usage"})
+    @ValueSource(strings = {"collected", "collected-broken", "collected-usage", "collected-probes"})
     void readsEveryValueThatTheReleaseRead(String name) throws IOException {
         CliRun show = CliRun.of("nodes", "show", "--format", "json", FOLDER + name + ".txt");
 
@@ -50,6 +51,23 @@ class StoredDumpTest {
         assertThat(codes("collected-usage.txt")).contains("stranded-keys").doesNotContain("reported-trouble");
         assertThat(CliRun.of("nodes", "check", dump).out()).contains("has 3 keys in slots");
         assertThat(CliRun.of((drain + dump).split(" ")).err()).contains("needs about", "of 15.0 MB free");
+    }
+
+    @Test
+    void usesTheProbesOfFormat3() throws IOException {
+        String report =
+                CliRun.of("nodes", "check", FOLDER + "collected-probes.txt").out();
+
+        assertThat(codes("collected-probes.txt"))
+                .contains("writes-refused", "not-checked")
+                .doesNotContain("reported-trouble");
+        assertThat(report.replaceAll("\\s+", " "))
+                .contains(
+                        "refuses writes with NOREPLICAS",
+                        "stranded keys at 127.0.0.1:24202",
+                        "no permissions to run the eval command",
+                        "zones at 127.0.0.1:24204",
+                        "no permissions to run the config|get command");
     }
 
     private static List<String> codes(String dump) throws IOException {
