@@ -37,7 +37,7 @@ final class RepairScript {
         # Each step checks the ids of its nodes, its conditions and every reply. The script stops at the first refusal.
         # It can be interrupted and run again. REPLY_SECONDS (15) limits each reply, WAIT_SECONDS (600) each wait.
         # ALLOW_EVICTION=1 moves keys that do not fit. KEEP_OWNER_COPY=1 resolves BUSYKEY with the values that clients read.
-        # DEL is sent only for the second copy of a key that two nodes have (BUSYKEY), never for the copy that clients read.
+        # DEL is for the second copy of a key that two nodes have (BUSYKEY), never for the copy that clients read.
         # Password: set REDISCLI_AUTH.
         """;
     private static final List<String> FILES = List.of(

@@ -50,7 +50,7 @@ final class CommandRelay implements AutoCloseable {
             threads.execute(() -> accept(listener, node.port()));
         }
         wrapper.append("esac\nshift 4\nexec '" + Programs.cli() + "' -p \"$port\" \"$@\"\n");
-        cli = "sh '" + Files.writeString(folder.resolve("relayed"), wrapper) + "'";
+        cli = "sh " + Files.writeString(folder.resolve("relayed"), wrapper);
     }
 
     /** Forgets the recorded commands, and runs an action after the command with this number, from 1. */

@@ -202,7 +202,7 @@ class StoppedMoveIT {
                 assertThat(said).doesNotContain("--cli");
                 recover(victim, changed);
             } else if (changed) {
-                Handbook.Result again = handbook.run(script);
+                Handbook.Result again = handbook.run(script.replace("limited " + relay.cli, "limited " + handbook.cli));
                 assertThat(again.status()).as(again.all()).isZero();
                 assertThat(target.slots().containsAll(slots)).isTrue();
             }

@@ -124,7 +124,8 @@ final class LostShards {
                 Findings.list(shares.keySet().stream().map(NodeCli::address).toList());
         String loss = survivors
                 ? "A running primary can have keys of " + Findings.slots(lost.slots())
-                        + " from a migration: it then gets their slots, and keeps these keys. Keys that only the shard had are not restored"
+                        + " from a migration: it then gets their slots, and keeps these keys."
+                        + " Keys that only the shard had are not restored"
                 : "All keys of " + Findings.slots(lost.slots()) + " are lost";
         List<Object> arguments = new ArrayList<>(List.of(lost.id()));
         shares.forEach((heir, slots) -> arguments.addAll(List.of(heir, slots)));

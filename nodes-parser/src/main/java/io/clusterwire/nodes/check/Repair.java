@@ -55,7 +55,7 @@ record Repair(
         return new Repair(kind, subject, new Diagnosis.Action(name, words, risk, summary, false), steps, null);
     }
 
-    /** A repair whose arguments are nodes and then slots. A script runs those of one kind and the same nodes together. */
+    /** A repair whose arguments are nodes and then slots. Those of one kind and the same nodes become one action. */
     static Repair ofSlots(
             Kind kind,
             Risk risk,

@@ -53,7 +53,7 @@ final class Repairs {
     private final OpenSlots moves;
     /** Nodes that have printed a view themselves. */
     private final Set<NodeId> alive = new HashSet<>();
-    /** These, and the nodes that a view with a majority reaches. The view of an isolated node does not outweigh that. */
+    /** These, and the nodes that a view with a majority reaches. An isolated view does not outweigh that. */
     private final Set<NodeId> reachedByMajority = new HashSet<>();
     /** Nodes that some view shows as healthy or as owners of slots: they are never forgotten. */
     private final Set<NodeId> inUse = new HashSet<>();

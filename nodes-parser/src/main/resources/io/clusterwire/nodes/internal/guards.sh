@@ -54,7 +54,7 @@ ask() {
     call "$@" && return
     case $reply in
         'no reply within'*) reply="$reply. A slow node or a large key needs a greater REPLY_SECONDS" ;;
-        *'closed the connection' | *'reset by peer') reply="$reply. Run the script again, or collect and check if the node is down" ;;
+        *'closed the connection' | *'reset by peer') reply="$reply. Run the script again, or collect and check" ;;
     esac
     stop "$called: $reply"
 }

@@ -62,7 +62,8 @@ relay_slots() {
     look "$2"
     taken=$(owned "$me")
     look "$1"
-    for slot in $(each_slot "$(slots_of "$3" outside "$(owned "$me"),$(slots_of "$taken" outside "$(marked "$me")")")"); do
+    taken=$(slots_of "$taken" outside "$(marked "$me")")
+    for slot in $(each_slot "$(slots_of "$3" outside "$(owned "$me"),$taken")"); do
         give_slot "$1" "$2" "$slot"
     done
 }

@@ -10,7 +10,7 @@ send_back() {
             waiting=${waiting:+$waiting,}$slot
         fi
     done
-    [ -z "$cancelled" ] || say "  ${owner#*@} moves slots $cancelled to a node that is down and has been replaced: cancelling that"
+    [ -z "$cancelled" ] || say "  ${owner#*@} moves slots $cancelled to a node that is down: cancelling that"
     mark_slots "$owner" "$cancelled" STABLE
     for returning in $(groups_of "$group_slots" "$(slots_of "$2" outside "$waiting")"); do
         require_service "$1" "$owner"
@@ -19,7 +19,8 @@ send_back() {
         were_closed=$(slots_of "$returning" outside "$(marked "$me")")
         mark_slots "$1" "$returning" "IMPORTING ${owner%%@*}"
         require_room "$1" "$owner" "$returning" # Redis shows the keys only now.
-        [ -z "$obstacles" ] || [ -z "$were_closed" ] || ask_all "$1" 0 "$(for_slots "$were_closed" 'CLUSTER SETSLOT' STABLE)"
+        [ -z "$obstacles" ] || [ -z "$were_closed" ] \
+            || ask_all "$1" 0 "$(for_slots "$were_closed" 'CLUSTER SETSLOT' STABLE)"
         require_no_obstacle
         move_keys "$1" "$owner" "$returning" "$owner"
         mark_slots "$1" "$returning" STABLE
@@ -60,5 +61,5 @@ gather() {
         stranded=$(slots_of "$stranded" outside "$owner_slots")
         send_back "$1" "$owner_slots"
     done
-    [ -z "$waiting" ] || postpone "the keys of slots $waiting stay, because these slots are being moved. Collect and check again"
+    [ -z "$waiting" ] || postpone "the keys of slots $waiting stay while these slots move. Collect and check again"
 }

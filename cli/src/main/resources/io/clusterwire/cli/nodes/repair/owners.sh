@@ -57,7 +57,8 @@ assign() {
 take() {
     for group in $(groups_of "$group_slots" "$3"); do
         permit "send to ${1#*@}: CLUSTER SETSLOT ${group%%,*} IMPORTING ${2%%@*}"
-        ask_all "$1" 0 "$(for_slots "$group" 'CLUSTER SETSLOT' "IMPORTING ${2%%@*}")" $((group_slots / slots_per_second))
+        ask_all "$1" 0 "$(for_slots "$group" 'CLUSTER SETSLOT' "IMPORTING ${2%%@*}")" \
+            $((group_slots / slots_per_second))
         # With the mark of an interrupted run, Valkey takes the slot by itself.
         refusal=$(say "$reply" | sed '/^OK$/d; /already the owner/d; s/^(error) //' | head -n 1)
         [ -z "$refusal" ] || stop "${1#*@} refused CLUSTER SETSLOT: $refusal"
