@@ -358,6 +358,7 @@ final class OperatorSequence {
         cluster.await("election", () -> cluster.owner(owned) != primary && cluster.owner(owned) != null);
         Node successor = cluster.owner(owned);
         assertThat(successor.kind).as("the kind of the successor").isEqualTo(Kind.STORE);
+        announce(primary);
         cluster.settle(); // On a busy machine, a running node may count as failed. That lasts two node timeouts.
         setNodeTimeout(SearchCluster.NODE_TIMEOUT);
         replaced(primary, successor);
@@ -384,11 +385,19 @@ final class OperatorSequence {
 
     /** A successor may not know of the move. Like a server, it would drop the imported keys at a restart. */
     private void replaced(Node primary, Node successor) throws Exception {
+        announce(primary);
         source = source == primary ? successor : source;
         target = target == primary ? successor : target;
         cluster.settle();
         if (slot >= 0 && hasMovedKeys) {
             open();
+        }
+    }
+
+    /** Redis learns of the successor of its source only when it does not import. */
+    private void announce(Node replaced) throws IOException {
+        if (slot >= 0 && source == replaced && target.store == null && target.kind == Kind.REDIS) {
+            setSlot(target, "STABLE");
         }
     }
 

@@ -187,8 +187,9 @@ final class SearchCluster implements AutoCloseable {
         return nodes.get(6);
     }
 
+    /** As a store sees it: Redis ignores a new owner of a slot that it imports. */
     Node owner(int slot) throws IOException {
-        return withId(anchor().view().owner(slot).map(ClusterNode::id).orElse(null));
+        return withId(up().get(0).view().owner(slot).map(ClusterNode::id).orElse(null));
     }
 
     /** Waits until the running nodes serve and agree, and each replica that can copy its primary has done so. */
@@ -239,8 +240,13 @@ final class SearchCluster implements AutoCloseable {
                 && replica.ask("INFO replication")
                         .matches("(?s).*master_port:" + primary.address.getPort() + "\\s.*link_status:up.*")
                 && (replica.store == null
-                        ? replica.ask("DBSIZE").equals(primary.ask("DBSIZE"))
+                        ? keys(replica).equals(keys(primary))
                         : replica.store.memory.equals(primary.store.memory));
+    }
+
+    /** DBSIZE of a Redis replica leaves out the keys that its primary imports. */
+    private static String keys(Node server) throws IOException {
+        return server.ask("INFO keyspace").replaceAll("(?s),.*", "");
     }
 
     void await(String what, Callable<Boolean> condition) throws Exception {
