@@ -76,6 +76,25 @@ class ServerSuiteIT extends SuiteContract {
     }
 
     @Test
+    void asIn34a38a9AReplicaThatWasPausedForLongReplacesAFrozenPrimary() {
+        try (TestCluster cluster =
+                builder().setting("cluster-replica-validity-factor", "1").start()) {
+            TestNode primary = write(cluster);
+            TestNode replica = primary.replicas().get(0);
+            replica.pauseReplication();
+            cluster.await(
+                    "a silence of more than two node timeouts",
+                    () -> Integer.parseInt(replica.info("master_last_io_seconds_ago")) > 5);
+            primary.freeze();
+            cluster.awaitStable();
+            assertThat(cluster.primaryOf(KEY)).isSameAs(replica);
+            assertThat(replica.call("CONFIG", "GET", "cluster-replica-validity-factor")
+                            .toString())
+                    .contains("1");
+        }
+    }
+
+    @Test
     void aReplicaIsPausedWithTlsAndWhileItsPrimaryIsFrozen() {
         try (TestCluster cluster = TestCluster.builder()
                 .servers(Programs.tlsServer())

@@ -15,9 +15,14 @@ import java.util.concurrent.locks.LockSupport;
  * simpler, but also holds back PUBLISH, PFCOUNT and scripts of the replica's clients.
  */
 final class HeldReplication {
-    /** The replica must not give up its silent link. If the link breaks, the replica must not log in again. */
-    private static final Map<String, String> SETTINGS =
-            Map.of("repl-timeout", "" + Duration.ofDays(365).toSeconds(), "masterauth", "clusterwire-paused");
+    /**
+     * The silence must neither end the link nor keep the replica from an election. If the link breaks, the replica must
+     * not log in again.
+     */
+    private static final Map<String, String> SETTINGS = Map.of(
+            "repl-timeout", "" + Duration.ofDays(365).toSeconds(),
+            "cluster-replica-validity-factor", "0",
+            "masterauth", "clusterwire-paused");
 
     private static final Duration WATCH_PERIOD = Duration.ofMillis(50);
 
