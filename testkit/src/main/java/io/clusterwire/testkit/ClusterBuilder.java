@@ -216,11 +216,13 @@ public final class ClusterBuilder {
      * left them. A node that has lost its disk becomes a replica, or takes its slots again if it had no replica.
      *
      * <p>A reset also repairs what a test's own CLUSTER commands have broken. Forgotten and reset nodes rejoin, slots
-     * without an owner return to their shard, and open slots are closed. After CLUSTER FORGET, all nodes restart, which
-     * closes connections and empties the script cache. Keys that a node has already deleted do not return.
+     * without an owner return to their shard, and migrations between this cluster's nodes end. After CLUSTER FORGET,
+     * all nodes restart, which closes connections and empties the script cache. Keys that a node has already deleted do
+     * not return, and the reset does not report them.
      *
      * <p>If the data cannot be kept, for example because two primaries own a slot and both have keys in it, the reset
-     * starts the cluster anew, runs the seed, and throws {@link IllegalStateException} with the reason.
+     * starts the cluster anew, runs the seed, and throws {@link IllegalStateException} with the reason. It does the same
+     * if a step of the repair exceeds the {@link #waitLimit}.
      *
      * @return this builder
      */

@@ -48,7 +48,7 @@ import org.opentest4j.TestAbortedException;
  * <ul>
  *   <li>it asks for the cluster after a fault, with a parameter or {@link #cluster}, and does not use an earlier
  *       reference;
- *   <li>the test has left no node running, or has locked the kit out;
+ *   <li>the test has left no node running, has locked the kit out, or has left a fault that cannot be ended;
  *   <li>a parallel class has changed more than data since.
  * </ul>
  *

@@ -158,6 +158,26 @@ abstract class RepairContract {
     }
 
     @Test
+    @Tag("long")
+    void asIn34a38a9AMigrationToANodeOfTheTestStaysOpen() {
+        try (TestCluster cluster = keeping().primaries(1).replicas(0).start();
+                TestCluster other = builder().unformed(1).start()) {
+            TestNode source = cluster.node(0);
+            TestNode target = other.node(0);
+            source.text("SET", "b", "kept");
+            send(cluster, 0, "MEET 127.0.0.1 " + target.port());
+            cluster.await(
+                    "the handshake",
+                    () -> target.isServing() && source.view().node(target.id()).isPresent());
+            send(other, 0, "SETSLOT " + SLOT + " IMPORTING " + source.id());
+            send(cluster, 0, "SETSLOT " + SLOT + " MIGRATING " + target.id());
+            source.text("MIGRATE", "127.0.0.1", "" + target.port(), "b", "0", "5000");
+            cluster.reset();
+            assertThatThrownBy(() -> source.text("GET", "b")).hasMessageContaining("ASK " + SLOT);
+        }
+    }
+
+    @Test
     void theOnlyNodeGetsItsSlotsBack() {
         try (TestCluster cluster = keeping().primaries(1).replicas(0).start()) {
             cluster.node(0).text("SET", "b", "kept");

@@ -6,6 +6,8 @@ import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import io.clusterwire.testkit.internal.backend.Node;
 import io.clusterwire.testkit.internal.backend.PermanentException;
+import io.clusterwire.testkit.internal.backend.Poll;
+import io.clusterwire.testkit.internal.backend.ServerProcess;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,7 +92,9 @@ final class Repair {
     /** For a minute, nodes tell each other to forget a forgotten node again, unless all of them restart together. */
     private void restartAll() throws IOException {
         for (Node node : cluster.nodes()) {
-            control.sendOptional(node, List.of(List.of("SAVE"))); // For servers without an append-only file.
+            if (node instanceof ServerProcess) {
+                control.await("the data of " + node + " to be on disk", () -> save(node));
+            }
         }
         cluster.nodes().forEach(Node::kill);
         for (Node node : cluster.nodes()) {
@@ -99,6 +103,18 @@ final class Repair {
         for (Node node : cluster.nodes()) {
             node.completeStart();
         }
+    }
+
+    /** Returns a problem while a restart would lose keys. SAVE fails during another snapshot. */
+    private Optional<String> save(Node server) throws IOException {
+        Status status = control.status(server);
+        if (status.field("aof_enabled").equals("0")) {
+            control.ask(server, "SAVE");
+        }
+        return Poll.unless(
+                status.field("aof_rewrite_scheduled").equals("0")
+                        && status.field("aof_rewrite_in_progress").equals("0"),
+                "its append-only file is not complete");
     }
 
     /**
@@ -193,14 +209,19 @@ final class Repair {
         }
     }
 
-    /** Ends the test's own migrations. A slot whose keys have begun to move follows them. For nodes that agree. */
+    /**
+     * Ends the test's own migrations between nodes of the kit. A slot whose keys have begun to move follows them. The
+     * nodes must agree.
+     */
     void closeSlots() throws IOException {
         List<Status> primaries = statuses().stream().filter(Status::isPrimary).toList();
+        SlotSet owned = primaries.stream().map(Repair::claims).reduce(SlotSet.EMPTY, SlotSet::union);
         List<SlotSet> arrived = new ArrayList<>();
         for (Status primary : primaries) {
-            arrived.add(withKeys(primary, claims(primary).complement())); // Redis hides them once the slot is closed.
+            arrived.add(withKeys(primary, owned.minus(claims(primary)))); // Redis hides them in a closed slot.
             SlotSet open = SlotSet.ofRanges(
                     Stream.concat(primary.self().importing().stream(), primary.self().migrating().stream())
+                            .filter(slot -> cluster.find(slot.node()).isPresent())
                             .map(ClusterNode.OpenSlot::slots)
                             .toList());
             if (!open.isEmpty()) {
