@@ -1,0 +1,42 @@
+package io.clusterwire.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Data that looks like an option, and options that end early, must not make a write seem safe to repeat. */
+class ResendSafetyArgumentsTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = ':', quoteCharacter = '\'', textBlock = """
+            RPUSH l block $                         : ALWAYS
+            XREAD STREAMS s $                       : SAME_REPLY
+            XREAD BLOCK 0 STREAMS s 0               : SAME_REPLY
+            XADD s * f 1                            : ALWAYS
+            XADD s 5-* f 1                          : ALWAYS
+            XADD s * idmp v                         : ALWAYS
+            XADD s NOMKSTREAM * f 1                 : ALWAYS
+            XADD s MAXLEN 100 * f 1                 : ALWAYS
+            XADD s MAXLEN = 100 * f 1               : ALWAYS
+            XADD s MINID ~ 5 LIMIT 10 * f 1         : ALWAYS
+            XADD s MAXLEN                           : ALWAYS
+            XADD s MAXLEN 100 5 f v                 : SAME_DATA
+            XADD s MAXLEN = 100 5 f v               : SAME_DATA
+            XADD s IDMPAUTO p * f v                 : SAME_REPLY
+            ZADD z CH INCR 1 m                      : ALWAYS
+            ZADD z "" m                             : ALWAYS
+            SORT k GET d* STORE d                   : ALWAYS
+            SORT k BY x STORE                       : SAME_REPLY
+            SORT k STORE kk                         : SAME_REPLY
+            GEORADIUS k 1 2 3 km STOREDIST k        : ALWAYS
+            GEORADIUSBYMEMBER k m 3 km STOREDIST d  : SAME_REPLY
+            ZUNIONSTORE d 2 a d                     : ALWAYS
+            SUNIONSTORE dd d                        : SAME_REPLY
+            SET k v XX                              : SAME_DATA
+            """)
+    void findsTheRule(String line, ResendRule expected) {
+        Commands commands = new Commands();
+        commands.route(line);
+        assertThat(commands.routing.resendRule()).isEqualTo(expected);
+    }
+}
