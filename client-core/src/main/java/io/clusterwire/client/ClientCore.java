@@ -43,9 +43,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>If a node is silent or gives only errors for 1 second, commands without keys go to other nodes. So do reads that replicas may serve. Such a
  *       read is retried once if it was already sent, except for a script or under {@link ResendRule#NEVER}.
  *   <li>A read that stays at a silent replica delays other commands for its slot. If one waits, the read fails as
- *       overtaken after 7 seconds, or shortly before that command would time out.
- *       The read keeps its time while the
- *       replica replies BUSY on another connection, as servers do once a script has run for
+ *       overtaken after 7 seconds, or shortly before that command would time out. It does not fail in this way while
+ *       the replica replies BUSY on another connection, as servers do once a script has run for
  *       {@code busy-reply-threshold}, 5 seconds by default.
  *   <li>If a node is silent for 2 seconds, the core asks other nodes for the topology. It leaves the node if the node has lost its slots.
  *   <li>While commands wait for a primary that is down, the core asks for the topology every second, plus 40 ms for

@@ -1,6 +1,7 @@
 package io.clusterwire.client;
 
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -17,6 +18,16 @@ class ScriptErrorsTest {
         String source = "redis.call('INCR', KEYS[1]) return redis.error_reply(\"" + error + "\")";
         assertIsReply(error, "EVAL", source, "1", "a");
         assertIsReply(error, "FCALL", "fail", "1", "a", error);
+    }
+
+    @Test
+    void retriesAtAMigratingKvrocksOnlyIfTheScriptCannotPassTheErrorOn() {
+        String error = "TRYAGAIN Can't write to slot being migrated which is in write forbidden phase";
+        assertIsReply(error, "EVAL", "redis.call('INCR', KEYS[1]) return redis.pcall('INCR', 'b')", "1", "a");
+
+        Scenario scenario = new Scenario(ClientOptions.DEFAULT).run().call("EVAL x 1 a", CallOptions.DEFAULT);
+        scenario.nodes.reply("A", "-" + error);
+        scenario.after(500).expect(List.of("A: EVAL x 1 a", "A: EVAL x 1 a"));
     }
 
     private static void assertIsReply(String error, String... words) {

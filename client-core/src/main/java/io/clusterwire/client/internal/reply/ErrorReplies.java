@@ -26,6 +26,7 @@ import io.clusterwire.nodes.reply.RedirectCursor;
 import io.clusterwire.resp.ErrorReply;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -127,6 +128,12 @@ public final class ErrorReplies {
     /** A script that contains the words of a refusal, or gets them as an argument, may have returned them itself. */
     private static boolean mayHaveMade(Call call, ByteBuf error) {
         ByteBuf words = error.slice(0, Math.min(error.readableBytes(), COMPARED_LENGTH));
+        // Kvrocks also gives this refusal to a script that has started, if pcall writes to a key of another slot.
+        boolean reachesScripts = words.toString(UTF_8).startsWith("TRYAGAIN Can't write");
+        return contains(call, words) || (reachesScripts && contains(call, Unpooled.copiedBuffer("pcall", UTF_8)));
+    }
+
+    private static boolean contains(Call call, ByteBuf words) {
         return Stream.concat(
                         Stream.of(call.command()),
                         call.traits().scripts().stream().map(Scripts.Script::load))

@@ -32,6 +32,7 @@ public final class KnownCommands {
             parsers.get(i).trim();
         }
     }
+
     /** Adds the commands of a reply to COMMAND INFO. Returns why that is not possible, or null. */
     @Nullable
     Trouble learn(RespValue reply) {
