@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Gives calls to the core and completes them. It knows the unfinished ones, so that they end even if the core fails. Used on the event loop. */
@@ -114,7 +113,7 @@ final class CallTracker {
                 call.end(new ClientException(Reason.OVERLOAD, true, message, e), core.replyNode());
                 return;
             }
-            failure = isMismatch(e) ? new IllegalStateException(call.name() + ": " + e.getMessage(), e) : e;
+            failure = e instanceof IllegalStateException ? new IllegalStateException(call.name() + ": " + e.getMessage(), e) : e;
         }
         if (call.isObserved()) {
             call.report(core.replyNode(), isError ? "ERROR" : "OK");
@@ -129,14 +128,6 @@ final class CallTracker {
     private static boolean isTooLarge(Throwable thrown) {
         return thrown instanceof OutOfMemoryError
                 || (thrown instanceof RespException e && e.kind().code().startsWith("limit"));
-    }
-
-    /** Returns whether the codec has found that a reply does not fit its decoder. Users throw the same type. */
-    private static boolean isMismatch(Throwable thrown) {
-        return thrown.getClass() == IllegalStateException.class
-                && Stream.of(thrown.getStackTrace())
-                        .limit(1)
-                        .anyMatch(frame -> frame.getClassName().startsWith(RespException.class.getPackageName()));
     }
 
     /** Executes {@link Event#FAILURE}. */

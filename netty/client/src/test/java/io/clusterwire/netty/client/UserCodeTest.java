@@ -23,6 +23,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.AbstractList;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
@@ -91,6 +92,8 @@ class UserCodeTest {
     private void assertOutcome(Act act, CompletableFuture<?> own) throws Exception {
         if (act == Act.CALL_BACK) {
             assertThat(own.get()).isNotNull();
+        } else if (act == Act.ILLEGAL_STATE) {
+            assertThatThrownBy(own::get).rootCause().isSameAs(thrown);
         } else {
             assertThatThrownBy(own::get).cause().isInstanceOf(act.thrown).isSameAs(thrown);
         }
@@ -136,6 +139,20 @@ class UserCodeTest {
         ReplyDecoder<Integer> decoder = ReplyDecoder.arrayOf(array -> act(act, array.size()));
         assertOutcome(act, start(node.client()).transaction(decoder, new Batch().add("INCR", "k")));
         assertGoesOn(act);
+    }
+
+    /** Protects programs of release 34a38a9. */
+    @Test
+    void shouldNameTheCommandForEachIllegalStateOfADecoder() {
+        ClusterClient client = start(node.client());
+        for (RuntimeException own : List.of(new IllegalStateException("x"), new CancellationException("x"))) {
+            ReplyDecoder<String> decoder = STRING.map(text -> {
+                throw own;
+            });
+            CompletableFuture<String> call = client.call(decoder, "GET", "k");
+            assertThatThrownBy(call::get).cause().hasMessage("GET: x").cause().isSameAs(own);
+            assertThat(call).isNotCancelled();
+        }
     }
 
     @Test
