@@ -2,6 +2,8 @@ package io.clusterwire.it.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.client.ClientException;
+import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.ClientOptions;
 import io.clusterwire.it.support.Live;
 import io.clusterwire.it.support.LiveServers;
@@ -9,12 +11,17 @@ import io.clusterwire.netty.client.Batch;
 import io.clusterwire.netty.client.ClusterClient;
 import io.clusterwire.resp.ReplyDecoder;
 import io.clusterwire.testkit.ClusterExtension;
+import java.lang.ref.Reference;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -36,6 +43,18 @@ class HeapUseIT {
     @Test
     void shouldAcceptLoadsThatFitTheHeap() throws Exception {
         run(LargeLoads.class, "-Xmx512m");
+    }
+
+    /** Protects programs of release 34a38a9. */
+    @Test
+    void shouldNotCountAFinishedCallAgainstTheNextOne() throws Exception {
+        run(ChainedValues.class, "-Xmx128m");
+    }
+
+    /** Protects programs of release 34a38a9. */
+    @Test
+    void shouldRefuseTextsThatFitTheHeapOnlyBeforeTheyAreEncoded() throws Exception {
+        run(WideTexts.class, "-Xmx128m");
     }
 
     @Test
@@ -97,6 +116,42 @@ class HeapUseIT {
                 client.pipeline(batch).forEach(CompletableFuture::join);
             }
             assertThat(used.length).isPositive();
+        }
+    }
+
+    static final class ChainedValues {
+        private ChainedValues() {}
+
+        public static void main(String[] arguments) {
+            byte[][] used = new byte[570][100_000];
+            List<Object> set = List.of("SET", "key", new byte[13_400_000]);
+            try (ClusterClient client = ClusterClient.connect(arguments[0])) {
+                CompletableFuture<?> last = client.ready();
+                for (int i = 0; i < 4; i++) {
+                    last = last.thenCompose(previous -> client.call(set));
+                }
+                last.join();
+            }
+            Reference.reachabilityFence(used);
+        }
+    }
+
+    static final class WideTexts {
+        private WideTexts() {}
+
+        public static void main(String[] arguments) throws Exception {
+            Batch batch = new Batch();
+            String text = "€".repeat(50_000);
+            IntStream.range(0, 1_000).forEach(i -> batch.add("SET", "key", text));
+            try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+                ClusterClient client = ClusterClient.connect("127.0.0.1:" + silent.getLocalPort());
+                List<Reason> reasons = new CopyOnWriteArrayList<>();
+                client.pipeline(batch)
+                        .forEach(call -> call.whenComplete((reply, e) -> reasons.add(((ClientException) e).reason())));
+                client.counters().get(1, TimeUnit.MINUTES);
+                assertThat(reasons).containsOnly(Reason.OVERLOAD);
+                client.closeAsync(Duration.ZERO).join();
+            }
         }
     }
 

@@ -22,6 +22,7 @@ final class CallTracker {
     private static final int LONGEST_SCRATCH = 512 << 10;
 
     private final ClientCore<CallFuture<?>> core;
+    private final InputQueue queue;
     private final List<CallFuture<?>> unfinished = new ArrayList<>();
     private final Queue<CallFuture<?>> withdrawn = new ConcurrentLinkedQueue<>();
     private final RespWriter writer = new RespWriter();
@@ -32,8 +33,9 @@ final class CallTracker {
 
     private long endedBytes;
 
-    CallTracker(ClientCore<CallFuture<?>> core) {
+    CallTracker(ClientCore<CallFuture<?>> core, InputQueue queue) {
         this.core = core;
+        this.queue = queue;
     }
 
     void submit(CallFuture<?> call, long now) {
@@ -47,15 +49,25 @@ final class CallTracker {
         try {
             options = call.session == null ? call.options : call.session.bind(core, call.options);
             command = encode(call);
+            recount(call, command.readableBytes());
         } catch (ClientException e) {
             countEnded(call);
             call.refuse(e);
             return;
         }
-        endedBytes -= command.readableBytes() - call.length;
-        call.length = command.readableBytes();
         add(call);
         core.submit(call, command, options, now);
+    }
+
+    /** A call was admitted with one byte for each character of its texts, but a character may need three. */
+    private void recount(CallFuture<?> call, int length) {
+        long more = length - call.length;
+        if (more > call.length / 8) {
+            queue.grow(call, more);
+        } else {
+            endedBytes -= more;
+        }
+        call.length = length;
     }
 
     private ByteBuf encode(CallFuture<?> call) {
@@ -95,6 +107,7 @@ final class CallTracker {
     /** Executes {@link Event#REPLY}. */
     void replied() {
         CallFuture<?> call = core.call();
+        countEnded(call);
         complete(call);
         remove(call);
     }
@@ -113,7 +126,9 @@ final class CallTracker {
                 call.end(new ClientException(Reason.OVERLOAD, true, message, e), core.replyNode());
                 return;
             }
-            failure = e instanceof IllegalStateException ? new IllegalStateException(call.name() + ": " + e.getMessage(), e) : e;
+            failure = e instanceof IllegalStateException
+                    ? new IllegalStateException(call.name() + ": " + e.getMessage(), e)
+                    : e;
         }
         if (call.isObserved()) {
             call.report(core.replyNode(), isError ? "ERROR" : "OK");
@@ -133,6 +148,7 @@ final class CallTracker {
     /** Executes {@link Event#FAILURE}. */
     void failed() {
         CallFuture<?> call = core.call();
+        countEnded(call);
         call.end(core.failure(), call.isObserved() ? core.failureNode() : null);
         remove(call);
     }
@@ -142,13 +158,17 @@ final class CallTracker {
         unfinished.clear();
     }
 
+    /** Comes before the call is completed: its caller may send the next large one at once, which needs the room. */
     private void countEnded(CallFuture<?> call) {
         endedCalls += call.length > 0 ? 1 : 0;
         endedBytes += call.length;
+        if (endedBytes > LONGEST_SCRATCH) {
+            releaseEnded();
+        }
     }
 
     /** Reports the calls that have ended together, so that the queue's lock is not taken for each. */
-    void releaseEnded(InputQueue queue) {
+    void releaseEnded() {
         if (endedCalls != 0 || endedBytes != 0) {
             queue.release(endedCalls, endedBytes);
             endedCalls = 0;
@@ -162,7 +182,6 @@ final class CallTracker {
     }
 
     private void remove(CallFuture<?> call) {
-        countEnded(call);
         CallFuture<?> last = unfinished.remove(unfinished.size() - 1);
         if (last.index != call.index) {
             last.index = call.index;

@@ -48,8 +48,9 @@ public final class ClientBuilder {
      *
      * <p>Limits that are set with {@link ClientOptions#withLoad} apply as they are. Without them, unfinished commands
      * may always have an eighth of the maximum heap, with one command for each 2 KiB of it. Between that and the
-     * default limits, a call fails with {@code OVERLOAD} if the commands would take more than about half of the free
-     * heap. Before the first such failure of an overload, the client requests a garbage collection.
+     * default limits, a call fails with {@code OVERLOAD} if the commands of all such clients would take more than about
+     * half of the free heap. The client may request a garbage collection to decide that, once until its load has
+     * fallen.
      *
      * @param newOptions the default is {@link ClientOptions#DEFAULT}
      * @return this builder

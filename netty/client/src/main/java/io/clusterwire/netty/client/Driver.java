@@ -80,8 +80,8 @@ final class Driver {
         this.pushes = pushes;
         loop = transport.loop;
         core = new ClientCore<>(options, seeds, ThreadLocalRandom.current().nextLong(), now());
-        calls = new CallTracker(core);
         queue = new InputQueue(options);
+        calls = new CallTracker(core, queue);
         closed = new LoopFuture<>(loop);
         alarm = new Alarm(loop, () -> post(same -> same.advance(now())));
     }
@@ -221,7 +221,7 @@ final class Driver {
             for (Event event = next(); event != Event.NONE; event = next()) {
                 execute(event);
             }
-            calls.releaseEnded(queue);
+            calls.releaseEnded();
             if (core.isClosed()) {
                 stop(new ClientException(Reason.CLOSED, false, "the client is closed"));
             } else {

@@ -12,8 +12,8 @@ final class InputQueue {
     private final int maxCalls;
     private final long maxBytes;
 
-    /** Null if the user has set the limits. */
-    private final @Nullable HeapGuard heap;
+    /** Null if the user has set the limits, or the queue has ended. */
+    private @Nullable HeapGuard heap;
 
     private List<Object> inputs = new ArrayList<>();
     private int calls;
@@ -48,16 +48,27 @@ final class InputQueue {
                             + "); wait for replies, or see ClientOptions.withLoad");
         }
         if (heap != null && !heap.admit(more.size(), total - bytes, longest)) {
-            return new ClientException(
-                    Reason.OVERLOAD,
-                    false,
-                    name(more) + ": the heap has no room for " + (total - bytes) + " more bytes of unfinished"
-                            + " commands; wait for replies, enlarge the heap, or see ClientOptions.withLoad");
+            return fullHeap(name(more), total - bytes);
         }
         calls += more.size();
         bytes = total;
         inputs.addAll(more);
         return null;
+    }
+
+    /** Counts the bytes by which an offered call has grown when it was encoded, or throws if they have no room. */
+    synchronized void grow(CallFuture<?> call, long moreBytes) {
+        if (heap != null && !heap.admit(0, moreBytes, 0)) {
+            throw fullHeap(call.name(), moreBytes);
+        }
+    }
+
+    private static ClientException fullHeap(String name, long moreBytes) {
+        return new ClientException(
+                Reason.OVERLOAD,
+                false,
+                name + ": the heap has no room for " + moreBytes + " more bytes of unfinished commands;"
+                        + " wait for replies, enlarge the heap, or see ClientOptions.withLoad");
     }
 
     private static String name(List<? extends CallFuture<?>> some) {
@@ -94,6 +105,10 @@ final class InputQueue {
     synchronized List<Object> end(ClientException reason) {
         refuseCalls(reason);
         ended = true;
+        if (heap != null) {
+            heap.releaseAll();
+            heap = null;
+        }
         return take();
     }
 }

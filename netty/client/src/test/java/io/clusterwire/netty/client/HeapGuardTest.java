@@ -2,6 +2,8 @@ package io.clusterwire.netty.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class HeapGuardTest {
@@ -12,10 +14,27 @@ class HeapGuardTest {
     private long garbage;
     private int collections;
 
-    private final HeapGuard guard = new HeapGuard(HEAP, () -> HEAP - live - garbage, () -> {
-        garbage = 0;
-        collections++;
-    });
+    private final AtomicLong load = new AtomicLong();
+    private final HeapGuard guard = newGuard();
+
+    private HeapGuard newGuard() {
+        return new HeapGuard(HEAP, load, () -> HEAP - live - garbage, () -> {
+            garbage = 0;
+            collections++;
+        });
+    }
+
+    /** Protects programs of release 34a38a9. */
+    @Test
+    void shouldLeaveHalfOfTheHeapWhileTheNodesOfSeveralClientsHang() {
+        List<HeapGuard> guards = List.of(guard, newGuard(), newGuard());
+        for (int call = 0; call < 3_000; call++) {
+            live += guards.get(call % 3).admit(1, MB, MB) ? MB : 0;
+        }
+        assertThat(live).isBetween(3 * HEAP / 8, HEAP / 2);
+        guards.forEach(HeapGuard::releaseAll);
+        assertThat(load).hasValue(0);
+    }
 
     /** Protects programs of release 34a38a9. */
     @Test
