@@ -14,11 +14,19 @@ import org.jspecify.annotations.Nullable;
  * <p>A server can copy only a store that executes PSYNC, and calls {@link Request#markReplica} for it. With any other
  * store, the node treats a server in its shard as a replica that {@link io.clusterwire.node.NodeCore#copiedBy cannot
  * copy} the data, and a primary logs a warning. To find such servers, the node asks the other nodes of its shard for
- * CLUSTER MYID, COMMAND INFO and INFO at their client ports, with {@link NettyNode#primaryPassword}.
+ * CLUSTER MYID, COMMAND INFO and INFO at their client ports, with {@link NettyNode#primaryPassword}. A replica also asks
+ * the primaries to which it could migrate. Only nodes that reply on the cluster bus are asked. If a server refuses these
+ * commands, only its primary notices it, from its attempt to synchronise.
  *
- * <p>Unless the store declares PSYNC, it has three seconds to show that it can copy a primary that is a server. It must
- * report {@link Progress} with that source, or the server must list it as a replica, as it does from PSYNC on.
- * Otherwise the node becomes a primary without slots.
+ * <p>A store shows that it can copy a server by reporting {@link Progress} with that source, or by being listed as its
+ * replica, as it is from PSYNC on. If it has shown neither after three seconds, and does not declare PSYNC, the node
+ * becomes a primary without slots in two cases:
+ *
+ * <ul>
+ *   <li>It follows the server only because the server has taken the last slot of its shard. CLUSTER REPLICATE attaches
+ *       it again.
+ *   <li>The server has another replica, which could migrate away because some primary has none.
+ * </ul>
  */
 public interface ReplicatingStore extends Store {
     /**

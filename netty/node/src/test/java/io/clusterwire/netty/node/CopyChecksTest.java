@@ -1,10 +1,14 @@
 package io.clusterwire.netty.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterwire.nodes.ClusterNode;
-import io.clusterwire.slot.NodeId;
+import io.clusterwire.slot.SlotSet;
 import io.clusterwire.testing.PlainClient;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -89,30 +93,73 @@ class CopyChecksTest extends ShardFixture {
         assertThat(copy.values).containsKey("b");
     }
 
+    /** The target takes all slots, so the two stores follow it. */
+    private void drainToTheServer() throws Exception {
+        target.call(core -> {
+            long now = System.currentTimeMillis();
+            core.commands().bumpEpoch(now);
+            core.slotCommands().delete(SlotSet.ALL, now);
+            return core.slotCommands().add(SlotSet.ALL, now);
+        });
+        PlainClient.await(() -> follows(from) && follows(copy));
+    }
+
+    private static boolean follows(ScriptedStore store) {
+        ClusterNode primary = store.primary;
+        return primary != null && primary.id().toString().equals(TARGET);
+    }
+
     @Test
     @Tag("long")
-    void aStoreLeavesAServerThatItDoesNotCopy() throws Exception {
+    void drainedStoresLeaveAServerThatTheyDoNotCopyAndCanBeAttachedAgain() throws Exception {
+        from.hasCopy = false;
         copy.hasCopy = false;
-        copy.put("a", "of the former shard");
-        assertThat(ask(replica, "CLUSTER REPLICATE " + TARGET)).isEqualTo("+OK");
+        drainToTheServer();
         awaitLog("becomes a primary without slots: it does not replicate " + TARGET);
-        PlainClient.await(() -> target.view().replicasOf(NodeId.parse(TARGET)).isEmpty());
-        assertThat(ask(replica, "CLUSTER REPLICATE " + TARGET)).contains("does not replicate with that node");
-        assertThat(ask(replica, "CLUSTER REPLICATE " + SOURCE)).isEqualTo("+OK");
+        PlainClient.await(() -> from.primary == null && copy.primary == null);
+        assertThat(isOnRecord(TARGET)).isFalse();
+        assertThat(ask(source, "CLUSTER REPLICATE " + TARGET)).isEqualTo("+OK");
     }
 
     /** A store can be a client of PSYNC without serving it. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Tag("long")
-    void aStoreStaysWithAServerThatItCopiesOrHasBegunToCopy(boolean isComplete) throws Exception {
-        copy.hasCopy = isComplete;
+    void aDrainedStoreStaysWithAServerThatItCopiesOrHasBegunToCopy(boolean isComplete) throws Exception {
+        from.hasCopy = isComplete;
         to.replicationInfo = isComplete
                 ? Map.of()
                 : Map.of("connected_slaves", 1, "slave0", "ip=127.0.0.1,port=0,state=wait_bgsave,offset=0,lag=0");
-        ask(replica, "CLUSTER REPLICATE " + TARGET);
+        drainToTheServer();
         Thread.sleep(5000); // Longer than the trial.
-        assertThat(replica.view().myself().map(ClusterNode::primaryId)).contains(NodeId.parse(TARGET));
+        assertThat(follows(from)).isTrue();
+    }
+
+    @Test
+    @Tag("long")
+    void anAttachedStoreMayCopySlowlyUntilAnotherReplicaCouldMigrateAway() throws Exception {
+        copy.hasCopy = false;
+        assertThat(ask(replica, "CLUSTER REPLICATE " + TARGET)).isEqualTo("+OK");
+        Thread.sleep(5000); // Longer than the trial.
+        assertThat(follows(copy)).isTrue();
+
+        NettyNode other = joining(builder(new ScriptedStore()), target); // The source is an orphan already.
+        assertThat(ask(other, "CLUSTER REPLICATE " + TARGET)).isEqualTo("+OK");
+        PlainClient.await(() -> copy.primary == null);
+    }
+
+    @Test
+    @Tag("long")
+    void thePasswordIsNotSentToTheAddressOfADeadNode() throws Exception {
+        InetSocketAddress address = target.address();
+        source.kill();
+        target.kill();
+        Files.writeString(folder.resolve("empty-replicas"), TARGET + "\n");
+        try (ServerSocket stranger = new ServerSocket(address.getPort(), 1, address.getAddress())) {
+            source = closing(builder(from).folder(folder).password("secret").start());
+            stranger.setSoTimeout(2000);
+            assertThatThrownBy(stranger::accept).isInstanceOf(SocketTimeoutException.class);
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.testing.PlainClient;
+import java.net.ServerSocket;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -44,6 +45,23 @@ class DrainTest extends ShardFixture {
         PlainClient.await(() -> source.view().replicasOf(source.id()).stream()
                 .noneMatch(node -> node.linkState().equals(ClusterNode.CONNECTED)));
         assertThat(drain()).isTrue();
+    }
+
+    /** Connections to a host that is down stay open for long. */
+    @Test
+    @SuppressWarnings("try") // The socket only listens.
+    void aFailedReplicaWithAnOpenLinkIsNotAwaited() throws Exception {
+        from.offset = 2;
+        int port = replica.busPort();
+        replica.kill();
+        try (ServerSocket silent = new ServerSocket(port, 1000, source.address().getAddress())) {
+            operator.call("CONFIG SET cluster-node-timeout 300");
+            PlainClient.await(() -> source.view().replicasOf(source.id()).get(0).hasFlag(ClusterNode.FAIL));
+            operator.call("CONFIG SET cluster-node-timeout 30000");
+            PlainClient.await(() ->
+                    source.view().replicasOf(source.id()).get(0).linkState().equals(ClusterNode.CONNECTED));
+            assertThat(source.drain(new CompletableFuture<>())).isCompletedWithValue(true);
+        }
     }
 
     @Test

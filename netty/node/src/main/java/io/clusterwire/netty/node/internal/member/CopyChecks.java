@@ -22,8 +22,11 @@ import org.jspecify.annotations.Nullable;
  *   <li>A node with a working link to the primary of the shard replicates with the store.
  *   <li>A node that executes PSYNC does not, if the primary of the shard lacks PSYNC. Each replica finds that out by
  *       itself, because it needs the result when the primary is dead.
- *   <li>Nor does a primary that executes PSYNC, if the store has neither copied it nor begun to after three seconds.
  * </ul>
+ *
+ * <p>A store can copy a server by means that the node does not see. So a store that shows no copy of such a primary
+ * after three seconds is not put on record. It leaves that primary only if it has come there by the drain of its
+ * shard, or if another replica could migrate away because of it.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A probe does not fail.
 public final class CopyChecks {
@@ -59,8 +62,10 @@ public final class CopyChecks {
     private final Map<NodeId, Peer> peers = new HashMap<>();
 
     private boolean hasRefusedPsync;
-    private @Nullable NodeId primary;
-    private long primarySince;
+    private NodeId primary;
+    private long primarySince = millis();
+    /** Whether this node has come to its primary because a shard of stores has lost its last slot. */
+    private boolean isDrained;
 
     public CopyChecks(
             Member member, Data store, Psync declared, Network network, Lifetime lifetime, Supplier<byte[]> password) {
@@ -70,6 +75,7 @@ public final class CopyChecks {
         this.network = network;
         this.lifetime = lifetime;
         this.password = password;
+        primary = shardPrimary();
         if (store.replicates()) {
             Future<?> ticks = network.loop()
                     .scheduleWithFixedDelay(
@@ -100,14 +106,14 @@ public final class CopyChecks {
         if (declared == Psync.DECLARED && !member.hasEmptyReplicas()) {
             return;
         }
+        ClusterView view = member.state().view();
         if (!Objects.equals(shardPrimary(), primary)) {
+            isDrained = hasStoreLostSlots(view);
             primary = shardPrimary();
             primarySince = millis();
             peers.clear();
         }
-        ClusterView view = member.state().view();
-        boolean mayMigrate =
-                !member.isPrimary() && view.replicasOf(shardPrimary()).size() > 1;
+        boolean mayMigrate = hasSibling(view);
         for (ClusterNode node : view.nodes()) {
             boolean matters = isInShard(node) || (mayMigrate && isOrphan(node, view));
             if (node.isMyself()
@@ -115,11 +121,31 @@ public final class CopyChecks {
                     || node.port() == 0
                     || (!matters && member.isCopiedBy(node.id()))) {
                 peers.remove(node.id());
-            } else {
+            } else if (isAtItsAddress(node)) {
                 askIfDue(node, matters);
             }
         }
         peers.keySet().removeIf(id -> view.node(id).isEmpty());
+    }
+
+    /** Whether the former primary, which {@link #primary} still names, is a store and has lost its slots. */
+    private boolean hasStoreLostSlots(ClusterView view) {
+        if (primary.equals(member.state().id())) {
+            return member.hadSlots();
+        }
+        Peer peer = peers.get(primary);
+        boolean isServer = peer != null && peer.answer != null && peer.answer.hasPsync();
+        return !isServer
+                && view.node(primary).filter(node -> node.slotCount() == 0).isPresent();
+    }
+
+    private boolean hasSibling(ClusterView view) {
+        return !member.isPrimary() && view.replicasOf(shardPrimary()).size() > 1;
+    }
+
+    /** A probe sends the password, and another program may have the address of a node that is down. */
+    private static boolean isAtItsAddress(ClusterNode node) {
+        return node.linkState().equals(ClusterNode.CONNECTED) && node.pingSent() == 0;
     }
 
     private boolean isInShard(ClusterNode node) {
@@ -162,9 +188,12 @@ public final class CopyChecks {
                     view.nodes().stream().filter(other -> !other.isMyself()).toList();
             if (peer.isProven || answer.hasReplicaBesides(others)) {
                 member.copiedBy(node.id(), true);
-            } else if (isAfterTrial && declared != Psync.DECLARED && !store.isLoading()) {
-                member.copiedBy(node.id(), false); // The core leaves that primary.
-                member.copiedBy(node.id(), !lacksPsync()); // Any other store may have failed only for the moment.
+            } else if (isAfterTrial && declared != Psync.DECLARED && !store.isLoading() && mustLeave(view)) {
+                member.call(core -> {
+                    core.copiedBy(node.id(), false); // The core leaves that primary.
+                    core.copiedBy(node.id(), true);
+                    return true;
+                });
             }
         } else if (isInShard(node) && answer.follows(view.node(shardPrimary()).orElseThrow())) {
             peer.isProven = true;
@@ -176,13 +205,13 @@ public final class CopyChecks {
         }
     }
 
-    private boolean lacksPsync() {
-        return declared == Psync.LACKING || (declared == Psync.UNKNOWN && hasRefusedPsync);
+    private boolean mustLeave(ClusterView view) {
+        return isDrained || (hasSibling(view) && view.nodes().stream().anyMatch(node -> isOrphan(node, view)));
     }
 
     private boolean shardLacksPsync() {
         if (member.isPrimary()) {
-            return lacksPsync();
+            return declared == Psync.LACKING || (declared == Psync.UNKNOWN && hasRefusedPsync);
         }
         Peer peer = peers.get(primary);
         return declared != Psync.DECLARED && peer != null && peer.answer != null && !peer.answer.hasPsync();

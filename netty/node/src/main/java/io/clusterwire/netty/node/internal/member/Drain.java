@@ -96,6 +96,7 @@ public final class Drain {
     /** Not a replica that is down, and not one that has just said that it has no copy at all. */
     private boolean mayCatchUp(ClusterNode replica) {
         return replica.linkState().equals(ClusterNode.CONNECTED)
+                && !replica.hasFlag(ClusterNode.FAIL)
                 && (replica.replicationOffset() != 0 || replica.pongReceived() <= since);
     }
 }

@@ -157,6 +157,10 @@ public final class Member {
         return emptyReplicas.canCopy(node);
     }
 
+    boolean hadSlots() {
+        return role.hadSlots();
+    }
+
     boolean hasEmptyReplicas() {
         return !emptyReplicas.isEmpty();
     }
