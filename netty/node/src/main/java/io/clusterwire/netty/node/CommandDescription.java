@@ -10,7 +10,9 @@ import java.util.Locale;
  *
  * @param name in lower case; a subcommand follows its command and a bar
  * @param arity number of arguments, the name included; negative for at least so many
- * @param flags the node acts on {@code write}, {@code readonly}, {@code blocking}, {@code denyoom}, {@code loading}, {@code no_auth} and {@code no_multi}
+ * @param flags the node acts on {@code write}, {@code readonly}, {@code blocking}, {@code denyoom}, {@code loading},
+ *     {@code no_auth}, {@code no_multi} and {@code numkeys=}. The flag {@code numkeys=2} says that argument 2 is a
+ *     count of keys, which follow it, as in EVAL. A store's own subcommand cannot have that flag
  * @param firstKey the first argument that is a key; 0 for none
  * @param lastKey the last one; negative counts from the end
  * @param step distance between keys

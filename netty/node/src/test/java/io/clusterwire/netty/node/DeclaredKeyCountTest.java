@@ -1,6 +1,7 @@
 package io.clusterwire.netty.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterwire.testing.PlainClient;
 import java.util.List;
@@ -18,8 +19,14 @@ class DeclaredKeyCountTest extends NodeFixture {
     }
 
     @Test
+    void shouldRefuseASubcommandWithACount() {
+        assertThatThrownBy(builder(declaring("mine|get -3 readonly,numkeys=2"))::start)
+                .hasMessageContaining("mine|get cannot be routed");
+    }
+
+    @Test
     void shouldRouteByTheCountedKeys() throws Exception {
-        PlainClient client = connect(serving(builder(declaring("mine -3 write,numkeys=2"))));
+        PlainClient client = connect(serving(builder(declaring("mine -3 write,movablekeys,numkeys=2"))));
         assertThat(client.call("MINE f 2 {a}1 {a}2 b")).isEmpty();
         assertThat(client.call("MINE f 0 a b")).isEmpty();
         assertThat(client.call("MINE f 2 a b")).startsWith("-CROSSSLOT");

@@ -15,6 +15,7 @@ import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.command.CommandCursor;
 import io.clusterwire.resp.command.CommandInfo;
 import io.clusterwire.resp.command.CommandTable;
+import io.clusterwire.resp.command.internal.Declaration;
 import io.netty.buffer.ByteBufUtil;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -112,8 +113,10 @@ public final class CommandCatalog {
 
     /** A command whose keys are not found would be executed at any node. */
     private void requireRoutable(CommandDescription command) {
-        boolean hasKeys = command.firstKey() > 0 || command.flags().contains("write");
-        if (command.flags().contains("movablekeys") || (command.name().contains("|") && hasKeys)) {
+        boolean hasCount = command.flags().stream().anyMatch(Declaration.KEY_COUNT.asMatchPredicate());
+        boolean hasKeys = hasCount || command.firstKey() > 0 || command.flags().contains("write");
+        if ((command.flags().contains("movablekeys") && !hasCount)
+                || (command.name().contains("|") && hasKeys)) {
             CommandCursor cursor = new CommandCursor(CommandTable.builtIn())
                     .read(Arrays.stream(command.name().split("\\|", -1))
                             .map(word -> word.getBytes(UTF_8))
@@ -125,9 +128,9 @@ public final class CommandCatalog {
                     || known.isProvisional()
                     || !known.name().equals(command.name())
                     || (lacksKeys && !known.isScript())) {
-                throw new IllegalArgumentException(
-                        "command " + command.name()
-                                + " cannot be routed (expected: a command of servers, or one without subcommands and with keys at fixed positions)");
+                throw new IllegalArgumentException("command " + command.name()
+                        + " cannot be routed (expected: a command of servers, or one without"
+                        + " subcommands and with keys at fixed positions or after numkeys=)");
             }
         }
     }
