@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * read can be retried after a {@code SocketTimeoutException}. Not thread-safe.
  *
  * <p><b>Memory.</b> An incomplete reply waits in a buffer, so that any method or decoder can continue with it. Beyond
- * 16 MiB, or at a long string, it is kept as values instead. A long string is collected in the array that becomes its
+ * 1 MiB, or at a long string, it is kept as values instead. A long string is collected in the array that becomes its
  * result. That array is allocated when a sixteenth of the string has arrived, so an announced length alone allocates
  * nothing. Between replies, an instance keeps less than 100 KiB.
  */
@@ -34,8 +34,8 @@ public final class ReplyStream {
     private static final int PIECE = 16 << 10;
     /** The capacity that the buffer keeps between replies. */
     private static final int KEPT_CAPACITY = 64 << 10;
-    /** The longest reply that waits in the buffer. */
-    private static final int MAX_WAITING = 16 << 20;
+    /** The longest reply that waits in the buffer. The heap needs this much besides the result. */
+    private static final int MAX_WAITING = 1 << 20;
 
     private static final int MAX_CAPACITY = Integer.MAX_VALUE - 8;
 

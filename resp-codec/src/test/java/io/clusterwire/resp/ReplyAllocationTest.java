@@ -84,7 +84,7 @@ class ReplyAllocationTest {
 
     /** A collection may take the buffer of the last reply, so the lowest of several counts is compared. */
     @ParameterizedTest
-    @ValueSource(ints = {700, 10_000, 100_000})
+    @ValueSource(ints = {700, 10_000, 45_000})
     void shouldReadALongListFromAStreamForTheCostOfItsResult(int count) {
         String reply = "*" + count + "\r\n" + bulk(16).repeat(count);
         byte[] bytes = reply.getBytes(UTF_8);

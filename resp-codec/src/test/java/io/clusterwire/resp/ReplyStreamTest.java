@@ -98,6 +98,19 @@ class ReplyStreamTest {
     }
 
     @Test
+    void shouldNotBufferAllOfALongList() throws IOException {
+        byte[] reply = ("*400\r\n" + ("$10000\r\n" + "x".repeat(10_000) + "\r\n").repeat(400)).getBytes(UTF_8);
+        ReplyStream replies = new ReplyStream(new ByteArrayInputStream(reply) {
+            @Override
+            public synchronized int read(byte[] buffer, int offset, int length) {
+                assertThat(buffer.length).isLessThanOrEqualTo(1 << 20);
+                return super.read(buffer, offset, length);
+            }
+        });
+        assertThat(replies.read(ReplyDecoder.listOf(ReplyDecoder.BYTES))).hasSize(400);
+    }
+
+    @Test
     void shouldWriteAndFlushCommands() throws IOException {
         ByteArrayOutputStream sent = new ByteArrayOutputStream();
         OutputStream out = new BufferedOutputStream(sent);
