@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * <p>An incomplete item is not consumed: call {@link #next} when more bytes have arrived, with the same buffer or with
  * another one that continues the stream at its reader index. No buffer is retained. A call that does not suit the state
  * throws {@link IllegalStateException} and changes nothing. Use one reader for each PSYNC or file. Not thread-safe.
+ *
+ * <p>While it waits for the next command, the reader keeps less than 400 KiB, however large the last one was.
  */
 public final class ReplicationReader {
     /** Result of {@link #database()} and {@link #committedDatabase()} if the input does not say which it is. */
@@ -179,6 +181,9 @@ public final class ReplicationReader {
                 found = frame != null ? snapshot(frame, in) : in.isReadable() ? item(in) : Event.NEED_MORE;
             }
             waiting = found == Event.NEED_MORE ? in.readableBytes() : 0;
+            if (found == Event.NEED_MORE) {
+                requests.trim();
+            }
             hasStarted |= found != Event.NEED_MORE;
             event = found;
             return found;

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * number. While such a request is incomplete, the methods that count or return the arguments throw
  * {@link IllegalStateException}.
  *
- * <p>A request of more than 4096 arguments, or an inline request of more than 16 KiB, allocates. The next call of
- * {@link #next} releases that memory and those arguments, even if it has no bytes. Less than 50 KiB remain.
+ * <p>The reader keeps 8 to 16 bytes for each argument of the last request. Call {@link #trim()} before a connection
+ * becomes idle.
  *
  * <p>The reader is stricter than servers in two ways: it checks the LF of header lines and the CR LF after arguments, and it rejects a NUL in an inline
  * request, after which servers wait forever. {@link RespException#serverText()} is the error that a server sends before it closes the connection.
@@ -38,8 +38,8 @@ public final class RespRequestReader extends LineReader {
     public static final int NO_REQUEST = 0;
 
     private static final int FEW = 32;
-    /** The most arguments for which memory is kept after their request. */
-    private static final int MANY = 4096;
+    /** The most arguments for which memory is used again. */
+    private static final int MANY = 1 << 15;
 
     // Four letters, the first in the lowest bits.
     private static final int POST = 'p' | 'o' << 8 | 's' << 16 | 't' << 24;
@@ -112,6 +112,17 @@ public final class RespRequestReader extends LineReader {
     }
 
     /**
+     * Frees the memory of a large request: one of more than 32,768 arguments, or an inline request of more than 64 KiB.
+     * Less than 400 KiB remain. Do not use the arguments of the last request afterwards. An incomplete request is not
+     * affected.
+     */
+    public void trim() {
+        if (count >= announced && (words.trim() || spans.length > 2 * MANY)) {
+            startRequest(0);
+        }
+    }
+
+    /**
      * Reads the next request.
      *
      * <p>An inline request is split at blanks, tabs and CRs. In double quotes, {@code \n \r \t \b \a} and {@code \xHH} are escapes, and a
@@ -126,9 +137,6 @@ public final class RespRequestReader extends LineReader {
         int end = in.writerIndex();
         begin(start);
         if (start == end) {
-            if (read == 0 && (spans.length > 2 * MANY || words.isLarge())) {
-                startRequest(0);
-            }
             return NEED_MORE;
         }
         boolean multibulk = in.getByte(start) == '*';
@@ -319,7 +327,6 @@ public final class RespRequestReader extends LineReader {
     private void startRequest(int arguments) {
         announced = arguments;
         count = 0;
-        words.trim();
         if (spans.length > 2 * MANY) {
             spans = new int[2 * FEW];
         }

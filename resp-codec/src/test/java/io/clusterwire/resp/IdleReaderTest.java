@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 class IdleReaderTest {
     private static final String LONG_STRING = "$300000\r\n" + "x".repeat(300_000) + "\r\n";
     private static final String LONG_LIST = "*30000\r\n" + "$4\r\nabcd\r\n".repeat(30_000);
+    private static final String LONG_COMMAND = "*100000\r\n" + "$1\r\na\r\n".repeat(100_000);
     private static final List<String> REPLIES = List.of(
             LONG_STRING,
             LONG_LIST,
@@ -79,25 +80,39 @@ class IdleReaderTest {
     }
 
     @Test
-    void shouldKeepLittleAfterARequest() {
-        for (String request : List.of(LONG_LIST, "a ".repeat(30_000) + "\n", "a".repeat(60_000) + "\n")) {
-            for (String next : List.of("", "PING\n", "*1\r\n$4\r\nPING\r\n")) {
-                RespRequestReader reader = new RespRequestReader();
-                ByteBuf in = heap(request + next);
-                assertThat(reader.next(in)).isPositive();
-                assertThat(reader.next(in)).isEqualTo(next.isEmpty() ? RespRequestReader.NEED_MORE : 1);
-                assertThat(kept(reader)).isLessThan(50 << 10);
-            }
+    void shouldKeepTheArgumentsOfALargeRequestUntilItIsTrimmed() {
+        for (String request : List.of(LONG_COMMAND, "a ".repeat(100_000) + "\n", "a".repeat(500_000) + "\n")) {
+            RespRequestReader reader = new RespRequestReader(RespLimits.DEFAULT.withInline(1 << 20));
+            ByteBuf in = heap(request);
+            int count = reader.next(in);
+            assertThat(reader.next(in)).isEqualTo(RespRequestReader.NEED_MORE);
+            assertThat(reader.copyArguments(in).length).isPositive().isEqualTo(count);
+            reader.trim();
+            assertThat(kept(reader)).isLessThan(400 << 10);
+            assertThat(reader.next(heap("GET a\n"))).isEqualTo(2);
         }
     }
 
     @Test
-    void shouldKeepTheArgumentsOfAShortRequestWhileItWaits() {
+    void shouldNotTrimAnIncompleteRequest() {
         RespRequestReader reader = new RespRequestReader();
-        ByteBuf in = heap("GET a\n");
-        assertThat(reader.next(in)).isEqualTo(2);
-        assertThat(reader.next(in)).isEqualTo(RespRequestReader.NEED_MORE);
-        assertThat(reader.copyArguments(in)[1]).containsExactly('a');
+        ByteBuf in = heap(LONG_COMMAND);
+        assertThat(reader.next(in.slice(0, in.writerIndex() - 1))).isEqualTo(RespRequestReader.NEED_MORE);
+        reader.trim();
+        assertThat(reader.next(in)).isEqualTo(100_000);
+        assertThat(reader.copyArguments(in)[0]).containsExactly('a');
+    }
+
+    @Test
+    void shouldKeepLittleAfterAReplicatedCommand() {
+        for (String next : List.of("", "*1", "*1\r\n$4\r\nPI", "#TS")) {
+            ReplicationReader reader = ReplicationReader.ofAof();
+            ByteBuf in = heap(LONG_COMMAND + next);
+            assertThat(reader.next(in)).isEqualTo(ReplicationReader.Event.COMMAND);
+            assertThat(reader.command().argumentCount()).isEqualTo(100_000);
+            assertThat(reader.next(in)).isEqualTo(ReplicationReader.Event.NEED_MORE);
+            assertThat(kept(reader)).isLessThan(400 << 10);
+        }
     }
 
     private static void inPieces(String reply, Consumer<ByteBuf> read) {

@@ -5,7 +5,7 @@ import io.netty.buffer.Unpooled;
 
 /** Splits an inline request into words and removes their quotes, as {@code sdssplitargs} of the servers does. */
 public final class InlineWords {
-    private static final int KEPT_CAPACITY = 16 << 10;
+    private static final int KEPT_CAPACITY = 64 << 10;
 
     private ByteBuf words = Unpooled.buffer(0);
     private ByteBuf line = Unpooled.EMPTY_BUFFER;
@@ -13,7 +13,6 @@ public final class InlineWords {
     private int end;
     private int index;
     private boolean balanced;
-    private boolean isLarge;
 
     private boolean joinsParts = true;
 
@@ -34,19 +33,15 @@ public final class InlineWords {
     /** Forgets the buffer of the line, which belongs to the caller. */
     public void finish() {
         line = Unpooled.EMPTY_BUFFER;
-        isLarge = words.capacity() > KEPT_CAPACITY;
     }
 
-    public boolean isLarge() {
-        return isLarge;
-    }
-
-    /** Releases the words of a long line. */
-    public void trim() {
+    /** Frees the words if their line was long. Returns whether it was. */
+    public boolean trim() {
+        boolean isLarge = words.capacity() > KEPT_CAPACITY;
         if (isLarge) {
             words = Unpooled.buffer(0);
-            isLarge = false;
         }
+        return isLarge;
     }
 
     /** {@return whether a byte may precede a word: white space of the C library} */

@@ -95,6 +95,8 @@ public final class RespRequestDecoder extends PausableDecoder {
             discardInput();
             return null;
         }
-        return words == RespRequestReader.NEED_MORE ? null : RespRequest.of(reader.copyArguments(in));
+        RespRequest request = words == RespRequestReader.NEED_MORE ? null : RespRequest.of(reader.copyArguments(in));
+        reader.trim();
+        return request;
     }
 }

@@ -49,6 +49,13 @@ class IdleMemoryTest {
     }
 
     @Test
+    void aRequestDecoderAfterManyArguments() {
+        String request = "*500000\r\n" + "$0\r\n\r\n".repeat(500_000);
+        assertKeepsLittle(new RespRequestDecoder(), pipeline -> receive(pipeline, request));
+        assertKeepsLittle(new RespRequestDecoder(), pipeline -> receive(pipeline, request + "*1"));
+    }
+
+    @Test
     void aReplyDecoder() {
         assertKeepsLittle(new RespReplyDecoder(), pipeline -> receive(pipeline, largeValue()));
         assertKeepsLittle(new RespReplyDecoder(), pipeline -> receive(pipeline, largeValue() + "*1\r\n$"));
