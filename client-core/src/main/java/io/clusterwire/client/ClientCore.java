@@ -88,7 +88,8 @@ import org.jspecify.annotations.Nullable;
  * <p>An error that a script returns is its reply. A script is retried after an error with the exact text of a
  * server's refusal, such as BUSY, LOADING or MASTERDOWN, or of a redirection for its slot. That does not apply if the
  * text is part of the arguments or of a source that the core knows. A script must not produce such a text in any other
- * way, or it runs again.
+ * way, or it runs again. FCALL, and EVALSHA of a script that this core has not loaded, have no known source. They are
+ * retried after BUSY, MASTERDOWN or READONLY only if they do not write, or under {@link ResendRule#ALWAYS}.
  *
  * <p>SCRIPT KILL and FUNCTION KILL go to all primaries, and to each replica that owes this client the reply to a script. For another replica, use
  * {@link CallOptions#withNode}. These commands and CLIENT UNPAUSE use their own connection.

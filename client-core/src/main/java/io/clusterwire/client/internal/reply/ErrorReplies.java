@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.ErrorDecision;
+import io.clusterwire.client.ResendRule;
 import io.clusterwire.client.TopologyPolicy;
 import io.clusterwire.client.internal.command.Scripts;
 import io.clusterwire.client.internal.link.Connections;
@@ -125,8 +126,18 @@ public final class ErrorReplies {
         };
     }
 
-    /** A script that contains the words of a refusal, or gets them as an argument, may have returned them itself. */
+    /**
+     * A script that contains the words of a refusal, or gets them as an argument, may have returned them itself. So may
+     * one whose source is unknown. That one is retried only after refusals that every failover or migration causes.
+     */
     private static boolean mayHaveMade(Call call, ByteBuf error) {
+        if (call.traits().hasUnknownSource()
+                && !call.traits().isRead()
+                && call.traits().resendRule() != ResendRule.ALWAYS
+                && Stream.of(ErrorReply.BUSY, ErrorReply.MASTERDOWN, ErrorReply.READONLY)
+                        .anyMatch(code -> ErrorReply.hasCode(error, 0, error.readableBytes(), code))) {
+            return true;
+        }
         ByteBuf words = error.slice(0, Math.min(error.readableBytes(), COMPARED_LENGTH));
         // Kvrocks also gives this refusal to a script that has started, if pcall writes to a key of another slot.
         boolean reachesScripts = words.toString(UTF_8).startsWith("TRYAGAIN Can't write");

@@ -285,6 +285,9 @@ public final class Requests {
         call.keepOrder(options.isOrdered() && call.slot() != Call.NO_SLOT);
         if (call.traits().isScript()) {
             call.traits().withScripts(scripts.usedBy(parser.command()), false);
+            if (call.traits().scripts().isEmpty() && !parser.command().isWord(0, "eval")) {
+                call.traits().withUnknownSource();
+            }
         } else if (Scripts.interrupts(parser.command())) {
             call.traits().asInterrupt();
         }

@@ -17,6 +17,7 @@ public final class Traits {
     private boolean cursor;
     private boolean interrupts;
     private boolean loadsScripts;
+    private boolean unknownSource;
     private List<Scripts.Script> scripts = List.of();
     private Link.Use use = Link.Use.ORDINARY;
     private int earlierReplies;
@@ -35,6 +36,7 @@ public final class Traits {
         cursor = false;
         interrupts = false;
         loadsScripts = false;
+        unknownSource = false;
         scripts = List.of();
         use = Link.Use.ORDINARY;
         earlierReplies = 0;
@@ -82,6 +84,15 @@ public final class Traits {
     public void withScripts(List<Scripts.Script> used, boolean loads) {
         scripts = used;
         loadsScripts = loads;
+    }
+
+    /** The command is not EVAL, and its script is not among {@link #scripts()}. */
+    public void withUnknownSource() {
+        unknownSource = true;
+    }
+
+    public boolean hasUnknownSource() {
+        return unknownSource;
     }
 
     public void withCursor() {
