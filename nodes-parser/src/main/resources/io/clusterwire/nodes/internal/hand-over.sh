@@ -12,10 +12,11 @@ hand_over() {
     done
 }
 
-# uninterrupted COMMAND...: a signal ends the script only after this command. Child processes must not inherit an
-# ignored TERM, because their time limits use it.
+# uninterrupted COMMAND SOURCE TARGET SLOTS: a signal ends the script only when no slot is between two owners. TERM is
+# not ignored, because time limits use it. It ends the command, and the target then gets what the source has given up.
 uninterrupted() {
-    (trap '' HUP INT; trap : TERM; "$@") || exit
+    (trap '' HUP INT; trap streaming=no TERM
+        (trap 'exit 143' TERM; "$@") || { [ $? = 143 ] && relay_slots "$2" "$3" "$4"; }) || exit
 }
 
 # find_streaming NODE: sets $streaming to whether the command of --cli prints a reply before its input has ended.
@@ -60,7 +61,7 @@ relay_slots() {
     [ "$streaming" = yes ] && cli_at "$1" --no-raw <"$work/ring" 2>&1 | { say PING; pass_on "$lines"; } |
         cli_at "$2" --no-raw 2>&1 | pass_on "$lines" >"$work/ring" && return
     look "$2"
-    taken=$(owned "$me")
+    taken=$(slots_of "$(owned "$me")" outside "$(marked "$me")")
     look "$1"
     taken=$(slots_of "$taken" outside "$(marked "$me")")
     for slot in $(each_slot "$(slots_of "$3" outside "$(owned "$me"),$taken")"); do

@@ -41,6 +41,8 @@ assign() {
             *) stop "node $id does not reply, and may have the keys. Start it, or add --gone if it will never return" ;;
         esac
     done
+    others=$(say "$view" | awk -v ids="$live" '!index(ids, " " $1 "@") && $8 == "connected" && $3 !~ /fail($|[,?])/')
+    [ -z "$(slots_of "$unowned" in "$(owned "$others")")" ] || stop "a slot has an owner now. Collect and check again"
     heir=$1
     rehearse "$1" 'CLUSTER ADDSLOTS'
     find_holders "$unowned"

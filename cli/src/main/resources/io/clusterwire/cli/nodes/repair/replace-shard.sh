@@ -1,6 +1,6 @@
 has_greater_epoch() {
     send "$1" CLUSTER BUMPEPOCH
-    [ "${reply#* }" -gt "$old_epoch" ]
+    [ "${reply#* }" -gt "${old_epoch:-0}" ]
 }
 
 # break_tie PRIMARY: a node that shares the greatest epoch with $old takes no new one until another member has. Without
@@ -38,7 +38,6 @@ replace_shard() {
     others=$(slots_of "$unserved" in "$(owned "$(say "$view" | awk -v ids="$live $old@" '!index(ids, " " $1 "@")')")")
     [ -z "$others" ] || stop "slots $others have another owner now. Collect and check again"
     old_epoch=$(field 7 "$seen" | sort -n | tail -n 1)
-    old_epoch=${old_epoch:-0}
     for recipient in "$@"; do
         case $recipient in
             *@*) rehearse "$recipient" 'CLUSTER BUMPEPOCH' 'CLUSTER DELSLOTS' 'CLUSTER ADDSLOTS' ;;
