@@ -68,6 +68,7 @@ final class Reading {
         }
     }
 
+    @SuppressWarnings("deprecation") // The other overload adds the handling of pushes.
     void jedis(Consumer<@Nullable Object> results) {
         in.setIndex(0, length);
         for (int i = 0; i < count; i++) {

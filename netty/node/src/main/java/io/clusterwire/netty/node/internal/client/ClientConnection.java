@@ -139,6 +139,9 @@ public final class ClientConnection extends BoundedConnection implements Pauses.
                     flush();
                 }
             }
+            if (needsMore) {
+                reader.trim();
+            }
         } catch (RespException e) {
             // The message is not logged: it quotes the request, which can contain a password.
             log.line(
