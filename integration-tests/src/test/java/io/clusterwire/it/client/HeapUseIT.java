@@ -143,7 +143,7 @@ class HeapUseIT {
             Batch batch = new Batch();
             String text = "€".repeat(50_000);
             IntStream.range(0, 1_000).forEach(i -> batch.add("SET", "key", text));
-            try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
                 ClusterClient client = ClusterClient.connect("127.0.0.1:" + silent.getLocalPort());
                 List<Reason> reasons = new CopyOnWriteArrayList<>();
                 client.pipeline(batch)

@@ -107,7 +107,7 @@ class ThrowingCodeTest extends NodeFixture {
                 assertThat(failure).isIn(e, e.getCause());
                 throwIn(method, failure);
             }
-            assertThatThrownBy(node.ended()::join).hasCauseReference(failure);
+            assertThatThrownBy(node.ended()::join).cause().isSameAs(failure);
             trap.set(null);
         }
     }
