@@ -28,6 +28,7 @@ public final class CompareReaders {
 
     private final @Nullable Object[] kept = new Object[16];
     private int results;
+
     @SuppressWarnings("UnnecessaryLambda") // One class for all readers keeps its call monomorphic.
     private final Consumer<@Nullable Object> sink = result -> kept[results++ & 15] = result;
 

@@ -131,11 +131,13 @@ class HeapUseIT {
                     last = last.thenCompose(previous -> client.call(set));
                 }
                 last.join();
+            } finally {
+                Reference.reachabilityFence(used);
             }
-            Reference.reachabilityFence(used);
         }
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // The callbacks collect the reasons.
     static final class WideTexts {
         private WideTexts() {}
 
