@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Not thread-safe. Source: RESP3 specification 1.6, and replies of servers from Redis 3.0 to Valkey 9.1.
  */
-public final class RespReader extends ShortcutReader {
+public final class RespReader extends ReplyReader {
     /** Depth at the start of the last token. */
     private int depth;
 

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@link ReplyStream} reads values from a blocking socket.
  */
-public final class RespValueReader extends ShortcutReader {
+public final class RespValueReader extends ReplyReader {
     private final Consumer<? super RespValue> pushes;
 
     /**

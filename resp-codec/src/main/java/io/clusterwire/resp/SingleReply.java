@@ -26,7 +26,7 @@ final class SingleReply {
     private SingleReply() {}
 
     static <T> @Nullable T decode(byte[] bytes, int from, int length, ReplyDecoder<T> decoder, RespLimits limits) {
-        Object read = ShortcutReader.readShort(bytes, from, length, decoder.plain);
+        Object read = ReplyReader.readShort(bytes, from, length, decoder.plain);
         int end = length;
         if (read == UNREAD) {
             ReplyBuilder builder = new ReplyBuilder(limits, null);
@@ -49,7 +49,7 @@ final class SingleReply {
     static <T> @Nullable T decode(RespReader reader, ByteBuf in, ReplyDecoder<T> decoder) {
         List<RespValue> pushes = new ArrayList<>();
         Object result = reader.pushes(pushes::add).items.decode(in, decoder);
-        if (result == ShortcutReader.NEED_MORE) {
+        if (result == ReplyReader.NEED_MORE) {
             if (decoder == ReplyDecoder.VALUE && pushes.size() == 1 && !in.isReadable()) {
                 return (T) pushes.get(0);
             }

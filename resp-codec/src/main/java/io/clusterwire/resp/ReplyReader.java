@@ -12,8 +12,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A reply that is one short string, integer, status or null is read here, from its first eight bytes. Setting up
  * {@link ReplyBuilder} would double its time ({@code ReadTrafficBenchmark}).
+ *
+ * <p>The API check counts the names of a public class's superclasses, so this class cannot be renamed.
  */
-abstract class ShortcutReader extends TokenReader {
+abstract class ReplyReader extends TokenReader {
     /** Returned instead of a result if more bytes are needed. */
     static final Object NEED_MORE = new Object();
 
@@ -24,7 +26,7 @@ abstract class ShortcutReader extends TokenReader {
 
     final PartialReply partial;
 
-    ShortcutReader(RespLimits limits) {
+    ReplyReader(RespLimits limits) {
         super(limits);
         builder = new ReplyBuilder(limits, strings);
         partial = new PartialReply(this, builder);
