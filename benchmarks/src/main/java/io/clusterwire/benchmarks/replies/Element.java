@@ -30,7 +30,7 @@ enum Element {
             Element::entry,
             reply -> ((List<?>) reply).stream().map(Element::entry).toList());
 
-    record Entry(@Nullable String id, @Nullable Map<String, @Nullable String> fields) {}
+    record Entry(@Nullable String id, @Nullable Object fields) {}
 
     final ReplyDecoder<?> ours;
     // Convert what Jedis has read: one element, or a list of them.

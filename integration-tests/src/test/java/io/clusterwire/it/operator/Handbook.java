@@ -120,7 +120,7 @@ final class Handbook {
     /** Checks and repairs until the cluster is healthy, apart from missing replicas. Every stop must say what to do. */
     void restoreHealth() throws Exception {
         for (int round = 0; !isHealthy(); round++) {
-            assertThat(round).as("the rounds of repairs").isLessThan(MOST_ROUNDS);
+            assertThat(round).as("the rounds of repairs in %s", transcript).isLessThan(MOST_ROUNDS);
             List<String> arguments = new ArrayList<>(List.of("--allow", "data-loss"));
             // The former id of a node that has returned is gone too.
             if (incidents.hasLostNodes() || transcript.indexOf("add --gone if it will never return") >= 0) {

@@ -1,6 +1,7 @@
 package io.clusterwire.it.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.clusterwire.slot.SlotSet;
 import io.clusterwire.testing.Programs;
@@ -65,6 +66,9 @@ class OpenSlotsIT {
         Programs.cli();
         try (Incidents incidents = new Incidents(true, false)) {
             TestNode target = incidents.primary(1);
+            assumeFalse(
+                    returns && target.version().isValkey(8, 0),
+                    "needs Redis: a Valkey target that returns takes its shard back before any script can run");
             TestNode replica = incidents.replica(1);
             String id = target.id().toString();
             List<String> keys = incidents.fill(0, 1);

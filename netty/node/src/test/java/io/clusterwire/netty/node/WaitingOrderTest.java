@@ -87,7 +87,7 @@ class WaitingOrderTest extends ShardFixture {
 
     @Test
     void aRequestWhoseClientHasLeftHoldsUpNoOther() throws Exception {
-        stallMigrate();
+        assertThat(stallMigrate()).isNotDone();
         PlainClient leaving = send(source, "MULTI", "SET a 1", "CLUSTER SETSLOT 5 STABLE", "EXEC");
         leaving.close();
         assertThat(operator.call("SET a 2")).isEqualTo("+OK");
