@@ -83,7 +83,6 @@ class CopyChecksTest extends ShardFixture {
         copy.put("b", "1");
         ask(target, "CLUSTER REPLICATE " + SOURCE);
         PlainClient.await(() -> replica.view().replicasOf(source.id()).size() == 2);
-        Thread.sleep(1000); // The replica asks its primary within a quarter of a second.
         source.kill();
         PlainClient.await(() -> to.infoCalls.get() > 4);
         ask(target, "CLUSTER FAILOVER TAKEOVER");

@@ -81,6 +81,7 @@ public final class CopyChecks {
                     .scheduleWithFixedDelay(
                             () -> lifetime.guarded(this::tick), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
             lifetime.onEnd(save -> ticks.cancel(false));
+            member.onRoleChanged(() -> lifetime.later(this::tick));
         }
     }
 
@@ -121,7 +122,7 @@ public final class CopyChecks {
                     || node.port() == 0
                     || (!matters && member.isCopiedBy(node.id()))) {
                 peers.remove(node.id());
-            } else if (isAtItsAddress(node)) {
+            } else if (isAtItsAddress(node) || isNewPrimary(node)) {
                 askIfDue(node, matters);
             }
         }
@@ -146,6 +147,11 @@ public final class CopyChecks {
     /** A probe sends the password, and another program may have the address of a node that is down. */
     private static boolean isAtItsAddress(ClusterNode node) {
         return node.linkState().equals(ClusterNode.CONNECTED) && node.pingSent() == 0;
+    }
+
+    /** It is asked while the store begins to copy it, because it can die at any time after that. */
+    private boolean isNewPrimary(ClusterNode node) {
+        return Objects.equals(node.id(), primary) && !peers.containsKey(primary);
     }
 
     private boolean isInShard(ClusterNode node) {

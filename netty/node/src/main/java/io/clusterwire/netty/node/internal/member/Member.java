@@ -48,6 +48,7 @@ public final class Member {
     private final boolean isNewCluster;
 
     private Runnable routesChanged = () -> {};
+    private Runnable roleChanged = () -> {};
     private @Nullable Future<?> timer;
     private long timerDeadline;
     /** True while events are executed, and before the start. Inputs are then taken, and their events follow. */
@@ -211,6 +212,11 @@ public final class Member {
         routesChanged = task;
     }
 
+    /** Sets the task for the start, and for changes of the role or of the primary's address. */
+    void onRoleChanged(Runnable task) {
+        roleChanged = task;
+    }
+
     /** Runs a task after the present one, unless the node has ended by then. */
     public void later(Runnable task) {
         lifetime.later(task);
@@ -316,6 +322,7 @@ public final class Member {
             keys().markReplaced();
         }
         if (role.follow()) {
+            roleChanged.run();
             data.allWritten(); // Replication adds keys without requests.
             if (!core.state().keptSlots().isEmpty()) {
                 data.report(); // A former replica keeps slots without knowing which of them have keys.
