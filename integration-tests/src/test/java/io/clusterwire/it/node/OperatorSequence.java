@@ -9,9 +9,11 @@ import io.clusterwire.testing.PlainClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -21,6 +23,8 @@ import java.util.TreeMap;
 final class OperatorSequence {
     private static final int ACTIONS = 7;
     private static final int KEYS = 3;
+    /** The node timeout while the operator waits for an election, in milliseconds. */
+    private static final int SHORT_TIMEOUT = 3000;
 
     private interface Condition {
         boolean holds(Node node) throws IOException;
@@ -30,6 +34,7 @@ final class OperatorSequence {
     private final SearchCluster cluster;
     private final Random random;
     private final Map<String, String> confirmed = new TreeMap<>();
+    private final Set<Node> votedOut = new HashSet<>();
     private int writes;
     private Node down;
 
@@ -328,6 +333,9 @@ final class OperatorSequence {
             return false;
         }
         history.add("fail over from " + primary + " to " + replica);
+        // Redis votes for the replicas of one primary only once in two node timeouts.
+        boolean isBarred = votedOut.contains(primary) && cluster.anchor().kind == Kind.REDIS;
+        setNodeTimeout(isBarred ? SHORT_TIMEOUT : SearchCluster.NODE_TIMEOUT);
         int[] polls = {0};
         cluster.await("failover", () -> {
             if (polls[0]++ % 50 == 0) {
@@ -335,8 +343,16 @@ final class OperatorSequence {
             }
             return replica.primary() == null;
         });
-        replaced(primary, replica);
+        elected(primary, replica);
         return true;
+    }
+
+    private void elected(Node primary, Node successor) throws Exception {
+        votedOut.add(primary);
+        announce(primary);
+        cluster.settle(); // With a short timeout, a running node may count as failed. That lasts two node timeouts.
+        setNodeTimeout(SearchCluster.NODE_TIMEOUT);
+        replaced(primary, successor);
     }
 
     private void crashAndElect(Node primary) throws Exception {
@@ -354,14 +370,11 @@ final class OperatorSequence {
         cluster.settle();
         down = primary;
         primary.end(false);
-        setNodeTimeout(3000);
+        setNodeTimeout(SHORT_TIMEOUT);
         cluster.await("election", () -> cluster.owner(owned) != primary && cluster.owner(owned) != null);
         Node successor = cluster.owner(owned);
         assertThat(successor.kind).as("the kind of the successor").isEqualTo(Kind.STORE);
-        announce(primary);
-        cluster.settle(); // On a busy machine, a running node may count as failed. That lasts two node timeouts.
-        setNodeTimeout(SearchCluster.NODE_TIMEOUT);
-        replaced(primary, successor);
+        elected(primary, successor);
     }
 
     private void setNodeTimeout(int millis) throws IOException {
