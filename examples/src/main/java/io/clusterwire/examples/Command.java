@@ -28,11 +28,6 @@ public final class Command {
         return new Command(words.clone());
     }
 
-    /** The words, the command's name first. */
-    byte[][] words() {
-        return words;
-    }
-
     /** Writes the command as a request. */
     void writeTo(RespWriter out) {
         out.command(words);

@@ -151,17 +151,6 @@ public final class Words {
         return (marks & HIGH) == HIGH;
     }
 
-    /**
-     * Returns whether all eight bytes are digits or lower-case letters, {@code 0-9a-z}: the characters of a node id.
-     * The order of the bytes does not matter.
-     *
-     * @param word the word
-     * @return true if they are
-     */
-    public static boolean areIdCharacters(long word) {
-        return (idMarks(word) & HIGH) == HIGH;
-    }
-
     private static long idMarks(long word) {
         return inRange(word, '0', '9') | inRange(word, 'a', 'z');
     }

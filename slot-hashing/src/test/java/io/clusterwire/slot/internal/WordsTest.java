@@ -35,19 +35,6 @@ class WordsTest {
         assertThat(Words.indexOf(bytes, 16, 16, '}')).isEqualTo(16);
     }
 
-    @Test
-    void shouldAcceptDigitsAndLowerCaseLettersAsIdCharacters() {
-        long valid = Words.get("09az5m0z".getBytes(ISO_8859_1), 0);
-        for (int value = 0; value < 256; value++) {
-            boolean expected = (value >= '0' && value <= '9') || (value >= 'a' && value <= 'z');
-            for (int index = 0; index < 8; index++) {
-                assertThat(Words.areIdCharacters(withByte(valid, index, value)))
-                        .as("%02x at %d", value, index)
-                        .isEqualTo(expected);
-            }
-        }
-    }
-
     /** Pairs, since a byte above 127 carries into its neighbour. */
     @Test
     void shouldJudgeEveryPairOfBytesAtEveryPlaceOfAnId() {

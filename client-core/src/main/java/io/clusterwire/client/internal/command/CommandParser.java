@@ -41,11 +41,6 @@ public final class CommandParser {
     private CommandTable table;
     private CommandRouting routing;
 
-    /** Creates a parser of the built-in commands. */
-    public CommandParser() {
-        this(() -> new Known(CommandTable.builtIn(), false));
-    }
-
     /** @param known returns the commands that are known at present */
     public CommandParser(Supplier<Known> known) {
         this.known = known;

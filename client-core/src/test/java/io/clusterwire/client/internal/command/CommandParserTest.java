@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CommandParserTest {
     private static final String DIGEST_OF_X = "11f6ad8ec52a2984abaafd7c3b516503785c2072";
 
-    private final CommandParser parser = new CommandParser();
-    private final Scripts scripts = new Scripts(new CommandParser());
+    private final CommandParser parser = Parsers.builtIn();
+    private final Scripts scripts = new Scripts(Parsers.builtIn());
 
     private static ByteBuf command(String line) {
         ByteBuf command = Unpooled.buffer();

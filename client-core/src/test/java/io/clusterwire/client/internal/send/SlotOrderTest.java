@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.clusterwire.client.ClientOptions;
 import io.clusterwire.client.ResendRule;
-import io.clusterwire.client.internal.command.CommandParser;
+import io.clusterwire.client.internal.command.Parsers;
 import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Timer;
@@ -30,7 +30,7 @@ class SlotOrderTest {
 
     private final List<Long> sent = new ArrayList<>();
     private final List<Call> calls = new ArrayList<>();
-    private final SlotOrder order = new SlotOrder(timers, new CommandParser());
+    private final SlotOrder order = new SlotOrder(timers, Parsers.builtIn());
     private final SlotOrder.Outlet outlet = new SlotOrder.Outlet() {
         @Override
         public void send(Call call) {

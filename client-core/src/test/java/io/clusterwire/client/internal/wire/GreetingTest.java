@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.clusterwire.client.ClientOptions;
 import io.clusterwire.client.ReadRule;
 import io.clusterwire.client.internal.command.CommandParser;
+import io.clusterwire.client.internal.command.Parsers;
 import io.clusterwire.client.internal.wire.Greeting.Result;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
@@ -126,7 +127,7 @@ class GreetingTest {
     private static String written(Greeting greeting) {
         ByteBuf out = Unpooled.buffer();
         greeting.writeTo(out);
-        CommandParser parser = new CommandParser();
+        CommandParser parser = Parsers.builtIn();
         StringBuilder commands = new StringBuilder();
         while (out.isReadable()) {
             parser.next(out);

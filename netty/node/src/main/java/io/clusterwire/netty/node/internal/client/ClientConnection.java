@@ -30,7 +30,7 @@ public final class ClientConnection extends BoundedConnection implements Pauses.
     private static final int MAX_INPUT_BEFORE_AUTH = 256 * 1024;
 
     /** Each state is entered from READY. */
-    enum State {
+    private enum State {
         /** Requests are executed as they arrive. */
         READY,
         /** The next request waits for the end of a pause, and is then read again. */
@@ -102,10 +102,6 @@ public final class ClientConnection extends BoundedConnection implements Pauses.
 
     public boolean isReplica() {
         return session.isReplica;
-    }
-
-    State state() {
-        return state;
     }
 
     private void enter(State next) {

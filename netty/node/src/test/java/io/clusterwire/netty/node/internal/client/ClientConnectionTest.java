@@ -114,7 +114,6 @@ class ClientConnectionTest implements RequestHandler {
     void shouldReadAPausedRequestAgain() {
         isPaused = true;
         assertThat(send("a\r\nb\r\n")).isEmpty();
-        assertThat(connection.state()).isEqualTo(ClientConnection.State.PAUSED);
         isPaused = false;
         connection.resume();
         assertThat(writes()).containsExactly("+a +b");
@@ -124,7 +123,7 @@ class ClientConnectionTest implements RequestHandler {
     void shouldHoldLaterRequestsUntilALateReply() {
         assertThat(send("a\r\nlate\r\nb\r\n")).containsExactly("+a");
         connection.resume();
-        assertThat(connection.state()).isEqualTo(ClientConnection.State.AWAITING_REPLY);
+        assertThat(writes()).isEmpty();
         late.complete("done");
         assertThat(writes()).containsExactly("+done", "+b");
     }
