@@ -63,7 +63,7 @@ class LayersTest {
         }
         Map<String, Set<String>> reaches = new HashMap<>();
         uses.keySet().forEach(type -> reaches.put(type, reachable(type, uses)));
-        assertThat(reaches.get("Engine")).contains("Call", "Greeting");
+        assertThat(reaches.get("Engine")).contains("CoreCall", "Greeting");
         reaches.forEach((type, others) -> assertThat(
                         others.stream().filter(other -> reaches.get(other).contains(type)))
                 .as("the cycle of %s", type)

@@ -7,7 +7,7 @@ import io.clusterwire.resp.RespType;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
-import io.clusterwire.testkit.internal.backend.Connection;
+import io.clusterwire.testkit.internal.backend.KitConnection;
 import io.clusterwire.testkit.internal.backend.Node;
 import io.clusterwire.testkit.internal.control.Cluster;
 import io.clusterwire.testkit.internal.control.Control;
@@ -108,7 +108,7 @@ public final class TestNode {
     }
 
     private Map<String, String> fields(Object... command) {
-        return Connection.fields(List.of(owner.cluster.<RespValue>call(control -> control.ask(node, command))));
+        return KitConnection.fields(List.of(owner.cluster.<RespValue>call(control -> control.ask(node, command))));
     }
 
     /** {@return the log through all restarts, oldest line first; of a Java node, at least the last 200 lines} */
@@ -127,7 +127,7 @@ public final class TestNode {
             throw new IllegalArgumentException("empty command (expected: at least its name)");
         }
         node.requireResponsive();
-        try (Connection connection = new Connection(node, owner.cluster.backend.setup.waitLimit())) {
+        try (KitConnection connection = new KitConnection(node, owner.cluster.backend.setup.waitLimit())) {
             return connection.sendVerbatim(List.of(command));
         } catch (IOException e) {
             throw new UncheckedIOException("no reply from " + node + " to " + command[0] + ": " + e.getMessage(), e);
@@ -142,7 +142,7 @@ public final class TestNode {
      * @throws IllegalStateException if the reply is an error or an array
      */
     public @Nullable String text(String... command) {
-        RespValue reply = Connection.checked(node, List.of(command), call(command));
+        RespValue reply = KitConnection.checked(node, List.of(command), call(command));
         if (reply.isNull()) {
             return null;
         }

@@ -9,8 +9,8 @@ import io.clusterwire.client.ClientOptions;
 import io.clusterwire.client.internal.link.Connections;
 import io.clusterwire.client.internal.link.Links;
 import io.clusterwire.client.internal.reply.Inbox;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.Pending;
@@ -170,7 +170,7 @@ public final class Engine {
     public void advance(long now) {
         timers.setNow(now);
         for (Timer timer = isClosed() ? null : timers.takeDue(); timer != null; timer = timers.takeDue()) {
-            if (timer instanceof Call call) {
+            if (timer instanceof CoreCall call) {
                 parts.dispatcher.due(call);
             } else if (timer instanceof Link link) {
                 parts.liveness.check(link);
@@ -222,7 +222,8 @@ public final class Engine {
 
     public List<InetSocketAddress> nodes(boolean primaries) {
         return parts.cluster.members().stream()
-                .filter(node -> parts.cluster.isKnown() && (parts.cluster.slotOf(node) != Call.NO_SLOT) == primaries)
+                .filter(node ->
+                        parts.cluster.isKnown() && (parts.cluster.slotOf(node) != CoreCall.NO_SLOT) == primaries)
                 .map(node -> node.address())
                 .toList();
     }

@@ -4,7 +4,8 @@
  * <table>
  * <caption>Packages, from the top</caption>
  * <tr><th>package</th><th>job</th></tr>
- * <tr><td>{@code request}</td><td>A submitted command becomes a {@code Call}, or several. Before that, it may wait in the {@code Backlog}</td></tr>
+ * <tr><td>{@code request}</td><td>A submitted command becomes a {@code CoreCall}, or several. Before that, it may
+ *     wait in the {@code Backlog}</td></tr>
  * <tr><td>{@code reply}</td><td>A reply finds its call, errors are followed, and the topology is refreshed</td></tr>
  * <tr><td>{@code recovery}</td><td>Silent connections are noticed. Lost commands are retried, and subscriptions are renewed</td></tr>
  * <tr><td>{@code send}</td><td>A call waits for its turn in its slot, is sent to a node, and ends</td></tr>

@@ -3,8 +3,8 @@ package io.clusterwire.client.internal.link;
 import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.ClientOptions;
 import io.clusterwire.client.internal.command.CommandParser;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Counters;
 import io.clusterwire.client.internal.state.Identity;
 import io.clusterwire.client.internal.state.Link;
@@ -63,7 +63,7 @@ public final class Connections {
     }
 
     /** {@return a connection for a call; null before {@link NodeHealth#retryAt}, while it drains, or above the limit} */
-    public @Nullable Link link(Node node, Call call) {
+    public @Nullable Link link(Node node, CoreCall call) {
         return switch (call.traits().use()) {
             case ORDINARY -> ordinary(node, call.slot());
             case EXCLUSIVE -> call.session() == null ? exclusive(node) : ofSession(node, call.session());
@@ -140,7 +140,7 @@ public final class Connections {
             if (link.node().id() != null) {
                 link.greeting().expect(identity.known());
             }
-            Call first = link.firstUnwritten();
+            CoreCall first = link.firstUnwritten();
             if (first != null && first.traits().interrupts() && first.session() == null) {
                 link.greeting().shorten();
             }
@@ -173,9 +173,9 @@ public final class Connections {
     }
 
     /** A probe, or a command such as INFO or SHUTDOWN for which the caller has named the address. */
-    private static boolean needsNoMember(Call call) {
+    private static boolean needsNoMember(CoreCall call) {
         return call.node() != null
-                && call.slot() == Call.NO_SLOT
+                && call.slot() == CoreCall.NO_SLOT
                 && call.traits().use() != Link.Use.SUBSCRIPTIONS
                 && (call.handler() == null || call.traits().isInternal());
     }
@@ -299,14 +299,14 @@ public final class Connections {
                 link,
                 new ReplyHandler() {
                     @Override
-                    public void reply(Call call, ReplyFrame reply) {
+                    public void reply(CoreCall call, ReplyFrame reply) {
                         if (reply.isError()) {
                             drain(link);
                         }
                     }
 
                     @Override
-                    public void failed(Call call, Trouble trouble) {
+                    public void failed(CoreCall call, Trouble trouble) {
                         drain(link);
                     }
                 },
@@ -318,7 +318,7 @@ public final class Connections {
         add(link, calls.internalOn(link, CommandParser.encode(words), handler));
     }
 
-    public void add(Link link, Call call) {
+    public void add(Link link, CoreCall call) {
         String mode = readModes.prepare(link, call);
         if (mode != null) {
             sendOrReplace(link, mode);
@@ -339,10 +339,10 @@ public final class Connections {
     private void separate(Link link) {
         ReplyHandler handler = new ReplyHandler() {
             @Override
-            public void reply(Call call, ReplyFrame reply) {}
+            public void reply(CoreCall call, ReplyFrame reply) {}
 
             @Override
-            public void failed(Call call, Trouble trouble) {
+            public void failed(CoreCall call, Trouble trouble) {
                 // An error such as BUSY may belong to either command.
                 close(link, Link.End.UNREADABLE, trouble);
             }

@@ -1,7 +1,7 @@
 package io.clusterwire.client.internal.link;
 
 import io.clusterwire.client.ClientOptions;
-import io.clusterwire.client.internal.state.Call;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.ReplyHandler;
 import io.clusterwire.client.internal.state.Timer;
@@ -98,7 +98,7 @@ final class Credentials extends Timer implements Timer.Action {
         trying.put(link, link);
         ReplyHandler handler = new ReplyHandler() {
             @Override
-            public void reply(Call call, ReplyFrame reply) {
+            public void reply(CoreCall call, ReplyFrame reply) {
                 trying.remove(link);
                 if (!reply.isError()) {
                     link.greeting().authenticated(sent);
@@ -106,7 +106,7 @@ final class Credentials extends Timer implements Timer.Action {
             }
 
             @Override
-            public void failed(Call call, Trouble trouble) {
+            public void failed(CoreCall call, Trouble trouble) {
                 trying.remove(link);
             }
         };

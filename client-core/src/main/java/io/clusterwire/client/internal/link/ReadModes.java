@@ -1,7 +1,7 @@
 package io.clusterwire.client.internal.link;
 
 import io.clusterwire.client.ReadRule;
-import io.clusterwire.client.internal.state.Call;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Traits;
 import org.jspecify.annotations.Nullable;
@@ -30,12 +30,12 @@ final class ReadModes {
 
     /** Returns the command that has to precede a call on a connection; null for none. */
     @Nullable
-    String prepare(Link link, Call call) {
+    String prepare(Link link, CoreCall call) {
         Traits traits = call.traits();
         if (!usesReplicas || traits.isInternal() || traits.interrupts() || link.use() == Link.Use.SUBSCRIPTIONS) {
             return null;
         }
-        boolean mayHaveKeys = call.node() != null || (call.slot() != Call.NO_SLOT && !traits.isPublish());
+        boolean mayHaveKeys = call.node() != null || (call.slot() != CoreCall.NO_SLOT && !traits.isPublish());
         boolean readOnly = !link.node().isPrimary() && (call.mayUseReplica() || call.node() != null);
         return mayHaveKeys && link.setReadOnly(readOnly) ? (readOnly ? "READONLY" : "READWRITE") : null;
     }

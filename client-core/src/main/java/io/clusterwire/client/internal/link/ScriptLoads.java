@@ -1,8 +1,8 @@
 package io.clusterwire.client.internal.link;
 
 import io.clusterwire.client.internal.command.Scripts;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Traits;
 import java.util.HashMap;
@@ -27,7 +27,7 @@ final class ScriptLoads {
     }
 
     /** Adds what has to precede a call on a connection. */
-    void prepare(Link link, Call call) {
+    void prepare(Link link, CoreCall call) {
         Traits traits = call.traits();
         List<Scripts.Script> scripts = traits.scripts();
         if (scripts.isEmpty()) {

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.clusterwire.client.ClientOptions;
 import io.clusterwire.client.internal.command.CommandParser;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Shard;
 import io.clusterwire.client.internal.wire.ReplyFrame;
@@ -69,9 +69,9 @@ public final class CacheInvalidation {
     }
 
     /** Invalidates a reply at once if no invalidation would follow a change of its keys. */
-    public void answered(Call call, Link link, ReplyFrame reply) {
+    public void answered(CoreCall call, Link link, ReplyFrame reply) {
         if (!isActive
-                || call.slot() == Call.NO_SLOT
+                || call.slot() == CoreCall.NO_SLOT
                 || call.traits().isInternal()
                 || call.traits().isBlocking()
                 || call.traits().confirmations() != null) {
@@ -92,7 +92,7 @@ public final class CacheInvalidation {
         }
     }
 
-    public Set<String> keys(Call call) {
+    public Set<String> keys(CoreCall call) {
         return parser.footprint(call.command()).keys();
     }
 

@@ -2,7 +2,7 @@ package io.clusterwire.client.internal.recovery;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.clusterwire.client.internal.state.Call;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.resp.Push;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.slot.SlotHash;
@@ -23,7 +23,7 @@ record Channel(String kind, String name) {
     }
 
     int slot() {
-        return kind.equals(Push.SSUBSCRIBE) ? SlotHash.slot(name.getBytes(ISO_8859_1)) : Call.NO_SLOT;
+        return kind.equals(Push.SSUBSCRIBE) ? SlotHash.slot(name.getBytes(ISO_8859_1)) : CoreCall.NO_SLOT;
     }
 
     String endKind() {

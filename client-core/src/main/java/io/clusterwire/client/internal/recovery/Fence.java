@@ -2,9 +2,9 @@ package io.clusterwire.client.internal.recovery;
 
 import io.clusterwire.client.internal.command.CommandParser;
 import io.clusterwire.client.internal.send.Dispatcher;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.ReplyHandler;
 import io.clusterwire.client.internal.state.Shard;
@@ -54,7 +54,7 @@ final class Fence extends Timer implements Timer.Action, ReplyHandler {
             Calls calls,
             Dispatcher dispatcher,
             Link lost,
-            List<Call> writes,
+            List<CoreCall> writes,
             boolean isOptional,
             Result result) {
         this.timers = timers;
@@ -66,7 +66,7 @@ final class Fence extends Timer implements Timer.Action, ReplyHandler {
         this.result = result;
         namesId = lost.greeting().connectionId() >= 0;
         slots = writes.stream()
-                .mapToInt(call -> call.scope().isWide() ? Call.NO_SLOT : call.slot())
+                .mapToInt(call -> call.scope().isWide() ? CoreCall.NO_SLOT : call.slot())
                 .distinct()
                 .toArray();
         start = timers.now();
@@ -98,12 +98,12 @@ final class Fence extends Timer implements Timer.Action, ReplyHandler {
     }
 
     private boolean delaysNoOtherNode(int slot) {
-        Shard owner = slot == Call.NO_SLOT ? null : cluster.owner(slot);
+        Shard owner = slot == CoreCall.NO_SLOT ? null : cluster.owner(slot);
         return owner != null && owner.primary() == lost.node();
     }
 
     @Override
-    public void reply(Call call, ReplyFrame reply) {
+    public void reply(CoreCall call, ReplyFrame reply) {
         if (!reply.isError()) {
             end(null);
         } else if (namesId && !reply.hasCode(ErrorReply.NOPERM) && result != null) {
@@ -116,7 +116,7 @@ final class Fence extends Timer implements Timer.Action, ReplyHandler {
     }
 
     @Override
-    public void failed(Call call, Trouble trouble) {
+    public void failed(CoreCall call, Trouble trouble) {
         isAsking = false;
         if (trouble.isRefusal()) {
             refuse(trouble.text());

@@ -6,9 +6,9 @@ import io.clusterwire.client.internal.command.Scope;
 import io.clusterwire.client.internal.link.Connections;
 import io.clusterwire.client.internal.send.Dispatcher;
 import io.clusterwire.client.internal.send.SlotOrder;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.NodeHealth;
@@ -92,7 +92,7 @@ public final class Liveness {
 
     public void check(Link link) {
         long silence = timers.now() - link.silence().since();
-        Call first = link.first();
+        CoreCall first = link.first();
         long allowed = first == null || link.node().isReplaced() ? 0 : blockingTime(first);
         if (link.node().isReplaced() && silence >= REPLACED_SILENCE && needsPrimary(link)) {
             // A suspended server executes the commands in its sockets when it continues, and what it confirms is lost.
@@ -108,7 +108,7 @@ public final class Liveness {
     }
 
     /** While a blocking command has its place in the order, the PING before it is unanswered. */
-    private static long blockingTime(Call call) {
+    private static long blockingTime(CoreCall call) {
         Traits traits = call.traits();
         return !traits.isBlocking() || call.isOrdered()
                 ? 0
@@ -117,7 +117,7 @@ public final class Liveness {
 
     private static boolean needsPrimary(Link link) {
         return link.calls()
-                .anyMatch(call -> call.slot() != Call.NO_SLOT
+                .anyMatch(call -> call.slot() != CoreCall.NO_SLOT
                         && !call.mayUseReplica()
                         && (call.node() == null || call.owner() == null));
     }
@@ -205,7 +205,7 @@ public final class Liveness {
      */
     private void checkStayingReads(Link link, long late) {
         long now = timers.now();
-        List<Call> reads = Resends.stayingReads(link);
+        List<CoreCall> reads = Resends.stayingReads(link);
         if (late >= SILENCE - INTERVAL
                 && reads.stream().anyMatch(read -> read.traits().isScript())) {
             ping(link.node(), null, INTERVAL - 1); // It has ended when the next one needs its connection.
@@ -213,8 +213,8 @@ public final class Liveness {
         if (link.node().health().wasBusyAfter(now - BUSY_SILENCE)) {
             return;
         }
-        for (Call read : reads) {
-            Call next = order.nextWaiting(read.slot());
+        for (CoreCall read : reads) {
+            CoreCall next = order.nextWaiting(read.slot());
             if (next != null && (late >= BUSY_SILENCE || next.deadline() <= now + LAST_CHANCE)) {
                 resends.overtake(read, link);
             }
@@ -229,7 +229,7 @@ public final class Liveness {
 
     /** {@return when a connection is closed that has owed something since a time} */
     private long limit(Link link, long since) {
-        Call first = link.first();
+        CoreCall first = link.first();
         if (link.use() == Link.Use.SUBSCRIPTIONS && link.stage() != Link.Stage.GREETING) {
             return since + SILENCE; // Its commands can all be retried, and are never slow.
         }
@@ -237,7 +237,7 @@ public final class Liveness {
             return since + ((2 * SILENCE) << Math.min(link.node().health().slowGreetings(), 3));
         }
         long last = since + (first.traits().isInternal() && first.isAbandoned() ? SILENCE : 2 * SILENCE);
-        for (Call call : link.unanswered()) {
+        for (CoreCall call : link.unanswered()) {
             boolean isAwaited = !call.isAbandoned() && (!call.traits().isInternal() || !cluster.isKnown());
             if (isAwaited && call.deadline() == Timers.NEVER && call.isOrdered()) {
                 // A blocking command has no deadline, but its slot waits for the reply to the PING before it.
@@ -264,12 +264,12 @@ public final class Liveness {
 
     /** Servers delay writes in a failover or migration, but not for long, and no read while they answer others. */
     private boolean owesQuickReply(Link link) {
-        Call first = link.first();
+        CoreCall first = link.first();
         if (first == null || first.wasLost()) {
             return false;
         }
         long length = 0;
-        for (Call call : link.unanswered()) {
+        for (CoreCall call : link.unanswered()) {
             Traits traits = call.traits();
             length += call.length();
             if (length > SHORT_COMMANDS) {
@@ -282,7 +282,7 @@ public final class Liveness {
                 return true;
             }
             // A read that waits for this command counts like one behind it on the connection.
-            Call next = call.isOrdered() ? order.nextWaiting(call.slot()) : null;
+            CoreCall next = call.isOrdered() ? order.nextWaiting(call.slot()) : null;
             if (next != null && next.traits().isPlainRead()) {
                 return true;
             }
@@ -299,7 +299,7 @@ public final class Liveness {
     }
 
     private void ping(Node node, @Nullable ReplyHandler handler, long timeout) {
-        Call ping = calls.internal(CommandParser.encode("PING"), handler, timers.now() + timeout);
+        CoreCall ping = calls.internal(CommandParser.encode("PING"), handler, timers.now() + timeout);
         ping.traits().require(Link.Use.EXCLUSIVE);
         dispatcher.sendOnce(ping, node);
     }

@@ -7,10 +7,10 @@ import io.clusterwire.client.internal.send.Consumers;
 import io.clusterwire.client.internal.send.Dispatcher;
 import io.clusterwire.client.internal.send.Endings;
 import io.clusterwire.client.internal.send.SlotOrder;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.CallState;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Timers;
 import io.clusterwire.client.internal.state.Traits;
@@ -56,9 +56,9 @@ public final class Resends {
     }
 
     public void lost(Link link, Trouble trouble) {
-        List<Call> writes = new ArrayList<>();
+        List<CoreCall> writes = new ArrayList<>();
         while (link.first() != null) {
-            Call call = link.takeFirst();
+            CoreCall call = link.takeFirst();
             call.loseReply(trouble);
             if (!call.isAbandoned() && !isRepeatable(call)) {
                 endings.giveUp(call, trouble);
@@ -70,7 +70,7 @@ public final class Resends {
                 writes.add(call);
             }
         }
-        for (Call call = link.firstUnwritten(); call != null; call = link.firstUnwritten()) {
+        for (CoreCall call = link.firstUnwritten(); call != null; call = link.firstUnwritten()) {
             link.withdraw(call);
             call.attempts().note(trouble);
             if (trouble.isRefusal()) {
@@ -100,14 +100,14 @@ public final class Resends {
      */
     void moveAway(Link link) {
         Trouble trouble = link.describeSilence(timers.now());
-        Predicate<Call> moves = call -> call.isMovable() && isHarmless(call) && dispatcher.isServable(call);
-        for (Call call : link.withdraw(moves, trouble, this::standIn)) {
+        Predicate<CoreCall> moves = call -> call.isMovable() && isHarmless(call) && dispatcher.isServable(call);
+        for (CoreCall call : link.withdraw(moves, trouble, this::standIn)) {
             dispatcher.sendAgain(call, timers.now());
         }
     }
 
     /** {@return the reads that a replica owes and that later commands of their slots must not overtake} */
-    static List<Call> stayingReads(Link link) {
+    static List<CoreCall> stayingReads(Link link) {
         return link.node().isPrimary()
                 ? List.of()
                 : link.unanswered().stream()
@@ -116,11 +116,11 @@ public final class Resends {
     }
 
     /** Fails a read that stays at a silent replica, so that the later commands of its slot go on. */
-    void overtake(Call read, Link link) {
+    void overtake(CoreCall read, Link link) {
         endings.abort(read, Trouble.OVERTAKEN.after(link.describeSilence(timers.now())));
     }
 
-    private boolean isHarmless(Call call) {
+    private boolean isHarmless(CoreCall call) {
         Traits traits = call.traits();
         return !call.isAbandoned()
                 && (call.state() == CallState.UNWRITTEN
@@ -130,12 +130,12 @@ public final class Resends {
                                 && isRepeatable(call)));
     }
 
-    private Call standIn() {
+    private CoreCall standIn() {
         return calls.internal(Unpooled.EMPTY_BUFFER, null, Timers.NEVER);
     }
 
     /** The first condition. A write also needs a {@link Fence}, and {@link SlotOrder} stops what is overtaken. */
-    private boolean isRepeatable(Call call) {
+    private boolean isRepeatable(CoreCall call) {
         return call.traits().use() == Link.Use.SUBSCRIPTIONS
                 || call.traits().resendRule() == ResendRule.ALWAYS
                 || (parser.resendRule(call.command()).compareTo(call.traits().resendRule()) <= 0
@@ -143,18 +143,20 @@ public final class Resends {
     }
 
     /** The write keeps its place, also if its caller has a failure: later commands must not run before it. */
-    private void holdSlot(Call call) {
+    private void holdSlot(CoreCall call) {
         call.startFencing();
         if (call.isOrdered()) {
             order.hold(call.slot());
             order.executed(call);
-        } else if (options.isOrdered() && call.traits().use() == Link.Use.EXCLUSIVE && call.slot() != Call.NO_SLOT) {
+        } else if (options.isOrdered()
+                && call.traits().use() == Link.Use.EXCLUSIVE
+                && call.slot() != CoreCall.NO_SLOT) {
             order.reenter(call);
         }
     }
 
-    private void fenced(List<Call> writes, @Nullable Trouble refusal) {
-        for (Call call : writes) {
+    private void fenced(List<CoreCall> writes, @Nullable Trouble refusal) {
+        for (CoreCall call : writes) {
             call.endFencing();
             if (refusal == null || call.traits().resendRule() == ResendRule.ALWAYS) {
                 dispatcher.sendAgain(call, timers.now());
@@ -164,7 +166,7 @@ public final class Resends {
         }
     }
 
-    private void sendAgain(Call call, Link link) {
+    private void sendAgain(CoreCall call, Link link) {
         dispatcher.sendAgain(
                 call, call.isMovable() ? timers.now() : link.node().health().retryAt());
     }

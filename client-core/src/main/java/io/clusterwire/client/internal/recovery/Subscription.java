@@ -1,6 +1,6 @@
 package io.clusterwire.client.internal.recovery;
 
-import io.clusterwire.client.internal.state.Call;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.ReplyHandler;
@@ -86,12 +86,12 @@ final class Subscription extends Timer implements Timer.Action, ReplyHandler {
     }
 
     @Override
-    public void reply(Call call, ReplyFrame reply) {
+    public void reply(CoreCall call, ReplyFrame reply) {
         renewed();
     }
 
     @Override
-    public void failed(Call call, Trouble trouble) {
+    public void failed(CoreCall call, Trouble trouble) {
         renewed();
     }
 

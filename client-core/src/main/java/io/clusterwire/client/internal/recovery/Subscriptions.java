@@ -8,9 +8,9 @@ import io.clusterwire.client.TopologyPolicy;
 import io.clusterwire.client.internal.command.CommandParser;
 import io.clusterwire.client.internal.link.Connections;
 import io.clusterwire.client.internal.send.Dispatcher;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.ReplyHandler;
@@ -70,11 +70,11 @@ public final class Subscriptions extends Timer implements Timer.Action {
     }
 
     /** Takes a push that starts or ends a subscription. Returns whether it confirms one of the names of the call that is answered next. */
-    public boolean take(Link link, Push push, @Nullable Call first) {
+    public boolean take(Link link, Push push, @Nullable CoreCall first) {
         String kind = push.kind();
         String name = Channel.nameIn(push);
         Confirmations expected = first == null ? null : first.traits().confirmations();
-        Call confirmed = expected != null && expected.matches(kind, name) ? first : null;
+        CoreCall confirmed = expected != null && expected.matches(kind, name) ? first : null;
         if (name != null && kind.endsWith(Push.UNSUBSCRIBE)) {
             ended(link, new Channel(kind.replace(Push.UNSUBSCRIBE, Push.SUBSCRIBE), name), confirmed);
         } else if (name != null && confirmed != null) {
@@ -99,7 +99,7 @@ public final class Subscriptions extends Timer implements Timer.Action {
     }
 
     /** {@return whether an error belongs to a SUNSUBSCRIBE that counts as confirmed, and not to the next call} */
-    public static boolean isStray(Call next, ReplyFrame error) {
+    public static boolean isStray(CoreCall next, ReplyFrame error) {
         return next.traits().use() == Link.Use.SUBSCRIPTIONS
                 && next.traits().confirmations() == null
                 && (error.hasCode(ErrorReply.MOVED) || error.hasCode(ErrorReply.CLUSTERDOWN));
@@ -113,7 +113,7 @@ public final class Subscriptions extends Timer implements Timer.Action {
         return subscriptions.values().stream().flatMap(List::stream);
     }
 
-    private void begun(Link link, Channel channel, Call call) {
+    private void begun(Link link, Channel channel, CoreCall call) {
         Node node = call.node();
         InetSocketAddress named = node == null ? null : node.address();
         Subscription subscription = of(channel).stream()
@@ -132,7 +132,7 @@ public final class Subscriptions extends Timer implements Timer.Action {
         checkLater(subscription);
     }
 
-    private void ended(Link link, Channel channel, @Nullable Call call) {
+    private void ended(Link link, Channel channel, @Nullable CoreCall call) {
         for (Subscription subscription : List.copyOf(of(channel))) {
             if (call != null
                     && !call.traits().isInternal()
@@ -159,7 +159,7 @@ public final class Subscriptions extends Timer implements Timer.Action {
         Set<Channel> found = new LinkedHashSet<>();
         all().filter(one -> one.channel.kind().equals(kind) && (named == null || one.isAt(named)))
                 .forEach(one -> found.add(one.channel));
-        for (Call call : calls.select(one -> named == null || one.node() == named)) {
+        for (CoreCall call : calls.select(one -> named == null || one.node() == named)) {
             Confirmations expected = call.traits().confirmations();
             if (expected != null && call.owner() != null) {
                 expected.namesOf(kind).forEach(name -> found.add(new Channel(kind, name)));
@@ -197,7 +197,7 @@ public final class Subscriptions extends Timer implements Timer.Action {
         int slot = subscription.channel.slot();
         Node primary = cluster.nodeOf(slot, null);
         return subscription.named == null
-                && (slot == Call.NO_SLOT
+                && (slot == CoreCall.NO_SLOT
                         ? !link.node().health().isMember()
                         : primary != null && primary != link.node());
     }
@@ -246,9 +246,10 @@ public final class Subscriptions extends Timer implements Timer.Action {
         connections.add(link, create(channel.endKind(), channel, link.node(), handler));
     }
 
-    private Call create(String kind, Channel channel, @Nullable Node node, ReplyHandler handler) {
+    private CoreCall create(String kind, Channel channel, @Nullable Node node, ReplyHandler handler) {
         List<String> names = List.of(channel.name());
-        Call call = calls.internal(CommandParser.encode(names, kind.toUpperCase(Locale.ROOT)), handler, Timers.NEVER);
+        CoreCall call =
+                calls.internal(CommandParser.encode(names, kind.toUpperCase(Locale.ROOT)), handler, Timers.NEVER);
         call.traits().asSubscription(new Confirmations(kind, names));
         call.address(channel.slot(), node);
         if (node != null) {

@@ -12,9 +12,9 @@ import io.clusterwire.client.internal.recovery.Recovery;
 import io.clusterwire.client.internal.send.Dispatcher;
 import io.clusterwire.client.internal.send.Endings;
 import io.clusterwire.client.internal.send.SlotOrder;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Counters;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
@@ -80,7 +80,7 @@ public final class ErrorReplies {
     }
 
     /** Returns whether the error is the final reply of a call. If not, the call is on its way again, or has failed. */
-    boolean isFinal(Call call, Link link, ReplyFrame reply) {
+    boolean isFinal(CoreCall call, Link link, ReplyFrame reply) {
         ByteBuf error = reply.buffer();
         int index = reply.textIndex();
         int length = reply.textLength();
@@ -130,7 +130,7 @@ public final class ErrorReplies {
      * A script that contains the words of a refusal, or gets them as an argument, may have returned them itself. So may
      * one whose source is unknown. That one is retried only after refusals that every failover or migration causes.
      */
-    private static boolean mayHaveMade(Call call, ByteBuf error) {
+    private static boolean mayHaveMade(CoreCall call, ByteBuf error) {
         if (call.traits().hasUnknownSource()
                 && !call.traits().isRead()
                 && call.traits().resendRule() != ResendRule.ALWAYS
@@ -144,7 +144,7 @@ public final class ErrorReplies {
         return contains(call, words) || (reachesScripts && contains(call, Unpooled.copiedBuffer("pcall", UTF_8)));
     }
 
-    private static boolean contains(Call call, ByteBuf words) {
+    private static boolean contains(CoreCall call, ByteBuf words) {
         return Stream.concat(
                         Stream.of(call.command()),
                         call.traits().scripts().stream().map(Scripts.Script::load))
@@ -163,7 +163,7 @@ public final class ErrorReplies {
     }
 
     /** An error about the state of the node would tell the caller that a repeated write has changed nothing. */
-    private boolean hidesEarlierAttempt(Call call, Link link, ReplyFrame reply) {
+    private boolean hidesEarlierAttempt(CoreCall call, Link link, ReplyFrame reply) {
         boolean hides = call.wasLost()
                 && !call.traits().isRead()
                 && Stream.of(
@@ -182,7 +182,7 @@ public final class ErrorReplies {
         return hides;
     }
 
-    private boolean follow(Call call, Link link, ErrorDecision decision, ByteBuf error, int index, int length) {
+    private boolean follow(CoreCall call, Link link, ErrorDecision decision, ByteBuf error, int index, int length) {
         Redirect.Kind kind = redirection.read(error, index, length);
         if (kind == Redirect.Kind.MALFORMED || kind == Redirect.Kind.NONE) {
             return false;
@@ -237,7 +237,7 @@ public final class ErrorReplies {
         return true;
     }
 
-    private boolean retry(Call call, Node node, ErrorDecision decision) {
+    private boolean retry(CoreCall call, Node node, ErrorDecision decision) {
         counters.retried();
         int refusals = call.attempts().refused();
         if (decision == ErrorDecision.REROUTE) {
@@ -255,7 +255,7 @@ public final class ErrorReplies {
     }
 
     /** Replaces the connection by one that is authenticated, and sends the call once more. */
-    private boolean authenticate(Call call, Link link) {
+    private boolean authenticate(CoreCall call, Link link) {
         if (!connections.hasPassword() || call.attempts().refused() > 1) {
             return false;
         }
@@ -264,7 +264,7 @@ public final class ErrorReplies {
         return true;
     }
 
-    private boolean sendScript(Call call, Link link) {
+    private boolean sendScript(CoreCall call, Link link) {
         connections.forgetScripts(link);
         ByteBuf eval = scripts.withScript(call.command());
         if (eval == null) {

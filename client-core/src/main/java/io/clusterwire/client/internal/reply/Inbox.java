@@ -8,8 +8,8 @@ import io.clusterwire.client.internal.recovery.CacheInvalidation;
 import io.clusterwire.client.internal.recovery.Subscriptions;
 import io.clusterwire.client.internal.send.Endings;
 import io.clusterwire.client.internal.send.SlotOrder;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.ReplyHandler;
@@ -161,7 +161,7 @@ public final class Inbox {
 
     /** A command blocks if only the PING before it has been answered. Later commands may bring what it waits for. */
     private void noteBlocked(Link from) {
-        Call call = from.first();
+        CoreCall call = from.first();
         if (call != null
                 && !from.isClosed()
                 && call.traits().isBlocking()
@@ -180,7 +180,7 @@ public final class Inbox {
     private void unreadable(Link from, RespException e) {
         boolean isLimit = e.kind().code().startsWith("limit");
         String text = "cannot read a reply of " + from.node() + ": " + e.detail();
-        Call call = from.first();
+        CoreCall call = from.first();
         if (call != null
                 && end < 0
                 && !from.replies().isDiscarding()
@@ -199,7 +199,7 @@ public final class Inbox {
     }
 
     private Item read(Link from, ReplyFrame reply) {
-        Call call = from.first();
+        CoreCall call = from.first();
         if (reply.isPush(from.isReady() && from.use() == Link.Use.SUBSCRIPTIONS)) {
             if (from.use() != Link.Use.SUBSCRIPTIONS) {
                 cache.pushed();
@@ -244,7 +244,7 @@ public final class Inbox {
     }
 
     /** Takes the reply to PING, ASKING, MULTI or a queued command. */
-    private void skip(Link from, Call call, ReplyFrame reply) {
+    private void skip(Link from, CoreCall call, ReplyFrame reply) {
         ByteBuf error = from.replies().earlierError();
         if (reply.isError()) {
             from.replies()
@@ -262,20 +262,20 @@ public final class Inbox {
     }
 
     /** Removes the first call of a connection, which was executed. */
-    private Call answered(Link from) {
-        Call call = from.takeFirst();
+    private CoreCall answered(Link from) {
+        CoreCall call = from.takeFirst();
         from.replies().forgetEarlierReplies();
         executed(call);
         return call;
     }
 
-    private void executed(Call call) {
+    private void executed(CoreCall call) {
         if (call.isOrdered()) {
             order.executed(call);
         }
     }
 
-    private Item deliver(Link from, Call call, ReplyFrame reply) {
+    private Item deliver(Link from, CoreCall call, ReplyFrame reply) {
         if (call.session() != null && call.traits().earlierReplies() > 0 && reply.isNull()) {
 
             calls.fail(call, new Trouble(Reason.TRANSACTION_ABORTED, "a watched key has changed"));

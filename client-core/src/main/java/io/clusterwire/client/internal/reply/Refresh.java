@@ -8,9 +8,9 @@ import io.clusterwire.client.internal.link.Connections;
 import io.clusterwire.client.internal.recovery.Liveness;
 import io.clusterwire.client.internal.recovery.Recovery;
 import io.clusterwire.client.internal.send.Dispatcher;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Counters;
 import io.clusterwire.client.internal.state.Identity;
 import io.clusterwire.client.internal.state.Link;
@@ -123,7 +123,7 @@ public final class Refresh extends Timer implements Timer.Action {
         }
 
         @Override
-        public void reply(Call call, ReplyFrame reply) {
+        public void reply(CoreCall call, ReplyFrame reply) {
             owing.remove(node);
             Link link = Objects.requireNonNull(call.link());
             if (reply.isError()) {
@@ -138,7 +138,7 @@ public final class Refresh extends Timer implements Timer.Action {
         }
 
         @Override
-        public void failed(Call call, Trouble cause) {
+        public void failed(CoreCall call, Trouble cause) {
             owing.remove(node);
             Link link = call.link();
             Trouble trouble = link == null || link.isClosed() ? cause : endAttempt(link, cause);

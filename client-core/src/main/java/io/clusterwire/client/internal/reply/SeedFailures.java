@@ -2,9 +2,9 @@ package io.clusterwire.client.internal.reply;
 
 import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.internal.send.Endings;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.Pending;
 import io.clusterwire.client.internal.state.Trouble;
@@ -36,7 +36,7 @@ public final class SeedFailures {
         cluster.noteQuery(refusal);
         for (Pending pending : calls.pending()) {
             // A command that has a connection needs no topology.
-            if (pending.owner() != null && !(pending instanceof Call call && call.link() != null)) {
+            if (pending.owner() != null && !(pending instanceof CoreCall call && call.link() != null)) {
                 endings.abort(pending, refusal);
             }
         }

@@ -7,9 +7,9 @@ import io.clusterwire.client.internal.reply.Refresh;
 import io.clusterwire.client.internal.send.Dispatcher;
 import io.clusterwire.client.internal.send.Endings;
 import io.clusterwire.client.internal.send.Job;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.NodeHealth;
 import io.clusterwire.client.internal.state.Session;
 import io.clusterwire.client.internal.state.Timer;
@@ -116,7 +116,7 @@ public final class Backlog extends Timer implements Timer.Action {
             }
             if (!unknown.isEmpty() && !hasAsked) {
                 hasAsked = true;
-                Call query = calls.internal(CommandParser.encode(unknown, "COMMAND", "INFO"), this, Timers.NEVER);
+                CoreCall query = calls.internal(CommandParser.encode(unknown, "COMMAND", "INFO"), this, Timers.NEVER);
                 adopt(query, 0);
                 dispatcher.dispatch(query);
             }
@@ -124,13 +124,13 @@ public final class Backlog extends Timer implements Timer.Action {
         }
 
         @Override
-        public void reply(Call call, ReplyFrame reply) {
+        public void reply(CoreCall call, ReplyFrame reply) {
             undescribed = known.learn(reply.value());
             unknown = Set.of();
         }
 
         @Override
-        public void failed(Call call, Trouble trouble) {
+        public void failed(CoreCall call, Trouble trouble) {
             abort(trouble);
         }
 
@@ -141,7 +141,7 @@ public final class Backlog extends Timer implements Timer.Action {
 
         @Override
         public void due() {
-            List<Call> earlier = cluster.isKnown() && ordered.peek() == this
+            List<CoreCall> earlier = cluster.isKnown() && ordered.peek() == this
                     ? calls.select(call -> scope.excludes(call.scope()) || call.handler() == this)
                     : List.of();
             Trouble why = earlier.isEmpty() ? cluster.trouble() : dispatcher.troubleOf(earlier.get(0));

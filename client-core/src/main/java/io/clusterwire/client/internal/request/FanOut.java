@@ -5,9 +5,9 @@ import io.clusterwire.client.internal.recovery.CacheInvalidation;
 import io.clusterwire.client.internal.send.Dispatcher;
 import io.clusterwire.client.internal.send.Endings;
 import io.clusterwire.client.internal.send.Job;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.NodeHealth;
 import io.clusterwire.client.internal.state.Shard;
@@ -94,7 +94,7 @@ final class FanOut extends Job {
     public void due() {
         long now = timers.now();
         timers.schedule(this, now + INTERVAL);
-        for (Call call : unfinishedParts()) {
+        for (CoreCall call : unfinishedParts()) {
             Node node = call.node();
             if (node == null || node.isPrimary()) {
                 continue;
@@ -118,7 +118,7 @@ final class FanOut extends Job {
     }
 
     /** Sends all parts, or none if a limit has no room for them. The limit of a node counts them as one command. */
-    void start(Object host, List<Part> parts, long deadline, Consumer<Call> describe) {
+    void start(Object host, List<Part> parts, long deadline, Consumer<CoreCall> describe) {
 
         calls.own(this, host);
         long bytes =
@@ -135,7 +135,7 @@ final class FanOut extends Job {
         for (int i = 0; i < parts.size(); i++) {
             Part part = parts.get(i);
             Node node = cluster.nodeOf(part.slot, part.node);
-            Call call = calls.create(
+            CoreCall call = calls.create(
                     part.command,
                     part.command.readerIndex(),
                     part.command.readableBytes(),
@@ -149,8 +149,8 @@ final class FanOut extends Job {
     }
 
     @Override
-    public @Nullable Node successor(Call call) {
-        if (call.slot() == Call.NO_SLOT || call.traits().confirmations() != null) {
+    public @Nullable Node successor(CoreCall call) {
+        if (call.slot() == CoreCall.NO_SLOT || call.traits().confirmations() != null) {
             return call.node();
         }
         Shard shard = cluster.owner(call.slot());
@@ -163,7 +163,7 @@ final class FanOut extends Job {
     }
 
     @Override
-    public void reply(Call call, ReplyFrame reply) {
+    public void reply(CoreCall call, ReplyFrame reply) {
         executed |= !reply.isError();
         length += reply.length();
         if (length > longestReply) {
@@ -184,7 +184,7 @@ final class FanOut extends Job {
     }
 
     @Override
-    public void failed(Call call, Trouble trouble) {
+    public void failed(CoreCall call, Trouble trouble) {
         executed |= call.mayBeExecuted();
         failure = failure == null ? trouble : failure;
         String message = String.valueOf(trouble.toFailure(call.mayBeExecuted()).getMessage());

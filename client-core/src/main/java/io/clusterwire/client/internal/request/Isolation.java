@@ -5,10 +5,10 @@ import io.clusterwire.client.internal.recovery.Liveness;
 import io.clusterwire.client.internal.send.Dispatcher;
 import io.clusterwire.client.internal.send.Endings;
 import io.clusterwire.client.internal.send.NodeOrder;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.CallState;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.NodeHealth;
@@ -60,7 +60,7 @@ public final class Isolation {
      */
     boolean confineParts(Scope waiting, boolean hasOthers) {
         boolean found = false;
-        for (Call call : calls.select(one -> one.scope().isWide() && waiting.excludes(one.scope()))) {
+        for (CoreCall call : calls.select(one -> one.scope().isWide() && waiting.excludes(one.scope()))) {
             Node node = call.scope().isWide() ? dispatcher.nodeOf(call) : null;
             if (node != null && mayConfine(call, node)) {
                 found = true;
@@ -79,7 +79,7 @@ public final class Isolation {
      * A node that still works can receive migrating keys. A FLUSHALL that is delayed on its way there would delete what
      * later commands have written at other nodes, so it is confined only if a second connection is silent too.
      */
-    private boolean mayConfine(Call call, Node node) {
+    private boolean mayConfine(CoreCall call, Node node) {
         long now = timers.now();
         Link link = call.link();
         if (call.scope() == Scope.ALL_WRITE && call.state() == CallState.FENCING) {
@@ -99,8 +99,9 @@ public final class Isolation {
     /** {@return why a command for all nodes would wait long for earlier commands; null if their nodes work} */
     @Nullable
     Trouble obstacle(Scope waiting) {
-        Map<Integer, Call> stuck = new HashMap<>();
-        for (Call call : calls.select(one -> !one.scope().isWide() && (one.scope() != Scope.NONE || one.isOrdered()))) {
+        Map<Integer, CoreCall> stuck = new HashMap<>();
+        for (CoreCall call :
+                calls.select(one -> !one.scope().isWide() && (one.scope() != Scope.NONE || one.isOrdered()))) {
             Node node = dispatcher.nodeOf(call);
             if (node == null || node.health().isFailing(timers.now())) {
                 stuck.putIfAbsent(call.slot(), call);

@@ -11,9 +11,9 @@ import io.clusterwire.client.internal.recovery.CacheInvalidation;
 import io.clusterwire.client.internal.recovery.Subscriptions;
 import io.clusterwire.client.internal.send.Dispatcher;
 import io.clusterwire.client.internal.send.Endings;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.Timers;
@@ -80,7 +80,7 @@ public final class Jobs {
     }
 
     /** Sends a part of the command for each slot. */
-    public void split(Object owner, CommandRouting routing, long deadline, Consumer<Call> describe) {
+    public void split(Object owner, CommandRouting routing, long deadline, Consumer<CoreCall> describe) {
         SplitCommand split = new SplitCommand(routing);
         List<FanOut.Part> parts = new ArrayList<>();
         for (int part = 0; part < split.size(); part++) {
@@ -99,7 +99,7 @@ public final class Jobs {
             ByteBuf bytes,
             boolean primaries,
             long deadline,
-            Consumer<Call> describe) {
+            Consumer<CoreCall> describe) {
         List<Scripts.Script> loaded = scripts.remember(command);
         List<Node> nodes = new ArrayList<>(primaries ? cluster.shards() : cluster.members());
         if (primaries && Scripts.interrupts(command)) {
@@ -112,7 +112,7 @@ public final class Jobs {
             Collections.shuffle(nodes, new Random(random.nextLong()));
         }
         List<FanOut.Part> parts = nodes.stream()
-                .map(node -> new FanOut.Part(bytes, primaries ? cluster.slotOf(node) : Call.NO_SLOT, node))
+                .map(node -> new FanOut.Part(bytes, primaries ? cluster.slotOf(node) : CoreCall.NO_SLOT, node))
                 .toList();
         CommandInfo info = Objects.requireNonNull(command.info());
         PubSubMerge pubSub = PubSubMerge.of(command);

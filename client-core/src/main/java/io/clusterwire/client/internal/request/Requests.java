@@ -16,9 +16,9 @@ import io.clusterwire.client.internal.command.Scripts;
 import io.clusterwire.client.internal.command.Transaction;
 import io.clusterwire.client.internal.reply.Refresh.Need;
 import io.clusterwire.client.internal.send.Dispatcher;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.Session;
@@ -97,11 +97,11 @@ public final class Requests {
         if (target == Target.SLOT
                 && routing.use() == Use.SHARED
                 && session == null
-                && own.slot() == Call.NO_SLOT
+                && own.slot() == CoreCall.NO_SLOT
                 && own.node() == null) {
             Scope scope = slotScope(isRead(own));
             if (waited == null && !backlog.hasOrdered() && !calls.excludes(scope)) {
-                Call call = create(owner, in, start, routing.slot(), null, null, timers.in(timeout(own)));
+                CoreCall call = create(owner, in, start, routing.slot(), null, null, timers.in(timeout(own)));
                 if (call != null) {
                     describe(call, own, scope);
                     dispatcher.dispatch(call);
@@ -125,7 +125,7 @@ public final class Requests {
         CommandRouting routing = parser.routing();
         CommandCursor command = routing.command();
         int given = session == null ? own.slot() : session.slot();
-        boolean isPlaceGiven = given != Call.NO_SLOT || own.node() != null;
+        boolean isPlaceGiven = given != CoreCall.NO_SLOT || own.node() != null;
         Target target = PubSubMerge.of(command) == null ? routed : Target.ALL_NODES;
         boolean scans = !isPlaceGiven && Scan.isPossible(command);
         boolean spreads = !isPlaceGiven && (target == Target.ALL_NODES || target == Target.ALL_PRIMARIES);
@@ -140,8 +140,8 @@ public final class Requests {
             calls.refuse(owner, trouble.after(waited == null ? null : waited.undescribed), null);
             return;
         }
-        int slot = given != Call.NO_SLOT ? given : transaction != null ? transaction.slot() : slotOf(routing);
-        boolean hasKeys = slot != Call.NO_SLOT || target == Target.SLOTS || transaction != null;
+        int slot = given != CoreCall.NO_SLOT ? given : transaction != null ? transaction.slot() : slotOf(routing);
+        boolean hasKeys = slot != CoreCall.NO_SLOT || target == Target.SLOTS || transaction != null;
         Scope scope = routing.use() == Use.SUBSCRIPTION
                 ? Scope.NONE
                 : hasKeys ? slotScope(transaction == null && isRead(own)) : keylessScope();
@@ -179,7 +179,7 @@ public final class Requests {
         } else if (target == Target.SLOTS) {
             jobs.split(owner, routing, deadline, call -> describe(call, own, scope));
         } else {
-            Call call = create(owner, in, start, slot, nodeOf(own), session, deadline);
+            CoreCall call = create(owner, in, start, slot, nodeOf(own), session, deadline);
             if (call != null) {
                 describe(call, own, scope);
                 specialize(call, transaction, session, since);
@@ -207,7 +207,7 @@ public final class Requests {
                 && command.isWord(0, "cluster")
                 && (command.isWord(1, "countkeysinslot") || command.isWord(1, "getkeysinslot"))) {
             String number = CommandParser.text(command, 2);
-            return number.matches("\\d{1,5}") ? Integer.parseInt(number) % SlotHash.SLOT_COUNT : Call.NO_SLOT;
+            return number.matches("\\d{1,5}") ? Integer.parseInt(number) % SlotHash.SLOT_COUNT : CoreCall.NO_SLOT;
         }
         return routing.slot();
     }
@@ -245,7 +245,7 @@ public final class Requests {
     }
 
     /** Returns null if there is no room for the call, which has failed then. */
-    private @Nullable Call create(
+    private @Nullable CoreCall create(
             Object owner,
             ByteBuf in,
             int start,
@@ -260,14 +260,14 @@ public final class Requests {
             calls.refuse(owner, overload, session);
             return null;
         }
-        Call call = calls.create(in, start, length, node, deadline);
+        CoreCall call = calls.create(in, start, length, node, deadline);
         calls.own(call, owner);
         call.address(slot, named);
         return call;
     }
 
     /** Describes the command that was read last as an ordinary one. */
-    private void describe(Call call, CallOptions own, Scope scope) {
+    private void describe(CoreCall call, CallOptions own, Scope scope) {
         boolean read = isRead(own) && scope != Scope.SETTINGS && scope != Scope.ALL_WRITE;
         call.traits()
                 .describe(
@@ -275,14 +275,15 @@ public final class Requests {
                         parser.routing().isScript(),
                         Objects.requireNonNullElse(own.resendRule(), options.resendRule()));
         call.traits().withKeys(parser.command().keyCount());
-        call.allowReplica(
-                read && call.node() == null && (call.slot() == Call.NO_SLOT || options.readRule() != ReadRule.PRIMARY));
+        call.allowReplica(read
+                && call.node() == null
+                && (call.slot() == CoreCall.NO_SLOT || options.readRule() != ReadRule.PRIMARY));
         if (call.mayUseReplica() && parser.scansKey()) {
             // Reads leave a replica that is slow, far or loading, and the next node would misread the cursor.
             call.allowReplica(options.readRule() == ReadRule.REPLICA_ONLY);
             call.traits().withCursor();
         }
-        call.keepOrder(options.isOrdered() && call.slot() != Call.NO_SLOT);
+        call.keepOrder(options.isOrdered() && call.slot() != CoreCall.NO_SLOT);
         if (call.traits().isScript()) {
             call.traits().withScripts(scripts.usedBy(parser.command()), false);
             if (call.traits().scripts().isEmpty() && !parser.command().isWord(0, "eval")) {
@@ -294,7 +295,7 @@ public final class Requests {
         calls.enterScope(call, scope);
     }
 
-    private void specialize(Call call, @Nullable Transaction transaction, @Nullable Session session, long since) {
+    private void specialize(CoreCall call, @Nullable Transaction transaction, @Nullable Session session, long since) {
         CommandCursor command = parser.command();
         Use use = parser.routing().use();
         if (transaction != null) {
@@ -308,7 +309,7 @@ public final class Requests {
                     .mapToObj(i -> CommandParser.text(command, i))
                     .toList();
             call.subscribe(new Confirmations(parser.name(), names), options.isOrdered());
-        } else if (call.slot() == Call.NO_SLOT
+        } else if (call.slot() == CoreCall.NO_SLOT
                 && call.node() == null
                 && command.argumentCount() == 3
                 && command.isWord(0, "publish")) {

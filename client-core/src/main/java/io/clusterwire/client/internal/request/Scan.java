@@ -6,9 +6,9 @@ import io.clusterwire.client.internal.command.CommandParser;
 import io.clusterwire.client.internal.send.Dispatcher;
 import io.clusterwire.client.internal.send.Endings;
 import io.clusterwire.client.internal.send.Job;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.Timers;
 import io.clusterwire.client.internal.state.Trouble;
@@ -115,7 +115,7 @@ final class Scan extends Job {
             case SLOTS -> CommandParser.encode("CLUSTER", "SLOTS");
             case PAGE -> CommandParser.encode(arguments, "SCAN");
         };
-        Call call = calls.create(command, 0, command.readableBytes(), node, deadline);
+        CoreCall call = calls.create(command, 0, command.readableBytes(), node, deadline);
         adopt(call, 0);
         call.address(cursor.pending().nextSet(0), node);
         call.traits().describe(true, false, ResendRule.ALWAYS);
@@ -123,7 +123,7 @@ final class Scan extends Job {
     }
 
     @Override
-    public void reply(Call call, ReplyFrame reply) {
+    public void reply(CoreCall call, ReplyFrame reply) {
         Node from = Objects.requireNonNull(node);
         if (awaited == Awaited.PAGE) {
             length = reply.length();
@@ -201,12 +201,12 @@ final class Scan extends Job {
     }
 
     @Override
-    public @Nullable Node successor(Call call) {
+    public @Nullable Node successor(CoreCall call) {
         return null;
     }
 
     @Override
-    public void failed(Call call, Trouble trouble) {
+    public void failed(CoreCall call, Trouble trouble) {
         if (call.node() == null) {
             complete(SlotSet.EMPTY);
         } else {

@@ -3,10 +3,10 @@ package io.clusterwire.client.internal.send;
 import io.clusterwire.client.TopologyPolicy;
 import io.clusterwire.client.internal.command.CommandParser;
 import io.clusterwire.client.internal.link.Connections;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.CallState;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.ReplyHandler;
@@ -55,21 +55,21 @@ public final class Dispatcher implements SlotOrder.Outlet {
     }
 
     /** Sends a call, or lets it wait for its turn. */
-    public void dispatch(Call call) {
+    public void dispatch(CoreCall call) {
         if (!call.isOrdered() || order.enter(call)) {
             send(call);
         }
     }
 
     /** Sends a call to a node. It fails if the node does not answer this attempt. */
-    public void sendOnce(Call call, Node node) {
+    public void sendOnce(CoreCall call, Node node) {
         call.address(call.slot(), node);
         call.tryOnce();
         route(call);
     }
 
     @Override
-    public void send(Call call) {
+    public void send(CoreCall call) {
         Session session = call.session();
         if (session == null) {
             route(call);
@@ -79,7 +79,7 @@ public final class Dispatcher implements SlotOrder.Outlet {
     }
 
     /** Finds the node and the connection for a call whose turn it is. */
-    void route(Call call) {
+    void route(CoreCall call) {
         Node named = call.node();
         ReplyHandler handler = call.handler();
         if (named != null && named.isReplaced() && handler != null) {
@@ -117,7 +117,7 @@ public final class Dispatcher implements SlotOrder.Outlet {
     }
 
     /** Lets a call wait if a node owes its part of an earlier command for all nodes. Returns whether it does. */
-    boolean holdsBack(Call call, Node node) {
+    boolean holdsBack(CoreCall call, Node node) {
         boolean waits = nodeOrder.delays(call, node);
         if (waits) {
             delay(call, Timers.NEVER);
@@ -126,7 +126,7 @@ public final class Dispatcher implements SlotOrder.Outlet {
     }
 
     /** {@return whether there is a node for a call that can be expected to serve it now} */
-    public boolean isServable(Call call) {
+    public boolean isServable(CoreCall call) {
         Node node = choice.choose(call);
         return node != null && node.health().isUsable(timers.now());
     }
@@ -136,12 +136,12 @@ public final class Dispatcher implements SlotOrder.Outlet {
      *
      * @param at when it is sent again; {@link Timers#NEVER} if there is no node for it at present
      */
-    public void sendAgain(Call call, long at) {
+    public void sendAgain(CoreCall call, long at) {
         sendAgain(call, at, null);
     }
 
     /** The same with the node that an ASK reply named; null for the one that serves the call. */
-    public void sendAgain(Call call, long at, @Nullable Node asked) {
+    public void sendAgain(CoreCall call, long at, @Nullable Node asked) {
         Session session = call.session();
         Trouble last = call.attempts().last();
         if (call.isAbandoned()) {
@@ -169,7 +169,7 @@ public final class Dispatcher implements SlotOrder.Outlet {
         }
     }
 
-    private void delay(Call call, long at) {
+    private void delay(CoreCall call, long at) {
         if (call.isOrdered()) {
             order.refuse(call, at);
         } else if (at <= timers.now()) {
@@ -181,7 +181,7 @@ public final class Dispatcher implements SlotOrder.Outlet {
 
     /** Sends the calls again that wait for a node: slots may have new owners. */
     public void retryWaiting() {
-        for (Call call : calls.select(Call::isDelayed)) {
+        for (CoreCall call : calls.select(CoreCall::isDelayed)) {
             if (call.endDelay()) {
                 send(call);
             }
@@ -190,18 +190,18 @@ public final class Dispatcher implements SlotOrder.Outlet {
     }
 
     @Override
-    public void overtaken(Call call) {
+    public void overtaken(CoreCall call) {
         endings.fail(call, Trouble.OVERTAKEN.after(call.attempts().last()));
     }
 
     /** {@return the node that a call waits for; null if there is none} */
-    public @Nullable Node nodeOf(Call call) {
+    public @Nullable Node nodeOf(CoreCall call) {
         Link link = call.link();
         return link != null ? link.node() : choice.choose(call);
     }
 
     /** {@return the last thing that went wrong for a call} */
-    public @Nullable Trouble troubleOf(Call call) {
+    public @Nullable Trouble troubleOf(CoreCall call) {
         Node node = nodeOf(call);
         if (node == null) {
             return Trouble.temporary("no owner of slot " + call.slot() + " is known")
@@ -219,7 +219,7 @@ public final class Dispatcher implements SlotOrder.Outlet {
     }
 
     /** The earlier command may be for another node than the call: a write, if the call reads from a replica. */
-    private Trouble troubleOfEarlier(Call call, Node own) {
+    private Trouble troubleOfEarlier(CoreCall call, Node own) {
         Node primary = cluster.nodeOf(call.slot(), null);
         Node node = primary != null && primary.health().isFailing(timers.now()) ? primary : own;
         return Trouble.temporary("an earlier command for its slot is unanswered at " + node)
@@ -227,7 +227,7 @@ public final class Dispatcher implements SlotOrder.Outlet {
     }
 
     /** The deadline of a call has come, or the end of a delay. */
-    public void due(Call call) {
+    public void due(CoreCall call) {
         if (timers.now() >= call.deadline()) {
             endings.abort(call, Trouble.TIMEOUT.after(troubleOf(call)));
             return;

@@ -1,7 +1,7 @@
 package io.clusterwire.client.internal.send;
 
 import io.clusterwire.client.internal.command.Footprint;
-import io.clusterwire.client.internal.state.Call;
+import io.clusterwire.client.internal.state.CoreCall;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -12,12 +12,12 @@ final class Effects {
         long write;
         long any;
 
-        void add(Call call) {
+        void add(CoreCall call) {
             any = Math.max(any, call.sequence());
             write = call.traits().isRead() ? write : Math.max(write, call.sequence());
         }
 
-        boolean overtakes(Call call) {
+        boolean overtakes(CoreCall call) {
             return (call.traits().isRead() ? write : any) > call.sequence();
         }
     }
@@ -26,7 +26,7 @@ final class Effects {
     private final Latest all = new Latest();
     private final Latest open = new Latest();
 
-    void add(Call call, Footprint footprint) {
+    void add(CoreCall call, Footprint footprint) {
         all.add(call);
         if (footprint.isOpen()) {
             open.add(call);
@@ -36,11 +36,11 @@ final class Effects {
                 .forEach(key -> byKey.computeIfAbsent(key, name -> new Latest()).add(call));
     }
 
-    boolean hasLaterThan(Call call) {
+    boolean hasLaterThan(CoreCall call) {
         return all.any > call.sequence();
     }
 
-    boolean overtakes(Call call, Footprint footprint) {
+    boolean overtakes(CoreCall call, Footprint footprint) {
         // While a slot is on two nodes, a script can rely only on the keys that it names.
         boolean namedOnly = (call.asked() != null || call.attempts().hasMetMigration())
                 && !footprint.keys().isEmpty();

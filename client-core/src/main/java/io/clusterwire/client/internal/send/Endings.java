@@ -1,8 +1,8 @@
 package io.clusterwire.client.internal.send;
 
 import io.clusterwire.client.internal.link.Connections;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Pending;
 import io.clusterwire.client.internal.state.Session;
@@ -30,7 +30,7 @@ public final class Endings {
         this.consumers = consumers;
     }
 
-    public void leaveLink(Call call) {
+    public void leaveLink(CoreCall call) {
         Link link = call.leaveLink();
         if (link != null && link.use() == Link.Use.EXCLUSIVE) {
             connections.release(link);
@@ -38,7 +38,7 @@ public final class Endings {
     }
 
     /** Later commands need not wait for this one any more. */
-    public void leaveOrder(Call call) {
+    public void leaveOrder(CoreCall call) {
         if (call.traits().isBlocking()) {
             consumers.blocked(call);
         }
@@ -50,7 +50,7 @@ public final class Endings {
     }
 
     /** Takes back a call that has its reply, or was given up, and is in no queue of a connection. */
-    public void finish(Call call) {
+    public void finish(CoreCall call) {
         if (call.traits().isBlocking()) {
             consumers.unblocked(call, calls.lastSequence());
         }
@@ -69,7 +69,7 @@ public final class Endings {
     }
 
     /** Gives the caller a failure. The call stays where it is. */
-    public void giveUp(Call call, Trouble trouble) {
+    public void giveUp(CoreCall call, Trouble trouble) {
         Session session = call.session();
         if (session != null) {
             session.abort(trouble);
@@ -78,14 +78,14 @@ public final class Endings {
     }
 
     /** Ends a call that is in no queue of a connection without a reply. */
-    public void fail(Call call, Trouble trouble) {
+    public void fail(CoreCall call, Trouble trouble) {
         giveUp(call, trouble);
         finish(call);
     }
 
     /** Ends a command without a reply, wherever it is. What has not been written never will be. */
     public void abort(Pending pending, Trouble trouble) {
-        if (!(pending instanceof Call call)) {
+        if (!(pending instanceof CoreCall call)) {
             ((Abortable) pending).abort(trouble);
             return;
         }

@@ -1,7 +1,7 @@
 package io.clusterwire.client.internal.send;
 
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Pending;
 import io.clusterwire.client.internal.state.ReplyHandler;
 import io.clusterwire.client.internal.state.Timer;
@@ -14,20 +14,20 @@ public abstract class Job extends Pending implements Timer.Action, ReplyHandler,
     protected final Calls calls;
     protected final Endings endings;
     /** Calls are reused: only those that still have this handler are unfinished parts. */
-    private final List<Call> parts = new ArrayList<>();
+    private final List<CoreCall> parts = new ArrayList<>();
 
     protected Job(Calls calls, Endings endings) {
         this.calls = calls;
         this.endings = endings;
     }
 
-    protected final void adopt(Call part, int number) {
+    protected final void adopt(CoreCall part, int number) {
         part.handleWith(this, number);
         parts.add(part);
     }
 
     /** {@return the parts that have not ended} */
-    protected final List<Call> unfinishedParts() {
+    protected final List<CoreCall> unfinishedParts() {
         return parts.stream().filter(part -> part.handler() == this).distinct().toList();
     }
 
@@ -41,7 +41,7 @@ public abstract class Job extends Pending implements Timer.Action, ReplyHandler,
     @Override
     public void abort(Trouble trouble) {
         calls.fail(this, trouble);
-        for (Call part : parts) {
+        for (CoreCall part : parts) {
             if (part.handler() == this) {
                 part.takeHandler();
                 endings.abort(part, trouble);

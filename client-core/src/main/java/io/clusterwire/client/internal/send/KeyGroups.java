@@ -1,7 +1,7 @@
 package io.clusterwire.client.internal.send;
 
 import io.clusterwire.client.internal.command.KeyHashes;
-import io.clusterwire.client.internal.state.Call;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.netty.util.collection.LongObjectHashMap;
 import java.util.ArrayDeque;
 
@@ -33,7 +33,7 @@ final class KeyGroups {
     }
 
     /** Adds the keys of a command with the sign 1, and removes them with -1. */
-    void count(Call call, KeyHashes keys, int sign) {
+    void count(CoreCall call, KeyHashes keys, int sign) {
         long total = 0;
         for (int i = 0; i < keys.count(); i++) {
             long weight = i == keys.count() - 1 ? -total : mix(mix(call.sequence()) + i);
@@ -59,7 +59,7 @@ final class KeyGroups {
     }
 
     /** {@return whether a command names some keys of an earlier one but not all, and one of the two writes} */
-    boolean splits(Call call, KeyHashes keys) {
+    boolean splits(CoreCall call, KeyHashes keys) {
         long total = 0;
         for (int i = 0; i < keys.count(); i++) {
             Sums sums = byKey.get(keys.get(i));

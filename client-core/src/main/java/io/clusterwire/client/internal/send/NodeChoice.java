@@ -2,8 +2,8 @@ package io.clusterwire.client.internal.send;
 
 import io.clusterwire.client.ClientOptions;
 import io.clusterwire.client.ReadRule;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.Shard;
@@ -52,12 +52,12 @@ public final class NodeChoice {
 
     /** {@return the node for a call; null if none is known} */
     @Nullable
-    Node choose(Call call) {
+    Node choose(CoreCall call) {
         Node named = call.asked() != null ? call.asked() : call.node();
         if (named != null) {
             return named;
         }
-        if (call.slot() == Call.NO_SLOT) {
+        if (call.slot() == CoreCall.NO_SLOT) {
             return call.traits().use() == Link.Use.SUBSCRIPTIONS ? forSubscriptions() : any(call.mayUseReplica());
         }
         if (call.traits().isPublish()) {

@@ -1,9 +1,9 @@
 package io.clusterwire.client.internal.send;
 
 import io.clusterwire.client.internal.command.Scope;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Node;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,11 +14,11 @@ import java.util.Map;
  * commands for other shards. Later commands for its own shard wait until the part has ended.
  */
 public final class NodeOrder {
-    private record Part(Call call, Scope scope, Node node) {}
+    private record Part(CoreCall call, Scope scope, Node node) {}
 
     private final Calls calls;
     private final Cluster cluster;
-    private final Map<Call, Part> parts = new LinkedHashMap<>();
+    private final Map<CoreCall, Part> parts = new LinkedHashMap<>();
     private boolean hasOpened;
     /** The sequence number of the newest call when a slot last changed its owner. */
     private long lastChange;
@@ -29,18 +29,18 @@ public final class NodeOrder {
     }
 
     /** From now on, a call delays only the commands for a node and its shard. */
-    public void confine(Call call, Node node) {
+    public void confine(CoreCall call, Node node) {
         parts.put(call, new Part(call, call.scope(), node));
         calls.leaveScope(call);
     }
 
     /** Later commands need not wait for a call any more. */
-    void leave(Call call) {
+    void leave(CoreCall call) {
         hasOpened |= !parts.isEmpty() && parts.remove(call) != null;
     }
 
     /** {@return whether a call must not be sent to a node yet} */
-    boolean delays(Call call, Node node) {
+    boolean delays(CoreCall call, Node node) {
         if (parts.isEmpty()) {
             return false;
         }
@@ -62,12 +62,12 @@ public final class NodeOrder {
     }
 
     /** {@return whether later commands may reach the data of a call at another node than that of the call} */
-    public boolean isOutdated(Call call) {
+    public boolean isOutdated(CoreCall call) {
         return call.scope().isAllData() && call.sequence() <= lastChange;
     }
 
     /** A slot has another primary. Returns the awaited calls that later commands for it would overtake. */
-    public List<Call> ownerChanged() {
+    public List<CoreCall> ownerChanged() {
         lastChange = calls.lastSequence();
         return parts.isEmpty()
                 ? List.of()

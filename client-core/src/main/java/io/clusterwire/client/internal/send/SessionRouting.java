@@ -2,9 +2,9 @@ package io.clusterwire.client.internal.send;
 
 import io.clusterwire.client.internal.command.CommandParser;
 import io.clusterwire.client.internal.link.Connections;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.ReplyHandler;
@@ -53,7 +53,7 @@ final class SessionRouting {
         this.parser = parser;
     }
 
-    void send(Call call, Session session) {
+    void send(CoreCall call, Session session) {
         if (!session.isBound() && !session.isBlocked()) {
             // Nothing follows until it is known where the session stays.
             order.hold(call.slot());
@@ -81,19 +81,19 @@ final class SessionRouting {
         proceed(call, session);
     }
 
-    private void locate(Set<String> keys, Node owner, Call call, Session session) {
+    private void locate(Set<String> keys, Node owner, CoreCall call, Session session) {
         long sequence = call.sequence();
         order.hold(call.slot());
         ReplyHandler handler = new ReplyHandler() {
             @Override
-            public void reply(Call query, ReplyFrame reply) {
+            public void reply(CoreCall query, ReplyFrame reply) {
                 resume(reply.hasCode(ErrorReply.ASK)
                         || (reply.hasCode(ErrorReply.NOPERM)
                                 && keys.stream().allMatch(key -> session.hasMoved(key, Long.MIN_VALUE))));
             }
 
             @Override
-            public void failed(Call query, Trouble trouble) {
+            public void failed(CoreCall query, Trouble trouble) {
                 resume(false);
             }
 
@@ -111,7 +111,7 @@ final class SessionRouting {
         dispatcher.sendOnce(calls.internal(CommandParser.encode(keys, "EXISTS"), handler, call.deadline()), owner);
     }
 
-    private void proceed(Call call, Session session) {
+    private void proceed(CoreCall call, Session session) {
         Trouble aborted = session.aborted();
         if (aborted != null) {
             endings.fail(call, aborted);

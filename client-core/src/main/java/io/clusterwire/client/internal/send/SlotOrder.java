@@ -1,8 +1,8 @@
 package io.clusterwire.client.internal.send;
 
 import io.clusterwire.client.internal.command.CommandParser;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.CallState;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Timers;
 import io.clusterwire.slot.SlotHash;
 import java.util.ArrayDeque;
@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>After a refused command, a lost connection or a change of the owner, the slot is held: nothing is sent until
  *       all commands on their way have been answered. Then the refused ones are sent in their original order.
  *   <li>A refused command fails if a later one that conflicts with it was executed meanwhile, or may have been.
- *   <li>To make that rare, nothing is sent after an unanswered {@linkplain Call#isBarrier barrier}. Reads do not wait for reads.
+ *   <li>To make that rare, nothing is sent after an unanswered {@linkplain CoreCall#isBarrier barrier}. Reads do
+ *       not wait for reads.
  * </ul>
  *
  * <p>A migration can start at any time. Its source then refuses a command if one of the keys is missing, and that key
@@ -49,10 +50,10 @@ public final class SlotOrder {
      */
     public interface Outlet {
         /** The command has entered now. */
-        void send(Call call);
+        void send(CoreCall call);
 
         /** The command has been removed, because it must not be sent again. */
-        void overtaken(Call call);
+        void overtaken(CoreCall call);
     }
 
     public SlotOrder(Timers timers, CommandParser parser) {
@@ -61,7 +62,7 @@ public final class SlotOrder {
     }
 
     /** {@return whether the command may be sent now; if not, it waits} */
-    public boolean enter(Call call) {
+    public boolean enter(CoreCall call) {
         if (queues[call.slot() + 1] == null
                 && !call.isBarrier()
                 && call.connectionKey() == null
@@ -78,18 +79,18 @@ public final class SlotOrder {
         return true;
     }
 
-    private boolean hasSeveralKeys(Call call) {
+    private boolean hasSeveralKeys(CoreCall call) {
         return call.traits().mayHaveSeveralKeys() && call.keys(parser).count() > 1;
     }
 
-    private boolean isBlocked(SlotQueue queue, Call call) {
+    private boolean isBlocked(SlotQueue queue, CoreCall call) {
         return queue.isBlocked(call)
                 || (unanswered[call.slot() + 1] > 0 && queue.connectionKey != call.connectionKey())
                 || (queue.hasGroupsFor(call)
                         && (call.keys(parser).count() == 0 || groups.splits(call, call.keys(parser))));
     }
 
-    private void admit(SlotQueue queue, Call call) {
+    private void admit(SlotQueue queue, CoreCall call) {
         queue.connectionKey = call.connectionKey();
         // A session must not go on after a refused command, whatever keys the next one has.
         if (hasSeveralKeys(call)
@@ -103,7 +104,7 @@ public final class SlotOrder {
     }
 
     /** A command is on its way, or not any more. */
-    private void count(SlotQueue queue, Call call, int change) {
+    private void count(SlotQueue queue, CoreCall call, int change) {
         unanswered[call.slot() + 1] += change;
         queue.countBarrier(call, change);
         if (!call.isBarrier() && hasSeveralKeys(call)) {
@@ -113,13 +114,13 @@ public final class SlotOrder {
     }
 
     /** A command that had left holds its slot until it leaves again. */
-    public void reenter(Call call) {
+    public void reenter(CoreCall call) {
         call.keepOrder(true);
         admit(hold(call.slot(), timers.now()), call);
     }
 
     /** A command on its way was executed, or may have been. */
-    public void executed(Call call) {
+    public void executed(CoreCall call) {
         SlotQueue queue = queues[call.slot() + 1];
         if (queue != null && queue.held) {
             if (queue.effects == null) {
@@ -130,7 +131,7 @@ public final class SlotOrder {
     }
 
     /** The command has no place in the order any more: it has been answered, will never be, or blocks. */
-    public void leave(Call call) {
+    public void leave(CoreCall call) {
         call.keepOrder(false);
         SlotQueue queue = queues[call.slot() + 1];
         if (queue == null) {
@@ -150,7 +151,7 @@ public final class SlotOrder {
      *
      * @param retryAt the earliest time; {@link Timers#NEVER} to wait for {@link #wakeAll}
      */
-    public void refuse(Call call, long retryAt) {
+    public void refuse(CoreCall call, long retryAt) {
         SlotQueue queue = hold(call.slot(), retryAt);
         count(queue, call, -1);
         if (call.attempts().hasMetMigration()) {
@@ -161,7 +162,7 @@ public final class SlotOrder {
     }
 
     /** {@return the next command that waits for the unanswered ones of a slot; null for none} */
-    public @Nullable Call nextWaiting(int slot) {
+    public @Nullable CoreCall nextWaiting(int slot) {
         SlotQueue queue = queues[slot + 1];
         return queue == null ? null : queue.waiting.first();
     }
@@ -216,7 +217,7 @@ public final class SlotOrder {
             return false;
         }
         failOvertaken(queue, outlet);
-        Call first = queue.waiting.first();
+        CoreCall first = queue.waiting.first();
         if (first != null && queue.retryAt > timers.now()) {
             timers.schedule(queue, queue.retryAt);
             return false;
@@ -232,9 +233,9 @@ public final class SlotOrder {
     private void failOvertaken(SlotQueue queue, Outlet outlet) {
         Effects effects = queue.effects;
         queue.effects = null;
-        Call call = queue.waiting.first();
+        CoreCall call = queue.waiting.first();
         while (effects != null && call != null && effects.hasLaterThan(call)) {
-            Call next = queue.waiting.after(call);
+            CoreCall next = queue.waiting.after(call);
             if (effects.overtakes(call, parser.footprint(call.command()))) {
                 leave(call);
                 outlet.overtaken(call);
@@ -244,7 +245,9 @@ public final class SlotOrder {
     }
 
     private void sendNext(SlotQueue queue, Outlet outlet) {
-        for (Call call = queue.waiting.first(); call != null && !isBlocked(queue, call); call = queue.waiting.first()) {
+        for (CoreCall call = queue.waiting.first();
+                call != null && !isBlocked(queue, call);
+                call = queue.waiting.first()) {
             queue.waiting.remove(call);
             admit(queue, call);
             outlet.send(call);

@@ -1,7 +1,7 @@
 package io.clusterwire.client.internal.send;
 
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.CallList;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Timer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +11,7 @@ final class SlotQueue extends Timer implements Timer.Action {
     private final Consumer<SlotQueue> wake;
     int slot;
 
-    /** Unanswered writes that are a {@linkplain Call#isBarrier barrier}. */
+    /** Unanswered writes that are a {@linkplain CoreCall#isBarrier barrier}. */
     private int writeBarriers;
 
     /** The same for reads. They stop only writes. */
@@ -35,7 +35,7 @@ final class SlotQueue extends Timer implements Timer.Action {
     @Nullable
     Effects effects;
 
-    /** The {@link Call#connectionKey} of the commands on their way. */
+    /** The {@link CoreCall#connectionKey} of the commands on their way. */
     @Nullable
     Object connectionKey;
 
@@ -49,12 +49,12 @@ final class SlotQueue extends Timer implements Timer.Action {
     }
 
     /** Whether a command has to wait until another one has been answered. */
-    boolean isBlocked(Call call) {
+    boolean isBlocked(CoreCall call) {
         return held || writeBarriers > 0 || (readBarriers > 0 && !call.traits().isRead());
     }
 
     /** Whether a command with several keys is unanswered, and it or a new command writes. */
-    boolean hasGroupsFor(Call call) {
+    boolean hasGroupsFor(CoreCall call) {
         return writeGroups > 0 || (readGroups > 0 && !call.traits().isRead());
     }
 
@@ -66,7 +66,7 @@ final class SlotQueue extends Timer implements Timer.Action {
     }
 
     /** A command is on its way, or not any more. */
-    void countBarrier(Call call, int change) {
+    void countBarrier(CoreCall call, int change) {
         if (call.isBarrier()) {
             if (call.traits().isRead()) {
                 readBarriers += change;
@@ -76,7 +76,7 @@ final class SlotQueue extends Timer implements Timer.Action {
         }
     }
 
-    void countGroup(Call call, int change) {
+    void countGroup(CoreCall call, int change) {
         if (call.traits().isRead()) {
             readGroups += change;
         } else {

@@ -4,27 +4,27 @@ import org.jspecify.annotations.Nullable;
 
 /** Queued calls in the order in which they were submitted. The calls themselves are linked, so the list allocates nothing. */
 public final class CallList {
-    private @Nullable Call first;
-    private @Nullable Call last;
+    private @Nullable CoreCall first;
+    private @Nullable CoreCall last;
     /** The last refused command that came back into the list. The next one belongs near it. */
-    private @Nullable Call returned;
+    private @Nullable CoreCall returned;
 
-    public @Nullable Call first() {
+    public @Nullable CoreCall first() {
         return first;
     }
 
-    public @Nullable Call after(Call call) {
+    public @Nullable CoreCall after(CoreCall call) {
         return call.next;
     }
 
     /** Inserts a command by its sequence number. New commands have the highest one, refused ones come back in nearly the old order. */
-    public void insert(Call call) {
-        Call before = last;
+    public void insert(CoreCall call) {
+        CoreCall before = last;
         if (before != null && before.sequence() > call.sequence()) {
             before = predecessor(call);
             returned = call;
         }
-        Call after = before == null ? first : before.next;
+        CoreCall after = before == null ? first : before.next;
         call.previous = before;
         call.next = after;
         if (before == null) {
@@ -40,12 +40,12 @@ public final class CallList {
         call.enqueue();
     }
 
-    private @Nullable Call predecessor(Call call) {
-        Call before = returned;
+    private @Nullable CoreCall predecessor(CoreCall call) {
+        CoreCall before = returned;
         while (before != null && before.sequence() > call.sequence()) {
             before = before.previous;
         }
-        Call after = before == null ? first : before.next;
+        CoreCall after = before == null ? first : before.next;
         while (after != null && after.sequence() < call.sequence()) {
             before = after;
             after = after.next;
@@ -53,12 +53,12 @@ public final class CallList {
         return before;
     }
 
-    public void remove(Call call) {
+    public void remove(CoreCall call) {
         if (returned == call) {
             returned = call.previous;
         }
-        Call before = call.previous;
-        Call after = call.next;
+        CoreCall before = call.previous;
+        CoreCall after = call.next;
         if (before == null) {
             first = after;
         } else {

@@ -13,10 +13,10 @@ final class CallPool {
     private static final long MOST_BYTES = 4 << 20;
 
     private final Timers timers;
-    private final List<Call> all = new ArrayList<>();
+    private final List<CoreCall> all = new ArrayList<>();
 
     /** The most recently used call comes first. */
-    private final ArrayDeque<Call> spare = new ArrayDeque<>();
+    private final ArrayDeque<CoreCall> spare = new ArrayDeque<>();
 
     private long bytes;
 
@@ -25,21 +25,21 @@ final class CallPool {
     }
 
     /** {@return the calls in use and the spare ones} */
-    Stream<Call> all() {
+    Stream<CoreCall> all() {
         return all.stream();
     }
 
-    Call take() {
-        Call call = spare.poll();
+    CoreCall take() {
+        CoreCall call = spare.poll();
         if (call == null) {
-            call = new Call();
+            call = new CoreCall();
             call.poolIndex = all.size();
             all.add(call);
         }
         return call;
     }
 
-    void release(Call call) {
+    void release(CoreCall call) {
         call.clear();
         long size = call.size();
         bytes += size - call.pooledSize;
@@ -54,10 +54,10 @@ final class CallPool {
         }
     }
 
-    private void discard(Call call) {
+    private void discard(CoreCall call) {
         bytes -= call.pooledSize;
         timers.cancel(call);
-        Call last = all.remove(all.size() - 1);
+        CoreCall last = all.remove(all.size() - 1);
         if (last != call) {
             last.poolIndex = call.poolIndex;
             all.set(last.poolIndex, last);

@@ -1,6 +1,8 @@
 package io.clusterwire.client.internal.state;
 
-/** Where a {@link Call} is. It passes through {@link #UNQUEUED} between any two places, except when it is written. */
+/**
+ * Where a {@link CoreCall} is. It passes through {@link #UNQUEUED} between any two places, except when it is written.
+ */
 public enum CallState {
     /** Unused, and kept for a later command. */
     FREE,

@@ -33,7 +33,7 @@ public final class Calls {
             @Nullable Node node,
             int slot) {
         End(@Nullable Object owner, @Nullable RespValue reply, int length, @Nullable ClientException failure) {
-            this(owner, reply, length, failure, null, Call.NO_SLOT);
+            this(owner, reply, length, failure, null, CoreCall.NO_SLOT);
         }
     }
 
@@ -84,8 +84,8 @@ public final class Calls {
     }
 
     /** {@return a call for the driver, which counts toward the limits, and toward that of a node if one is given} */
-    public Call create(ByteBuf command, int index, int length, @Nullable Node countedAt, long deadline) {
-        Call call = take(command, index, length, deadline);
+    public CoreCall create(ByteBuf command, int index, int length, @Nullable Node countedAt, long deadline) {
+        CoreCall call = take(command, index, length, deadline);
         reserve(1, length);
         if (countedAt != null) {
             countedAt.countCalls(1);
@@ -95,23 +95,23 @@ public final class Calls {
     }
 
     /** {@return a call of the core itself, which no limit stops} It has no keys and changes no data. */
-    public Call internal(ByteBuf command, @Nullable ReplyHandler handler, long deadline) {
-        Call call = take(command, command.readerIndex(), command.readableBytes(), deadline);
+    public CoreCall internal(ByteBuf command, @Nullable ReplyHandler handler, long deadline) {
+        CoreCall call = take(command, command.readerIndex(), command.readableBytes(), deadline);
         call.traits().asInternal();
         call.handleWith(handler, 0);
         return call;
     }
 
     /** {@return an {@link #internal} call that is sent on one connection or not at all} */
-    public Call internalOn(Link link, ByteBuf command, @Nullable ReplyHandler handler) {
-        Call call = internal(command, handler, Timers.NEVER);
+    public CoreCall internalOn(Link link, ByteBuf command, @Nullable ReplyHandler handler) {
+        CoreCall call = internal(command, handler, Timers.NEVER);
         call.traits().require(link.use());
         call.tryOnce();
         return call;
     }
 
-    private Call take(ByteBuf command, int index, int length, long deadline) {
-        Call call = pool.take();
+    private CoreCall take(ByteBuf command, int index, int length, long deadline) {
+        CoreCall call = pool.take();
         call.start(++sequence, deadline);
         call.copy(command, index, length);
 
@@ -124,7 +124,7 @@ public final class Calls {
     }
 
     /** Gives a call of the driver another command. */
-    public void replace(Call call, ByteBuf command) {
+    public void replace(CoreCall call, ByteBuf command) {
         bytes += command.readableBytes() - call.length();
         call.copy(command, 0, command.readableBytes());
     }
@@ -133,12 +133,12 @@ public final class Calls {
         return sequence;
     }
 
-    public void enterScope(Call call, Scope scope) {
+    public void enterScope(CoreCall call, Scope scope) {
         call.scope = scope;
         count(scope, 1);
     }
 
-    public void leaveScope(Call call) {
+    public void leaveScope(CoreCall call) {
         count(call.scope, -1);
         call.scope = Scope.NONE;
     }
@@ -163,7 +163,7 @@ public final class Calls {
     }
 
     /** {@return the calls with a property, oldest first} Unused ones have no owner, no handler and no scope. */
-    public List<Call> select(Predicate<Call> property) {
+    public List<CoreCall> select(Predicate<CoreCall> property) {
         return pool.all()
                 .filter(property)
                 .sorted(Comparator.comparingLong(call -> call.sequence()))
@@ -204,7 +204,7 @@ public final class Calls {
         pending.name = submitted;
         pending.setOwner(owner);
         index(pending);
-        if (!(pending instanceof Call)) {
+        if (!(pending instanceof CoreCall)) {
             jobs.add(pending);
         }
     }
@@ -218,7 +218,7 @@ public final class Calls {
             index.computeIfPresent(owner, (key, rest) -> rest.remove(pending) && rest.isEmpty() ? null : rest);
             byOwner = index.isEmpty() ? null : index;
         }
-        if (!(pending instanceof Call)) {
+        if (!(pending instanceof CoreCall)) {
             jobs.remove(pending);
             timers.cancel(pending);
         }
@@ -229,11 +229,11 @@ public final class Calls {
     public void fail(Pending pending, Trouble trouble) {
         Object owner = disown(pending);
         timers.cancel(pending);
-        if (pending instanceof Call call && call.handler() != null) {
+        if (pending instanceof CoreCall call && call.handler() != null) {
             Objects.requireNonNull(call.takeHandler()).failed(call, trouble);
         } else if (owner != null) {
             ClientException failure = failure(pending, trouble);
-            if (pending instanceof Call call) {
+            if (pending instanceof CoreCall call) {
                 Link link = call.link();
                 ends.add(new End(owner, null, 0, failure, link == null ? call.node() : link.node(), call.slot()));
             } else {
@@ -247,7 +247,7 @@ public final class Calls {
         boolean mayHaveEffect = pending.mayBeExecuted();
         Trouble reported = trouble;
         if (mayHaveEffect && trouble.reason() == Reason.TRANSACTION_ABORTED) {
-            mayHaveEffect = !(pending instanceof Call call && call.traits().isRead());
+            mayHaveEffect = !(pending instanceof CoreCall call && call.traits().isRead());
             reported = mayHaveEffect ? Trouble.temporary("the reply was lost").after(trouble) : trouble;
         }
         return reported.of(pending.name).toFailure(mayHaveEffect);
@@ -288,7 +288,7 @@ public final class Calls {
     }
 
     /** Takes back a call that is in no queue any more. */
-    public void release(Call call) {
+    public void release(CoreCall call) {
         if (!call.traits().isInternal()) {
             reserve(-1, -call.length());
         }

@@ -85,7 +85,7 @@ public final class Cluster {
 
     /** {@return the named node if there is one, or else the primary of a slot; null if there is neither} */
     public @Nullable Node nodeOf(int slot, @Nullable Node named) {
-        Shard owner = named != null || slot == Call.NO_SLOT ? null : owners.get(slot);
+        Shard owner = named != null || slot == CoreCall.NO_SLOT ? null : owners.get(slot);
         return owner == null ? named : owner.primary();
     }
 
@@ -106,7 +106,7 @@ public final class Cluster {
 
     /** {@return a slot that a primary owned in the last topology} */
     public int slotOf(Node primary) {
-        return slots.getOrDefault(primary, Call.NO_SLOT);
+        return slots.getOrDefault(primary, CoreCall.NO_SLOT);
     }
 
     /** {@return one primary of each shard} After a failover, the old one may still be listed for some slots. */
@@ -120,7 +120,7 @@ public final class Cluster {
 
     private List<Node> replicasOf(Node primary) {
         int slot = slotOf(primary);
-        Shard shard = slot == Call.NO_SLOT ? null : owners.get(slot);
+        Shard shard = slot == CoreCall.NO_SLOT ? null : owners.get(slot);
         return shard != null && shard.primary() == primary ? shard.replicas() : List.of();
     }
 

@@ -69,8 +69,8 @@ public final class Link extends Timer {
     private final Greeting greeting = new Greeting();
     private final ReplyFramer replies;
     private final Silence silence;
-    private final Queue<Call> unanswered = new ArrayDeque<>();
-    private final Queue<Call> unwritten = new ArrayDeque<>();
+    private final Queue<CoreCall> unanswered = new ArrayDeque<>();
+    private final Queue<CoreCall> unwritten = new ArrayDeque<>();
 
     private Stage stage = Stage.CONNECTING;
     private State state = State.IN_USE;
@@ -191,27 +191,27 @@ public final class Link extends Timer {
         return Trouble.temporary(node + what + (now - silence.since()) + " ms");
     }
 
-    public void add(Call call) {
+    public void add(CoreCall call) {
         call.enter(this);
         unwritten.add(call);
     }
 
     /** Takes back a call that has not been written. */
-    public void withdraw(Call call) {
+    public void withdraw(CoreCall call) {
         unwritten.remove(call);
         call.dequeue();
     }
 
     /** Takes back calls because of a trouble. Stand-ins take the replies to those that were written. */
-    public List<Call> withdraw(Predicate<Call> property, Trouble trouble, Supplier<Call> standIns) {
-        List<Call> taken = calls().filter(property).toList();
-        Set<Call> lookup = new HashSet<>(taken);
+    public List<CoreCall> withdraw(Predicate<CoreCall> property, Trouble trouble, Supplier<CoreCall> standIns) {
+        List<CoreCall> taken = calls().filter(property).toList();
+        Set<CoreCall> lookup = new HashSet<>(taken);
         for (int left = unanswered.size(); left > 0; left--) {
-            Call call = unanswered.remove();
+            CoreCall call = unanswered.remove();
             unanswered.add(lookup.contains(call) ? standIns.get().standIn(call) : call);
         }
         unwritten.removeIf(lookup::contains);
-        for (Call call : taken) {
+        for (CoreCall call : taken) {
             if (call.state() == CallState.WRITTEN) {
                 call.loseReply(trouble);
             }
@@ -222,28 +222,28 @@ public final class Link extends Timer {
     }
 
     /** {@return the call that is answered next; null if no reply is owed} */
-    public @Nullable Call first() {
+    public @Nullable CoreCall first() {
         return unanswered.peek();
     }
 
     /** Removes and returns {@link #first}. */
-    public Call takeFirst() {
-        Call call = unanswered.remove();
+    public CoreCall takeFirst() {
+        CoreCall call = unanswered.remove();
         call.dequeue();
         return call;
     }
 
-    public @Nullable Call firstUnwritten() {
+    public @Nullable CoreCall firstUnwritten() {
         return unwritten.peek();
     }
 
     /** {@return the calls that were written, oldest first} */
-    public List<Call> unanswered() {
+    public List<CoreCall> unanswered() {
         return List.copyOf(unanswered);
     }
 
     /** {@return all calls, oldest first} */
-    public Stream<Call> calls() {
+    public Stream<CoreCall> calls() {
         return Stream.concat(unanswered.stream(), unwritten.stream());
     }
 
@@ -275,7 +275,7 @@ public final class Link extends Timer {
         if (unanswered.isEmpty()) {
             silence.restart(now);
         }
-        for (Call call = unwritten.poll(); call != null; call = unwritten.poll()) {
+        for (CoreCall call = unwritten.poll(); call != null; call = unwritten.poll()) {
             Traits traits = call.traits();
             call.skip = traits.earlierReplies();
             Confirmations confirmations = traits.confirmations();
@@ -313,7 +313,7 @@ public final class Link extends Timer {
     /** Makes room for all that waits. By itself a large buffer grows in fixed steps, and copies everything at each. */
     private void reserve(ByteBuf out, int first) {
         long length = first;
-        for (Call call : unwritten) {
+        for (CoreCall call : unwritten) {
             length += call.length() + (call.asked() == null ? 0 : ASKING.length);
         }
         out.ensureWritable((int) Math.min(length, out.maxWritableBytes()));

@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ReplyHandler {
     /** A reply has arrived, which may be an error. */
-    void reply(Call call, ReplyFrame reply);
+    void reply(CoreCall call, ReplyFrame reply);
 
     /** There will be no reply. */
-    default void failed(Call call, Trouble trouble) {}
+    default void failed(CoreCall call, Trouble trouble) {}
 
     /** {@return where a call goes whose node is no primary any more; null to let it fail} */
-    default @Nullable Node successor(Call call) {
+    default @Nullable Node successor(CoreCall call) {
         return call.node();
     }
 }

@@ -6,7 +6,7 @@ import io.clusterwire.client.internal.wire.Confirmations;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What kind of command a {@link Call} has. Set when the call is created, and then only read. */
+/** What kind of command a {@link CoreCall} has. Set when the call is created, and then only read. */
 public final class Traits {
     private boolean read;
     private boolean script;

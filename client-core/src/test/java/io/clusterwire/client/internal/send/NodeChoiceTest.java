@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.clusterwire.client.ClientOptions;
 import io.clusterwire.client.ReadRule;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
 import io.clusterwire.client.internal.state.Cluster;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.Shard;
 import io.clusterwire.client.internal.state.Timers;
@@ -138,7 +138,7 @@ class NodeChoiceTest {
 
     private Supplier<String> reader(Shard shard, ClientOptions options, RandomGenerator random, boolean hasCursor) {
         cluster.owners().reassign(SLOT, shard);
-        Call call = new Calls(options, timers).internal(Unpooled.EMPTY_BUFFER, null, Timers.NEVER);
+        CoreCall call = new Calls(options, timers).internal(Unpooled.EMPTY_BUFFER, null, Timers.NEVER);
         call.address(SLOT, null);
         call.allowReplica(true);
         if (hasCursor) {

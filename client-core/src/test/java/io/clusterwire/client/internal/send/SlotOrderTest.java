@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.clusterwire.client.ClientOptions;
 import io.clusterwire.client.ResendRule;
 import io.clusterwire.client.internal.command.Parsers;
-import io.clusterwire.client.internal.state.Call;
 import io.clusterwire.client.internal.state.Calls;
+import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Timer;
 import io.clusterwire.client.internal.state.Timers;
 import io.netty.buffer.Unpooled;
@@ -29,16 +29,16 @@ class SlotOrderTest {
     private final Timers timers = new Timers(0);
 
     private final List<Long> sent = new ArrayList<>();
-    private final List<Call> calls = new ArrayList<>();
+    private final List<CoreCall> calls = new ArrayList<>();
     private final SlotOrder order = new SlotOrder(timers, Parsers.builtIn());
     private final SlotOrder.Outlet outlet = new SlotOrder.Outlet() {
         @Override
-        public void send(Call call) {
+        public void send(CoreCall call) {
             sent.add(call.sequence());
         }
 
         @Override
-        public void overtaken(Call call) {
+        public void overtaken(CoreCall call) {
             sent.add(-call.sequence());
         }
     };
@@ -47,7 +47,7 @@ class SlotOrderTest {
     void create() {
         Calls source = new Calls(ClientOptions.DEFAULT, timers);
         for (int i = 1; i <= 8; i++) {
-            Call call = source.create(Unpooled.EMPTY_BUFFER, 0, 0, null, Timers.NEVER);
+            CoreCall call = source.create(Unpooled.EMPTY_BUFFER, 0, 0, null, Timers.NEVER);
             call.address(SLOT, null);
             calls.add(call);
         }
@@ -67,7 +67,7 @@ class SlotOrderTest {
     /** Six commands are refused in any order, and two new ones wait for them. */
     @RepeatedTest(30)
     void sendsRefusedCommandsInTheirFirstOrder(RepetitionInfo repetition) {
-        List<Call> refused = new ArrayList<>(calls.subList(0, 6));
+        List<CoreCall> refused = new ArrayList<>(calls.subList(0, 6));
         refused.forEach(call -> assertTrue(order.enter(call)));
         Collections.shuffle(refused, new Random(repetition.getCurrentRepetition()));
         order.refuse(refused.get(0), 0);
@@ -75,7 +75,7 @@ class SlotOrderTest {
         order.refuse(refused.get(1), 0);
         assertFalse(order.enter(calls.get(7)));
         order.leave(refused.get(1));
-        for (Call call : refused.subList(2, 6)) {
+        for (CoreCall call : refused.subList(2, 6)) {
             assertEquals(List.of(), sent());
             order.refuse(call, 0);
         }

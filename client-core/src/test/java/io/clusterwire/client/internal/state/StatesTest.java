@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class StatesTest {
     private final Calls calls = new Calls(ClientOptions.DEFAULT, new Timers(0));
-    private final Call call = calls.internal(Unpooled.EMPTY_BUFFER, null, Timers.NEVER);
+    private final CoreCall call = calls.internal(Unpooled.EMPTY_BUFFER, null, Timers.NEVER);
     private final Node node = new Node(InetSocketAddress.createUnresolved("a", 1), 1);
     private final Link link = new Link(1, node, Link.Use.EXCLUSIVE, 0, RespLimits.DEFAULT);
 

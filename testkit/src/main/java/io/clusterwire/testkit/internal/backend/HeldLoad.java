@@ -50,7 +50,7 @@ final class HeldLoad {
     /** Returns when the server replies LOADING. After a failure, the server is as before. */
     static HeldLoad start(ServerProcess server, Path folder) throws IOException {
         HeldLoad load = new HeldLoad(server, folder);
-        try (Connection connection = server.connect()) {
+        try (KitConnection connection = server.connect()) {
             connection.ask("DEBUG", "SLEEP", 0); // Is it allowed?
             try {
                 load.begin(connection);
@@ -66,7 +66,7 @@ final class HeldLoad {
         return load;
     }
 
-    private void begin(Connection connection) throws IOException {
+    private void begin(KitConnection connection) throws IOException {
         for (Map.Entry<String, String> setting : SETTINGS.entrySet()) {
             formerSettings.put(setting.getKey(), connection.setting(setting.getKey()));
             connection.ask("CONFIG", "SET", setting.getKey(), setting.getValue());
@@ -92,7 +92,7 @@ final class HeldLoad {
     }
 
     private Optional<String> loadingIs(String value) throws IOException {
-        try (Connection connection = server.connect()) {
+        try (KitConnection connection = server.connect()) {
             return Poll.unless(connection.info("loading").equals(value), "INFO lacks loading:" + value);
         }
     }
@@ -108,7 +108,7 @@ final class HeldLoad {
                 Files.move(folder.resolve("snapshot.aside"), pipe);
             }
         }
-        try (Connection connection = server.connect()) {
+        try (KitConnection connection = server.connect()) {
             for (Map.Entry<String, String> setting : formerSettings.entrySet()) {
                 connection.ask("CONFIG", "SET", setting.getKey(), setting.getValue());
             }

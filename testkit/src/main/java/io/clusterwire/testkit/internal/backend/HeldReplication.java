@@ -36,7 +36,7 @@ final class HeldReplication {
     /** The caller holds the lock of the server. After a failure, the server is as before. */
     static HeldReplication start(ServerProcess server) throws IOException {
         HeldReplication held = new HeldReplication(server);
-        try (Connection connection = server.connect()) {
+        try (KitConnection connection = server.connect()) {
             try {
                 held.begin(connection);
             } catch (IOException | RuntimeException e) {
@@ -54,7 +54,7 @@ final class HeldReplication {
         return held;
     }
 
-    private void begin(Connection connection) throws IOException {
+    private void begin(KitConnection connection) throws IOException {
         Optional<ServerProcess> primary = server.backend.serverAt(connection.info("master_port"));
         if (primary.isPresent()) {
             server.await("the replication link", () -> InterceptedLink.mute(server, primary.get()));
@@ -95,13 +95,13 @@ final class HeldReplication {
         if (!Files.readString(server.nodesConf(), ISO_8859_1).contains("myself,master")) {
             return false;
         }
-        try (Connection connection = server.connect()) {
+        try (KitConnection connection = server.connect()) {
             return connection.info("role").equals("master"); // The file can be older than the role.
         }
     }
 
     void finish() throws IOException {
-        try (Connection connection = server.connect()) {
+        try (KitConnection connection = server.connect()) {
             for (Map.Entry<String, String> setting : formerSettings.entrySet()) {
                 connection.ask("CONFIG", "SET", setting.getKey(), setting.getValue());
             }

@@ -33,7 +33,7 @@ final class InterceptedLink {
 
     /** Replaces the link of a replica with one that delivers nothing to it. Returns the problem if that has failed. */
     static Optional<String> mute(ServerProcess replica, ServerProcess primary) throws IOException {
-        try (Connection toReplica = replica.connect()) {
+        try (KitConnection toReplica = replica.connect()) {
             List<InterceptedLink> links = intercept(toReplica, primary);
             replica.await(
                     "the replication link",
@@ -50,10 +50,10 @@ final class InterceptedLink {
     }
 
     /** Returns the connections that have arrived. Those of other clients are forwarded too. */
-    private static List<InterceptedLink> intercept(Connection toReplica, ServerProcess primary) throws IOException {
+    private static List<InterceptedLink> intercept(KitConnection toReplica, ServerProcess primary) throws IOException {
         List<InterceptedLink> links = new ArrayList<>();
         synchronized (primary.portLock) {
-            try (Connection toPrimary = primary.connect()) {
+            try (KitConnection toPrimary = primary.connect()) {
                 String addresses = toPrimary.setting("bind");
                 toPrimary.ask("CONFIG", "SET", "bind", "");
                 try (ServerSocket listener = new ServerSocket()) {

@@ -43,7 +43,7 @@ public abstract sealed class Node permits InProcessNode, ServerProcess {
     public final synchronized void completeStart() throws IOException {
         awaitReply();
         if (!baseline.isEmpty() && !skipsBaseline) {
-            try (Connection connection = connect()) {
+            try (KitConnection connection = connect()) {
                 for (List<String> command : baseline) {
                     connection.ask(command.toArray());
                 }
@@ -53,8 +53,8 @@ public abstract sealed class Node permits InProcessNode, ServerProcess {
 
     abstract void awaitReply() throws IOException;
 
-    final Connection connect() throws IOException {
-        return new Connection(this, backend.setup.waitLimit());
+    final KitConnection connect() throws IOException {
+        return new KitConnection(this, backend.setup.waitLimit());
     }
 
     /** {@return the commands that restore settings and users after each start} */
@@ -75,7 +75,7 @@ public abstract sealed class Node permits InProcessNode, ServerProcess {
     /** Changes the node timeout of this run, and returns the former one. */
     public final synchronized Duration swapNodeTimeout(Duration timeout) throws IOException {
         requireResponsive();
-        try (Connection connection = connect()) {
+        try (KitConnection connection = connect()) {
             String before = connection.setting("cluster-node-timeout");
             connection.ask("CONFIG", "SET", "cluster-node-timeout", timeout.toMillis());
             return Duration.ofMillis(Long.parseLong(before));

@@ -105,8 +105,8 @@ public final class ServerProcess extends Node {
 
     private Optional<String> greet(Process started) throws IOException {
         // Whatever else has taken the port may never reply.
-        try (Connection connection = new Connection(this, Duration.ofSeconds(2))) {
-            Map<String, String> info = Connection.fields(List.of(connection.ask("INFO")));
+        try (KitConnection connection = new KitConnection(this, Duration.ofSeconds(2))) {
+            Map<String, String> info = KitConnection.fields(List.of(connection.ask("INFO")));
             if (!("" + started.pid()).equals(info.get("process_id"))) {
                 return Optional.of("another process replies at its port (expected: " + program
                         + " itself; a script must use exec)");
@@ -125,7 +125,7 @@ public final class ServerProcess extends Node {
     }
 
     private Optional<String> switchReplication() throws IOException {
-        try (Connection connection = connect()) {
+        try (KitConnection connection = connect()) {
             connection.ask("ACL", "SETUSER", ServerConfig.REPLICA_USER, isIsolated() ? "off" : "on");
             connection.ask("CONFIG", "SET", "masteruser", ServerConfig.loginOf(this));
             if (!isIsolated()) {
@@ -137,9 +137,9 @@ public final class ServerProcess extends Node {
     }
 
     /** Closes the link to the primary. That is possible only when its snapshot is complete. */
-    static Optional<String> leavePrimary(Connection connection) throws IOException {
+    static Optional<String> leavePrimary(KitConnection connection) throws IOException {
         connection.ask("CLIENT", "KILL", "TYPE", "master");
-        Map<String, String> info = Connection.fields(List.of(connection.ask("INFO", "replication")));
+        Map<String, String> info = KitConnection.fields(List.of(connection.ask("INFO", "replication")));
         return Poll.unless(
                 !"1".equals(info.get("master_sync_in_progress")) && !"up".equals(info.get("master_link_status")),
                 "it still replicates");

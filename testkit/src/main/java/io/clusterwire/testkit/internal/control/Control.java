@@ -2,8 +2,8 @@ package io.clusterwire.testkit.internal.control;
 
 import io.clusterwire.nodes.reply.ReplyReader;
 import io.clusterwire.resp.RespValue;
-import io.clusterwire.testkit.internal.backend.Connection;
 import io.clusterwire.testkit.internal.backend.InProcessNode;
+import io.clusterwire.testkit.internal.backend.KitConnection;
 import io.clusterwire.testkit.internal.backend.Node;
 import io.clusterwire.testkit.internal.backend.Poll;
 import java.io.IOException;
@@ -21,7 +21,7 @@ public final class Control implements AutoCloseable {
 
     final Cluster cluster;
     private final Duration replyLimit;
-    private final Map<Node, List<Connection>> connections = new HashMap<>();
+    private final Map<Node, List<KitConnection>> connections = new HashMap<>();
 
     Control(Cluster cluster, Duration replyLimit) {
         this.cluster = cluster;
@@ -32,7 +32,7 @@ public final class Control implements AutoCloseable {
     public List<RespValue> askAll(Node node, List<? extends List<?>> commands) throws IOException {
         List<RespValue> replies = send(node, commands);
         for (int i = 0; i < replies.size(); i++) {
-            Connection.checked(node, commands.get(i), replies.get(i));
+            KitConnection.checked(node, commands.get(i), replies.get(i));
         }
         return replies;
     }
@@ -68,12 +68,12 @@ public final class Control implements AutoCloseable {
 
     /** As {@link #send}, in any order, with at most this many commands on one connection. */
     List<RespValue> send(Node node, List<? extends List<?>> commands, int depth) throws IOException {
-        List<Connection> open = connections.computeIfAbsent(node, key -> new ArrayList<>());
+        List<KitConnection> open = connections.computeIfAbsent(node, key -> new ArrayList<>());
         for (int tries = 1; ; tries++) {
             node.requireResponsive();
             try {
                 while (open.size() * depth < commands.size()) {
-                    open.add(new Connection(node, replyLimit));
+                    open.add(new KitConnection(node, replyLimit));
                 }
                 for (int from = 0; from < commands.size(); from += depth) {
                     open.get(from / depth).write(commands.subList(from, Math.min(from + depth, commands.size())));
@@ -84,7 +84,7 @@ public final class Control implements AutoCloseable {
                 }
                 return replies;
             } catch (IOException e) {
-                open.forEach(Connection::close);
+                open.forEach(KitConnection::close);
                 open.clear();
                 if (tries == TRIES || e instanceof SocketTimeoutException) {
                     throw new IOException("no reply from " + node + ": " + e.getMessage(), e);
@@ -98,7 +98,7 @@ public final class Control implements AutoCloseable {
         List<RespValue> replies =
                 askAll(node, List.of(List.of("CLUSTER", "NODES"), List.of("INFO"), List.of("CLUSTER", "INFO")));
         Status status =
-                new Status(node, ReplyReader.NODES.read(replies.get(0)), Connection.fields(replies.subList(1, 3)));
+                new Status(node, ReplyReader.NODES.read(replies.get(0)), KitConnection.fields(replies.subList(1, 3)));
         node.identify(status.self().id());
         cluster.history.note(status);
         if (status.isPrimary() && node.isReplicationPaused() && !node.isLoading()) {
@@ -161,6 +161,6 @@ public final class Control implements AutoCloseable {
 
     @Override
     public void close() {
-        connections.values().forEach(open -> open.forEach(Connection::close));
+        connections.values().forEach(open -> open.forEach(KitConnection::close));
     }
 }

@@ -1,7 +1,7 @@
 package io.clusterwire.testkit.internal.control;
 
 import io.clusterwire.resp.RespValue;
-import io.clusterwire.testkit.internal.backend.Connection;
+import io.clusterwire.testkit.internal.backend.KitConnection;
 import io.clusterwire.testkit.internal.backend.Node;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ final class SetSlots {
                 if (reply.isError() && reply.text().startsWith("NOREPLICAS") && System.nanoTime() - deadline < 0) {
                     again.add(commands.get(i));
                 } else {
-                    Connection.checked(node, commands.get(i), reply);
+                    KitConnection.checked(node, commands.get(i), reply);
                 }
             }
             commands = again;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * One command on its way: its bytes, where it belongs, who gets the reply, and what has happened so far. Reused for
  * later commands. Only this class changes its {@link CallState}, with one method for each transition.
  */
-public final class Call extends Pending {
+public final class CoreCall extends Pending {
     /** The slot of a command without keys. */
     public static final int NO_SLOT = -1;
 
@@ -65,12 +65,12 @@ public final class Call extends Pending {
     int skip;
     /** Belongs to {@link CallList}. */
     @Nullable
-    Call previous;
+    CoreCall previous;
     /** Belongs to {@link CallList}. */
     @Nullable
-    Call next;
+    CoreCall next;
 
-    Call() {}
+    CoreCall() {}
 
     /**
      * The only way to change the state.
@@ -225,7 +225,7 @@ public final class Call extends Pending {
     }
 
     /** Takes the place of a written call on its connection, and returns itself. */
-    Call standIn(Call written) {
+    CoreCall standIn(CoreCall written) {
         enter(Objects.requireNonNull(written.link));
         moveTo(CallState.WRITTEN);
         skip = written.skip;

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * A blocking, authenticated connection to a node. A command is a list of byte arrays and of objects that are sent as their text. Commands that a setting
  * has renamed are sent under their new names. Not thread-safe.
  */
-public final class Connection implements AutoCloseable {
+public final class KitConnection implements AutoCloseable {
     private static final int READ_SIZE = 8192;
     private static final Pattern DENIED = Pattern.compile("NOAUTH|WRONGPASS|NOPERM|DENIED|ERR AUTH");
     private static final Pattern MISSING =
@@ -35,7 +35,7 @@ public final class Connection implements AutoCloseable {
     private final RespValueReader reader = new RespValueReader(push -> {});
 
     /** Connects. The limit holds for that and for each read. */
-    public Connection(Node node, Duration limit) throws IOException {
+    public KitConnection(Node node, Duration limit) throws IOException {
         this.node = node;
         Setup setup = node.backend.setup;
         int millis = (int) Math.min(limit.toMillis(), Integer.MAX_VALUE);
