@@ -9,6 +9,7 @@ import io.clusterwire.slot.NodeId;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -32,10 +33,10 @@ final class EmptyReplicas {
         this.folder = folder;
         this.log = log;
         unable = new TreeSet<>(folder.emptyReplicas());
-        unable.remove(
-                core.state().primary() == null
-                        ? core.state().id()
-                        : core.state().primary()); // Checked anew.
+        // Forget the record about the primary of this shard: CopyChecks asks that node again.
+        NodeId shardPrimary =
+                Objects.requireNonNullElse(core.state().primary(), core.state().id());
+        unable.remove(shardPrimary);
         unable.forEach(id -> core.copiedBy(id, false));
     }
 
