@@ -221,8 +221,8 @@ public final class ClusterBuilder {
      * not return, and the reset does not report them.
      *
      * <p>If the data cannot be kept, for example because two primaries own a slot and both have keys in it, the reset
-     * starts the cluster anew, runs the seed, and throws {@link IllegalStateException} with the reason. It does the same
-     * if a step of the repair exceeds the {@link #waitLimit}.
+     * starts the cluster anew, runs the seed, and throws {@link IllegalStateException} with the reason. It does the
+     * same if a step of the repair exceeds the {@link #waitLimit}.
      *
      * @return this builder
      */

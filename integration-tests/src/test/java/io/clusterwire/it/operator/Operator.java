@@ -44,7 +44,8 @@ final class Operator implements AutoCloseable {
         words="$*$input"
         case $words in
             *EVAL_RO* | *' SELECT '* | *' TIME' | *rehearsal* | *' COPY '* | *' MULTI' | *' EXEC' | *' ASKING' | *MULTI?CLUSTER*) exit ;;
-            *GETKEYSINSLOT* | *'MEMORY USAGE'* | *x20sizes* | *PING | *'FUNCTION LIST' | *SHARDS | *SLOT-STATS* | *'DUMP "'* | *'COUNTKEYSINSLOT '[0-9]*) exit ;;
+            *GETKEYSINSLOT* | *'MEMORY USAGE'* | *x20sizes* | *PING | *'FUNCTION LIST') exit ;;
+            *SHARDS | *SLOT-STATS* | *'DUMP "'* | *'COUNTKEYSINSLOT '[0-9]*) exit ;;
             *'CLUSTER NODES' | *' INFO'* | *DBSIZE | *'CONFIG GET'* | *MYID | *' COUNTKEYS'* | *GETSLOTMIG* | *' STATUS '* | *'local filled'*) exit ;;
         esac
         change=$(printf %s "${words#* -p * }" | cksum)

@@ -36,7 +36,8 @@ final class Advice {
                 + "No healthy replica can replace it: start the primary again, with its data files and its nodes.conf."
                 + (replaceable
                         ? " If it is lost for good, its slots can be served again, without the keys that only it had."
-                                + " For a replacement node to get the slots, let that node meet the cluster, and collect again."
+                                + " For a replacement node to get the slots, let that node meet the cluster,"
+                                + " and collect again."
                         : "");
     }
 

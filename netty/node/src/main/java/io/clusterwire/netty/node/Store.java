@@ -76,9 +76,9 @@ public interface Store extends SlotKeys {
      * covers a batch of keys. Other requests go on meanwhile, so further calls can come before the result is complete.
      *
      * <p>If the result fails, the command fails, and the node goes on. Keep the changes in memory: the next call must
-     * cover them too. A store that cannot do that must fail each further call, or {@link NettyNode#kill} the node. After
-     * MIGRATE has deleted keys, clients get {@code TRYAGAIN} in place of {@code ASK} for their slot until a result has
-     * succeeded. Meanwhile the node calls this method again one second after each failure.
+     * cover them too. A store that cannot do that must fail each further call, or {@link NettyNode#kill} the node.
+     * After MIGRATE has deleted keys, clients get {@code TRYAGAIN} in place of {@code ASK} for their slot until a
+     * result has succeeded. Meanwhile the node calls this method again one second after each failure.
      *
      * <p>MIGRATE waits for the result as long as its timeout says, and the other commands wait without a limit. The
      * node logs a warning after two seconds. INFO persistence has {@code last_commit_status}, {@code pending_commits},
