@@ -49,7 +49,7 @@ public final class Engine {
     /** Submitted commands for which the driver has had neither REPLY nor FAILURE. */
     private long unfinished;
 
-    /** The last event, if it is an end that no node has sent. */
+    /** The last event, if the core has made that reply, failure or push itself; otherwise null. */
     private Calls.@Nullable End end;
 
     public Engine(ClientOptions options, List<InetSocketAddress> seeds, long seed, long now) {
@@ -184,7 +184,9 @@ public final class Engine {
         }
     }
 
-    /** Handles the events of connections. It has to run before later commands can overtake the calls of a lost one. */
+    /**
+     * Recovers the calls of lost connections. It must run before later commands are sent, which would overtake them.
+     */
     private void recover() {
         Connections connections = parts.connections;
         for (Connections.Loss loss = connections.takeLoss(); loss != null; loss = connections.takeLoss()) {
@@ -264,7 +266,9 @@ public final class Engine {
         return event;
     }
 
-    /** Lets waiting commands go on. Doing this here, not where their turn comes, keeps the parts from nesting. */
+    /**
+     * Sends the waiting commands whose turn has come. Doing that only here avoids reentrant calls between the parts.
+     */
     private void proceed() {
         if (state == State.DRAINING && (unfinished == 0 || timers.now() >= drainedAt)) {
             close();

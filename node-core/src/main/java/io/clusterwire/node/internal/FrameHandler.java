@@ -158,7 +158,7 @@ public final class FrameHandler {
             if (handshakes.complete(peer, sender, frame) && frame.type == BusMessageType.PONG) {
                 answered(link, peer);
                 if (frame.slots.isEmpty()) {
-                    peer.introduced(); // What it claims later, it has got as a member.
+                    peer.introduced(); // Its later claims are those of a member.
                 }
             }
             return;
@@ -236,7 +236,7 @@ public final class FrameHandler {
     private void handleUpdate(Frame frame) {
         KnownNode owner = table.find(frame.subject);
         boolean isNewer = owner != null && Epochs.isLess(owner.configEpoch(), frame.subjectEpoch);
-        // Config epochs come from the epoch of the cluster, and the sender's has just been taken over.
+        // A valid config epoch is at most the current epoch, which already includes that of the sender.
         boolean isReached = !Epochs.isLess(epochs.current(), frame.subjectEpoch);
         if (owner == null || !isNewer || !isReached || (owner == table.self() && owner.isReplica())) {
             return;

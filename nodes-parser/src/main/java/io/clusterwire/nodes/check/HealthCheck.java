@@ -58,7 +58,7 @@ final class HealthCheck {
                 replicated.add(primary);
             }
         }
-        // Without all slots, or without any replica, a listing that lacks lines is a selection.
+        // A listing that lacks lines counts as an excerpt if it also lacks slots, or shows no replica.
         boolean selection = facts.lacksLines
                 && (!facts.missingSlots().isEmpty()
                         || facts.view.nodes().stream().noneMatch(node -> node.role() == NodeRole.REPLICA));

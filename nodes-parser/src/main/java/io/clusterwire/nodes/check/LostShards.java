@@ -88,7 +88,7 @@ final class LostShards {
                                 running.contains(node.id()) && node.slots().intersects(lost.slots()));
     }
 
-    /** Whether there is no lost shard, for which empty primaries are kept. */
+    /** Whether there is no lost shard. While there is one, empty primaries are reserved for its slots. */
     boolean isEmpty() {
         return repairs.isEmpty();
     }
@@ -134,8 +134,8 @@ final class LostShards {
                 + heirs + ". " + loss + ".";
         List<RepairStep> steps =
                 new ArrayList<>(List.of(shares.keySet().iterator().next().step(Risk.NONE, question, "CLUSTER NODES")));
-        // Otherwise the keys can be at a replica or under a new id, or this view is that of a minority: only the script
-        // can tell.
+        // Offer the manual commands only if the loss is certain. Otherwise the keys can be at a replica or under a new
+        // id, or this view is that of a minority. Only the script can check that.
         if (!survivors
                 && lost.hasFlag(ClusterNode.FAIL)
                 && !lost.hasFlag(ClusterNode.NOADDR)

@@ -53,7 +53,10 @@ final class Repairs {
     private final OpenSlots moves;
     /** Nodes that have printed a view themselves. */
     private final Set<NodeId> alive = new HashSet<>();
-    /** These, and the nodes that a view with a majority reaches. An isolated view does not outweigh that. */
+    /**
+     * The nodes of {@link #alive}, and the voters that a view with a majority reaches. They count as running even if an
+     * isolated view cannot reach them.
+     */
     private final Set<NodeId> reachedByMajority = new HashSet<>();
     /** Nodes that some view shows as healthy or as owners of slots: they are never forgotten. */
     private final Set<NodeId> inUse = new HashSet<>();

@@ -196,7 +196,7 @@ final class SlotRepair {
         return List.of(Repair.of(Repair.Kind.CLAIM, slots, Risk.DATA_LOSS, summary, List.of(one, other, slots), steps));
     }
 
-    /** The mark makes the node take a new epoch, which all nodes accept at once. */
+    /** Gives slots to a node. The IMPORTING state makes the node take a new epoch, so all nodes accept its claim. */
     private static List<RepairStep> claim(NodeCli node, NodeId other, SlotSet slots) {
         String note =
                 "Only if " + node.address() + " has the keys. Keys at the other node stay there, unreachable." + HIDDEN;

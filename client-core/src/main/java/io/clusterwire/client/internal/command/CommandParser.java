@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Reads commands as the driver submits them. It describes the last one, so each user has a parser of its own. */
+/** Parses submitted commands. A parser holds the result for its last command, so callers cannot share one. */
 public final class CommandParser {
     /**
      * What is known about commands.
@@ -75,7 +75,7 @@ public final class CommandParser {
         return target;
     }
 
-    /** Frees the memory of a long command. The last command may not be described any more. */
+    /** Frees the memory of a long command. Afterwards, the result for the last command is unspecified. */
     public void trim() {
         if (hasReadLongCommand) {
             hasReadLongCommand = false;

@@ -40,7 +40,7 @@ public final class KeyHashes {
         return hash;
     }
 
-    /** {@return the bytes of the array} */
+    /** {@return the size of the array of hashes, in bytes} */
     public long size() {
         return (long) Long.BYTES * hashes.length;
     }

@@ -240,7 +240,7 @@ public final class Connections {
         counters.closed(end);
         Node node = link.node();
         NodeHealth health = node.health();
-        // What one address of a seed refuses, the next one may accept.
+        // A failure is temporary while the name of a seed has another address to try.
         Trouble trouble = health.hasOtherAddress() ? cause.asTemporary() : cause;
         boolean wasNeeded = !link.isSuperseded() && (!link.isReady() || !link.isIdle());
         node.detach(link);

@@ -35,16 +35,16 @@ final class Fence extends Timer implements Timer.Action, ReplyHandler {
     private final Link lost;
     private final int[] slots;
     private final long start;
-    /** Null when it has the result. */
+    /** Null after the result has been delivered. */
     private @Nullable Result result;
 
     private final boolean isOptional;
     private boolean isAsking;
     private boolean namesId;
 
-    /** Takes the end of a fence, once. */
+    /** Receives the result of a fence, once. */
     interface Result {
-        /** Takes why the writes may still take effect; null if they cannot */
+        /** Receives the reason why the writes may still take effect; null if they cannot. */
         void accept(@Nullable Trouble refusal);
     }
 

@@ -107,7 +107,10 @@ public final class Liveness {
         }
     }
 
-    /** While a blocking command has its place in the order, the PING before it is unanswered. */
+    /**
+     * Returns how long a call may block without a reply. That is 0 while a blocking call is still ordered, because the
+     * server then owes the reply to the PING before it.
+     */
     private static long blockingTime(CoreCall call) {
         Traits traits = call.traits();
         return !traits.isBlocking() || call.isOrdered()
@@ -155,7 +158,7 @@ public final class Liveness {
         }
     }
 
-    /** The connection owes nothing yet, so the shared one has to show that the node lives. */
+    /** Checks a connection whose command blocks. Its silence is expected, so PING goes on the shared connection. */
     private void checkBlocked(Link link, long silence, long left) {
         if (silence >= SILENCE && link.node().health().claimProbe(SILENCE, timers.now())) {
             dispatcher.sendOnce(calls.internal(CommandParser.encode("PING"), null, Timers.NEVER), link.node());
@@ -163,7 +166,7 @@ public final class Liveness {
         timers.schedule(link, timers.now() + Math.min(left, SILENCE - silence % SILENCE));
     }
 
-    /** @param late for how long the connection has owed something */
+    /** @param late for how many milliseconds a reply has been due */
     private void checkWaiting(Link link, long late) {
         long now = timers.now();
         Node node = link.node();
@@ -221,13 +224,13 @@ public final class Liveness {
         }
     }
 
-    /** {@return whether the connection only keeps a seed from its next address} */
+    /** {@return whether only internal commands wait at a seed, and its name has another address to try} */
     private static boolean isFruitlessSeed(Link link) {
         return link.node().health().hasOtherAddress()
                 && link.unanswered().stream().allMatch(call -> call.traits().isInternal());
     }
 
-    /** {@return when a connection is closed that has owed something since a time} */
+    /** {@return the time at which to close a connection whose reply has been due from {@code since} on} */
     private long limit(Link link, long since) {
         CoreCall first = link.first();
         if (link.use() == Link.Use.SUBSCRIPTIONS && link.stage() != Link.Stage.GREETING) {
@@ -250,7 +253,7 @@ public final class Liveness {
         return last;
     }
 
-    /** Seeks evidence that only the connection is dead, and returns whether it has had that for long enough. */
+    /** Probes the node on another connection. Returns whether it replies there, while this one stays silent. */
     private boolean isHalfOpen(Link link, long late) {
         if (!cluster.isKnown() || !owesQuickReply(link)) {
             return false;

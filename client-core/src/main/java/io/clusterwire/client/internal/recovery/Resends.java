@@ -134,7 +134,10 @@ public final class Resends {
         return calls.internal(Unpooled.EMPTY_BUFFER, null, Timers.NEVER);
     }
 
-    /** The first condition. A write also needs a {@link Fence}, and {@link SlotOrder} stops what is overtaken. */
+    /**
+     * Returns whether the resend rule allows a retry. A write also needs a {@link Fence}, and {@link SlotOrder} fails a
+     * call that has been overtaken.
+     */
     private boolean isRepeatable(CoreCall call) {
         return call.traits().use() == Link.Use.SUBSCRIPTIONS
                 || call.traits().resendRule() == ResendRule.ALWAYS

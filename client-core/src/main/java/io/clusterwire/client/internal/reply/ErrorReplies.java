@@ -162,7 +162,10 @@ public final class ErrorReplies {
         }
     }
 
-    /** An error about the state of the node would tell the caller that a repeated write has changed nothing. */
+    /**
+     * Fails a retried write that gets an error such as OOM, and returns whether it did. The error would suggest that
+     * nothing was written, but the first attempt may have been executed.
+     */
     private boolean hidesEarlierAttempt(CoreCall call, Link link, ReplyFrame reply) {
         boolean hides = call.wasLost()
                 && !call.traits().isRead()

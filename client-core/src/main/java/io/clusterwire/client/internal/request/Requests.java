@@ -39,7 +39,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes calls of the commands of the host, lets them wait in the {@link Backlog}, or refuses them. */
+/** Turns submitted commands into calls, lets them wait in the {@link Backlog}, or refuses them. */
 public final class Requests {
     private final ClientOptions options;
     private final long usualTimeout;
@@ -200,7 +200,10 @@ public final class Requests {
                 : parser.needsDescription() ? Set.of(CommandParser.text(command, 0)) : Set.of();
     }
 
-    /** Two commands name a slot by its number. Other nodes than its owner reply that it is empty. */
+    /**
+     * Returns the slot of a command. CLUSTER COUNTKEYSINSLOT and GETKEYSINSLOT go to the owner of the slot that they
+     * name, because other nodes report it as empty.
+     */
     private static int slotOf(CommandRouting routing) {
         CommandCursor command = routing.command();
         if (command.argumentCount() > 2

@@ -11,7 +11,7 @@ import java.util.Objects;
 
 /** Ends calls, and takes them out of every place where they are known. */
 public final class Endings {
-    /** A command that is not one call. Re-entry ends after one level: it aborts its parts, which are calls. */
+    /** A command that consists of several calls. Aborting it aborts these calls, so the recursion has one level. */
     interface Abortable {
         void abort(Trouble trouble);
     }

@@ -103,7 +103,7 @@ public final class SlotOrder {
         count(queue, call, 1);
     }
 
-    /** A command is on its way, or not any more. */
+    /** Counts a command as unanswered with a change of 1, and removes it with -1. */
     private void count(SlotQueue queue, CoreCall call, int change) {
         unanswered[call.slot() + 1] += change;
         queue.countBarrier(call, change);
@@ -113,7 +113,7 @@ public final class SlotOrder {
         }
     }
 
-    /** A command that had left holds its slot until it leaves again. */
+    /** Puts a command back into the order after {@link #leave}. Its slot is held until it leaves again. */
     public void reenter(CoreCall call) {
         call.keepOrder(true);
         admit(hold(call.slot(), timers.now()), call);

@@ -65,7 +65,7 @@ final class SlotQueue extends Timer implements Timer.Action {
                 && writeBarriers + readBarriers + writeGroups + readGroups == 0;
     }
 
-    /** A command is on its way, or not any more. */
+    /** Counts an unanswered barrier with a change of 1, and removes it with -1. */
     void countBarrier(CoreCall call, int change) {
         if (call.isBarrier()) {
             if (call.traits().isRead()) {

@@ -202,7 +202,7 @@ public final class Link extends Timer {
         call.dequeue();
     }
 
-    /** Takes back calls because of a trouble. Stand-ins take the replies to those that were written. */
+    /** Removes and returns the matching calls. A placeholder call receives the reply to each one that was written. */
     public List<CoreCall> withdraw(Predicate<CoreCall> property, Trouble trouble, Supplier<CoreCall> standIns) {
         List<CoreCall> taken = calls().filter(property).toList();
         Set<CoreCall> lookup = new HashSet<>(taken);
@@ -310,7 +310,7 @@ public final class Link extends Timer {
         unanswered.element().skip--;
     }
 
-    /** Makes room for all that waits. By itself a large buffer grows in fixed steps, and copies everything at each. */
+    /** Grows the buffer once for all unwritten calls. A large buffer would grow in fixed steps, with a copy at each. */
     private void reserve(ByteBuf out, int first) {
         long length = first;
         for (CoreCall call : unwritten) {

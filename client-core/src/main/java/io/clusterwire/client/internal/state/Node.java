@@ -22,7 +22,7 @@ public final class Node {
     }
 
     private final InetSocketAddress address;
-    /** The host as it was given or reported. That of the address changes if somebody looks up its name. */
+    /** The host as it was given or reported. The host string of the address changes after a reverse DNS look-up. */
     private final String host;
 
     private final NodeHealth health = new NodeHealth();

@@ -17,7 +17,7 @@ public final class NodeHealth {
     private static final long NONE = Long.MIN_VALUE;
     private static final long FIRST_DELAY = 50;
     private static final long LONGEST_DELAY = 5_000;
-    /** An error says nothing any more after this time. A node that is needed is tried more often. */
+    /** An error is ignored after this time. A node that is needed is retried sooner, so a lasting error stays known. */
     private static final long ERROR_LIFETIME = LONGEST_DELAY + FAILING_AFTER;
 
     private static final long FIRST_EXCLUSION = 1_000;

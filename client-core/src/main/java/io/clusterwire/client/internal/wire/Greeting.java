@@ -70,7 +70,7 @@ public final class Greeting {
     private boolean resp3;
     private boolean readOnly;
     private boolean readOnlyRefused;
-    /** The peer describes its connections as servers do. */
+    /** Whether the peer is expected to support the commands that describe a connection, such as CLIENT INFO. */
     private boolean describes;
 
     private @Nullable String address;
@@ -264,7 +264,7 @@ public final class Greeting {
             Matcher found = ADDRESS.matcher(info);
             address = found.find() ? found.group(1) : null;
             if (info.contains(" namespace=")) {
-                // Kvrocks kills the connections that match any filter, so an id would end a stranger after a restart.
+                // Kvrocks kills the connections that match any filter. After a restart, the id may be another client's.
                 connectionId = -1;
             }
         } else if (purpose == Purpose.HELLO) {

@@ -18,7 +18,7 @@ final class Alarm {
         this.action = action;
     }
 
-    /** A timer that is too early stays: that is cheaper than a new one for each command. */
+    /** Sets the deadline. An earlier timer is kept, because that is cheaper than a new timer for each command. */
     void set(long deadline) {
         if (deadline < dueAt) {
             cancel();

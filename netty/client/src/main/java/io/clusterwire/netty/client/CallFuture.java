@@ -123,7 +123,10 @@ final class CallFuture<T extends @Nullable Object> extends CancellableFuture<T> 
         return super.get();
     }
 
-    /** Completes after all replies that arrive with this one. A thread that is woken earlier catches up with the loop and waits again for each few replies. */
+    /**
+     * Returns a future that completes after all replies of this read. A thread that is woken earlier would catch up
+     * with the event loop, and would have to be woken again every few replies.
+     */
     private CompletableFuture<Boolean> endOfRead() {
         return handleAsync((reply, failure) -> true, this::runAfterRead);
     }

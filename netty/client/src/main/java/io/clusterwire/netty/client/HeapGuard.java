@@ -71,7 +71,7 @@ final class HeapGuard {
     /** Takes back calls that have ended. */
     void release(long fewerCalls, long fewerBytes) {
         count(-fewerCalls, -fewerBytes);
-        // Not already when the load is small: one that stays near that limit would cause a collection each time.
+        // Reset only at half the limit: a load that stays near the limit would otherwise cause repeated collections.
         if (isSmall(2 * calls, 2 * bytes)) {
             available = 0;
             hasCollected = false;

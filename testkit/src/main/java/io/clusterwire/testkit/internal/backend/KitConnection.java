@@ -34,7 +34,7 @@ public final class KitConnection implements AutoCloseable {
     private final ByteBuf in = Unpooled.buffer();
     private final RespValueReader reader = new RespValueReader(push -> {});
 
-    /** Connects. The limit holds for that and for each read. */
+    /** Connects and authenticates. The time limit applies to connecting and to each read. */
     public KitConnection(Node node, Duration limit) throws IOException {
         this.node = node;
         Setup setup = node.backend.setup;
@@ -67,7 +67,7 @@ public final class KitConnection implements AutoCloseable {
         return read(1).get(0);
     }
 
-    /** The first half of {@link #send}. */
+    /** Sends commands without waiting for their replies. */
     public void write(List<? extends List<?>> commands) throws IOException {
         writeVerbatim(commands.stream().map(this::renamed).toList());
     }
@@ -91,7 +91,7 @@ public final class KitConnection implements AutoCloseable {
         out.readBytes(socket.getOutputStream(), out.readableBytes());
     }
 
-    /** The second half of {@link #send}. */
+    /** Waits for the next replies. */
     public List<RespValue> read(int count) throws IOException {
         List<RespValue> replies = new ArrayList<>();
         while (replies.size() < count) {

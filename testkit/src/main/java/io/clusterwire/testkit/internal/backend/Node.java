@@ -36,10 +36,10 @@ public abstract sealed class Node permits InProcessNode, ServerProcess {
         completeStart();
     }
 
-    /** The first half of {@link #start}, which does not wait. */
+    /** Starts the node without waiting for it. Call {@link #completeStart} next. */
     public abstract void launch() throws IOException;
 
-    /** The second half of {@link #start}. */
+    /** Completes a start after {@link #launch}, and returns when the node replies. */
     public final synchronized void completeStart() throws IOException {
         awaitReply();
         if (!baseline.isEmpty() && !skipsBaseline) {

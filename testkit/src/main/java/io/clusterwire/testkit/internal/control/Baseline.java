@@ -123,7 +123,7 @@ public final class Baseline {
         }
     }
 
-    /** Deletes the data, unless it is to be kept. If more than that has changed, starts the first nodes anew. */
+    /** Deletes the data, unless it is to be kept. Restarts the initial nodes if more than the data has changed. */
     public synchronized void reset() {
         if (isSeeding) {
             throw new IllegalStateException("a seed cannot call reset(), because reset() runs the seed");

@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 /** The nodes of a cluster. Their roles and slots are asked for each time: tests and nodes change them too. Thread-safe. */
 public final class Cluster implements AutoCloseable {
     public final Backend backend;
-    /** By held slot: the shard of its target. After a failover, Redis has no mark of a move, and hides the keys that have arrived. */
+    /**
+     * The nodes of the target shard, for each slot whose move is held. After a failover, Redis has no IMPORTING state
+     * for the move, and hides the keys that have arrived.
+     */
     final Map<Integer, List<NodeId>> heldMoves = new ConcurrentHashMap<>();
 
     /** A slot of each node that had one at its last report: it leads to the successor of a node that does not reply. */

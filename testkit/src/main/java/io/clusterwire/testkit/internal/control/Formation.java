@@ -84,7 +84,10 @@ public final class Formation {
         }
     }
 
-    /** Replaces all nodes with the first ones, empty. Each has the whole table from its start: clients are still connecting. */
+    /**
+     * Restarts the initial nodes without data, and removes added nodes. Each node starts with the complete node table,
+     * because clients keep connecting.
+     */
     void restart(Control control) throws IOException {
         for (int tries = 1; ; tries++) {
             cluster.nodes().forEach(Node::kill);

@@ -67,7 +67,7 @@ public final class Goals {
         return line.slotCount() > 0 && !line.hasFlag(ClusterNode.FAIL);
     }
 
-    /** Every absent node is known to have failed, and one of them has been replaced if an election can do that. */
+    /** Every absent node is known to have failed, and the given node has been replaced if an election can do that. */
     Optional<String> givenUp(Node node) throws IOException {
         Survey survey = control.survey();
         boolean isElectionDue = survey.hasMajority()

@@ -202,7 +202,10 @@ public final class Membership {
         });
     }
 
-    /** Starts a node anew at its address. Any earlier, its replicas would copy its empty data, and Redis would never replace it. */
+    /**
+     * Restarts a node without its data, after the cluster has marked it as failed. If it started earlier, its replicas
+     * would copy its empty data, and Redis would never replace it.
+     */
     public static void restartWithoutDisk(Control control, Node node) throws IOException {
         node.wipe();
         Goals goals = new Goals(control);

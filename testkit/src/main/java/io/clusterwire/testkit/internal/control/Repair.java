@@ -235,7 +235,7 @@ final class Repair {
         }
     }
 
-    /** Returns those of some slots in which a node has keys, in any database. */
+    /** Returns the subset of the slots in which a node has keys, in any database. */
     private SlotSet withKeys(Status status, SlotSet slots) throws IOException {
         List<Integer> asked = SlotMover.list(slots);
         List<List<Object>> counts = asked.stream()

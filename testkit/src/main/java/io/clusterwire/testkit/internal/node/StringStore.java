@@ -31,7 +31,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Strings with expiry, replicated with PSYNC and saved as dump.rdb. */
-@SuppressWarnings("NullAway.Init") // The host calls start() first.
+@SuppressWarnings("NullAway.Init") // The node calls start() first.
 final class StringStore implements MigratingStore, ReplicatingStore, TransactionalStore {
     private static final long TICK_PERIOD = 100;
     /** Number of keys that each tick checks for expiry. */

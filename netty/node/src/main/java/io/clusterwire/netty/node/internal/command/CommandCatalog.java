@@ -181,7 +181,7 @@ public final class CommandCatalog {
         return name.equals("cluster") && !entries.containsKey(subcommand) ? name : subcommand;
     }
 
-    /** Only the catalog joins names with a bar. */
+    /** Returns a word of a command name. A bar is replaced, so that a client cannot send {@code cluster|nodes}. */
     private static String word(byte[] argument) {
         return Call.quoted(argument).toLowerCase(Locale.ROOT).replace('|', '?');
     }

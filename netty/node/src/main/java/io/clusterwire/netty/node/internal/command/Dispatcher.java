@@ -265,7 +265,7 @@ public final class Dispatcher implements RequestHandler {
         List<String> flags = entry == null ? List.of() : entry.description().flags();
         boolean isLockedOut = client.needsPassword() && !flags.contains("no_auth");
         if (isLockedOut && version.isValkey(9, 0)) {
-            return NO_AUTH; // Others report an unknown command first.
+            return NO_AUTH; // Other releases report an unknown command before NOAUTH.
         }
         if (entry == null && (catalog.isComplete() || name.contains("|"))) {
             return storeCommands.unknown(request);

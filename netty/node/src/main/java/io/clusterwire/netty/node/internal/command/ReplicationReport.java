@@ -46,7 +46,7 @@ final class ReplicationReport {
         }
     }
 
-    /** Adds to INFO replication. A store that describes its link or its replicas itself knows better. */
+    /** Adds the fields of INFO replication, except for the link or the replicas if the store has reported them. */
     static void addInfo(Member member, Data store, Map<String, Object> fields) {
         ClusterView view = member.state().view();
         NodeId id = member.state().primary();

@@ -93,7 +93,7 @@ public final class Drain {
         return behind.stream().anyMatch(node -> hasConnection || mayCatchUp(node));
     }
 
-    /** Not a replica that is down, and not one that has just said that it has no copy at all. */
+    /** Returns false for a replica that is down, or that has reported offset 0 since the start of the drain. */
     private boolean mayCatchUp(ClusterNode replica) {
         return replica.linkState().equals(ClusterNode.CONNECTED)
                 && !replica.hasFlag(ClusterNode.FAIL)
