@@ -54,6 +54,7 @@ final class OperatorSequence {
         CANCELLED_IMPORT,
         CANCEL_BETWEEN_FAILOVERS,
         DRAINED_SERVERS,
+        DRAINED_SERVERS_THAT_REFUSE_READS,
         DRAINED_STORE
     }
 
@@ -97,6 +98,13 @@ final class OperatorSequence {
             case DRAINED_SERVERS -> {
                 drain(nodes.get(4), nodes.get(0));
                 crashAndElect(nodes.get(0));
+            }
+            case DRAINED_SERVERS_THAT_REFUSE_READS -> {
+                for (Node server : nodes.subList(4, 6)) {
+                    assertThat(server.ask("CONFIG SET replica-serve-stale-data no"))
+                            .isEqualTo("+OK");
+                }
+                play(Script.DRAINED_SERVERS, nodes);
             }
             case DRAINED_STORE -> drain(nodes.get(0), nodes.get(4));
         }

@@ -181,7 +181,7 @@ public final class NettyNode implements AutoCloseable {
             Settings settings = new Settings(setup, options, address().getPort(), passwords, started);
             ValueCommands values = new ValueCommands(backend, started, network, lifetime, setup);
             CopyChecks checks =
-                    new CopyChecks(started, backend, catalog.psync(), network, lifetime, passwords::primary);
+                    new CopyChecks(started, backend, catalog.psync(), network, lifetime, passwords::primary, log);
             Dispatcher dispatcher =
                     new Dispatcher(started, backend, catalog, settings, subscriptions, port, values, checks, log);
             store.start(this);

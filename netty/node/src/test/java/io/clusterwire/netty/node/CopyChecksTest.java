@@ -49,6 +49,17 @@ class CopyChecksTest extends ShardFixture {
     }
 
     @Test
+    void aNodeThatRefusesTheCheckIsReportedAndFoundOnceItHasTheSamePassword() throws Exception {
+        target.password("secret");
+        assertThat(target.<String>call(core -> core.commands().replicate(source.id(), System.currentTimeMillis())))
+                .isNull();
+        awaitLog("cannot check whether node " + TARGET);
+        assertThat(log).anyMatch(line -> line.contains("The node replies: NOAUTH"));
+        source.password("secret");
+        PlainClient.await(() -> isOnRecord(TARGET));
+    }
+
+    @Test
     void aWrongRecordOfAReplicaGoesAway() throws Exception {
         source.kill();
         Files.writeString(folder.resolve("empty-replicas"), REPLICA + "\n");

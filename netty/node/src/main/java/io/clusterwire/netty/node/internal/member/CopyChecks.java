@@ -2,10 +2,12 @@ package io.clusterwire.netty.node.internal.member;
 
 import io.clusterwire.netty.node.internal.io.Lifetime;
 import io.clusterwire.netty.node.internal.io.Network;
+import io.clusterwire.netty.node.internal.io.NodeLog;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.NodeId;
 import io.netty.util.concurrent.Future;
+import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +52,8 @@ public final class CopyChecks {
         Probe.@Nullable Answer answer;
         /** Whether its link has worked, or this node's link to it. */
         boolean isProven;
+
+        boolean hasRefused;
     }
 
     private final Member member;
@@ -58,6 +62,7 @@ public final class CopyChecks {
     private final Lifetime lifetime;
     private final Supplier<byte[]> password;
     private final Psync declared;
+    private final NodeLog log;
     /** Those that are asked. Cleared when the shard gets another primary. */
     private final Map<NodeId, Peer> peers = new HashMap<>();
 
@@ -68,13 +73,20 @@ public final class CopyChecks {
     private boolean isDrained;
 
     public CopyChecks(
-            Member member, Data store, Psync declared, Network network, Lifetime lifetime, Supplier<byte[]> password) {
+            Member member,
+            Data store,
+            Psync declared,
+            Network network,
+            Lifetime lifetime,
+            Supplier<byte[]> password,
+            NodeLog log) {
         this.member = member;
         this.store = store;
         this.declared = declared;
         this.network = network;
         this.lifetime = lifetime;
         this.password = password;
+        this.log = log;
         primary = shardPrimary();
         if (store.replicates()) {
             Future<?> ticks = network.loop()
@@ -171,7 +183,7 @@ public final class CopyChecks {
         Peer asked = peers.computeIfAbsent(node.id(), id -> new Peer());
         asked.askAt = Long.MAX_VALUE;
         boolean isAfterTrial = millis() - primarySince >= TRIAL_MILLIS;
-        Probe.ask(network, node, password.get())
+        Probe.ask(network, node, password.get(), error -> warnOnce(node, asked, error))
                 .thenAccept(answer -> lifetime.later(() -> {
                     if (answer != null && peers.get(node.id()) == asked && Objects.equals(shardPrimary(), primary)) {
                         asked.answer = answer;
@@ -183,6 +195,17 @@ public final class CopyChecks {
                         asked.askAt = Math.min(asked.askAt, primarySince + TRIAL_MILLIS);
                     }
                 }));
+    }
+
+    private void warnOnce(ClusterNode node, Peer peer, String error) {
+        if (!peer.hasRefused && isInShard(node)) {
+            peer.hasRefused = true;
+            log.line(
+                    Level.WARNING,
+                    "cannot check whether node " + node.id() + " at " + node.host() + ":" + node.port()
+                            + " replicates with this store, so a replica without keys could be elected."
+                            + " Give all nodes of the shard the same password. The node replies: " + error);
+        }
     }
 
     private void judge(ClusterNode node, Peer peer, Probe.Answer answer, boolean isAfterTrial) {

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Asks another node at its client port how it replicates. The cluster bus does not show that. */
@@ -57,15 +58,22 @@ final class Probe extends ByteToMessageDecoder {
     private final List<RespValue> replies = new ArrayList<>();
     private final ClusterNode node;
     private final byte[] password;
+    private final Consumer<String> refused;
 
-    private Probe(ClusterNode node, byte[] password) {
+    private Probe(ClusterNode node, byte[] password, Consumer<String> refused) {
         this.node = node;
         this.password = password;
+        this.refused = refused;
     }
 
-    /** The result is null if the node does not answer all questions, or another node is at its address. */
-    static CompletableFuture<@Nullable Answer> ask(Network network, ClusterNode node, byte[] password) {
-        Probe probe = new Probe(node, password);
+    /**
+     * The result is null if the node does not answer all questions, or another node is at its address.
+     *
+     * @param refused gets the error if the node refuses a question, unless it is only loading or running a script
+     */
+    static CompletableFuture<@Nullable Answer> ask(
+            Network network, ClusterNode node, byte[] password, Consumer<String> refused) {
+        Probe probe = new Probe(node, password, refused);
         Channel channel = network.connect(new InetSocketAddress(node.host(), node.port()), probe)
                 .channel();
         Future<?> timer = network.loop().schedule(() -> probe.result.complete(null), TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -98,8 +106,16 @@ final class Probe extends ByteToMessageDecoder {
     }
 
     private @Nullable Answer read(List<RespValue> answers) {
-        if (answers.stream().anyMatch(RespValue::isError)
-                || !answers.get(0).text().equals(node.id().toString())) {
+        for (RespValue answer : answers) {
+            // With replica-serve-stale-data no, MASTERDOWN is the reply to PING of a replica that has no copy.
+            if (answer.isError() && !answer.text().startsWith("MASTERDOWN ")) {
+                if (!answer.text().startsWith("LOADING ") && !answer.text().startsWith("BUSY ")) {
+                    refused.accept(answer.text());
+                }
+                return null;
+            }
+        }
+        if (!answers.get(0).text().equals(node.id().toString())) {
             return null;
         }
         boolean hasPsync = answers.get(1) instanceof RespAggregate commands
