@@ -62,6 +62,9 @@
               <excludedTestClasses combine.children="append">
                 <excludedTestClass>*SearchTest</excludedTestClass>
               </excludedTestClasses>
+              <!-- These tests mostly wait for sockets and timers. One thread would take hours. -->
+              <threads>4</threads>
+              <mutationUnitSize>20</mutationUnitSize>
             </configuration>
           </plugin>
         </plugins>
