@@ -160,7 +160,10 @@ public final class DoublePrinter {
         }
     }
 
-    /** {@code number / 10^exponent} for a number of 32 bits; written so that the compiler multiplies instead of dividing. */
+    /**
+     * {@code number / 10^exponent} for a number of 32 bits. It is written so that the compiler multiplies instead of
+     * dividing ({@code WriteCommandBenchmark}, doubles).
+     */
     private static long quotient(long number, int exponent) {
         return switch (exponent) {
             case 9 -> number / 1_000_000_000;
