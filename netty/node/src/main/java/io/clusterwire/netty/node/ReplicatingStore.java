@@ -14,9 +14,11 @@ import org.jspecify.annotations.Nullable;
  * <p>A server can copy only a store that executes PSYNC, and calls {@link Request#markReplica} for it. With any other
  * store, the node treats a server in its shard as a replica that {@link io.clusterwire.node.NodeCore#copiedBy cannot
  * copy} the data, and a primary logs a warning. To find such servers, the node asks the other nodes of its shard for
- * CLUSTER MYID, COMMAND INFO and INFO at their client ports, with {@link NettyNode#primaryPassword}. A replica also
- * asks the primaries to which it could migrate. Only nodes that reply on the cluster bus are asked. If a server refuses
- * these commands, only its primary notices it, from its attempt to synchronise.
+ * CLUSTER MYID, COMMAND INFO, INFO and PING at their client ports, as the default user with {@link
+ * NettyNode#primaryPassword}. A replica also asks the primaries to which it could migrate. Only nodes that reply on the
+ * cluster bus are asked, except that a replica asks its primary once when it starts to follow it. If a node of the
+ * shard fails three checks in a row, the node logs a warning. Only the primary then notices such a server, from its
+ * attempt to synchronise.
  *
  * <p>A store shows that it can copy a server by reporting {@link Progress} with that source, or by being listed as its
  * replica, as it is from PSYNC on. If it has shown neither after three seconds, and does not declare PSYNC, the node

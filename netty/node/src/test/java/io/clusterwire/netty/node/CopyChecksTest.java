@@ -49,14 +49,21 @@ class CopyChecksTest extends ShardFixture {
     }
 
     @Test
-    void aNodeThatRefusesTheCheckIsReportedAndFoundOnceItHasTheSamePassword() throws Exception {
+    void aNodeThatRefusesTheCheckIsReportedAndFoundOnceTheAdviceIsFollowed() throws Exception {
         target.password("secret");
         assertThat(target.<String>call(core -> core.commands().replicate(source.id(), System.currentTimeMillis())))
                 .isNull();
         awaitLog("cannot check whether node " + TARGET);
-        assertThat(log).anyMatch(line -> line.contains("The node replies: NOAUTH"));
-        source.password("secret");
+        assertThat(log).anyMatch(line -> line.contains("masterauth") && line.contains("replies NOAUTH"));
+        assertThat(operator.call("CONFIG SET masterauth secret")).isEqualTo("+OK");
         PlainClient.await(() -> isOnRecord(TARGET));
+    }
+
+    @Test
+    void aNodeThatClosesTheConnectionIsReported() throws Exception {
+        NettyNode full = joining(builder(new ScriptedStore()).maxClients(1), source);
+        assertThat(connect(full).call("CLUSTER REPLICATE " + SOURCE)).isEqualTo("+OK");
+        awaitLog("cannot check whether node " + full.id());
     }
 
     @Test

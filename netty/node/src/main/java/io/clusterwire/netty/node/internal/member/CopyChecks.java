@@ -46,14 +46,16 @@ public final class CopyChecks {
     private static final long TICK_MILLIS = 250;
     private static final long DOUBT_MILLIS = 1000;
     private static final long SETTLED_MILLIS = 10_000;
+    /** Fewer are normal while a node stops, or while the password changes. */
+    private static final int FAILURES_BEFORE_WARNING = 3;
 
     private static final class Peer {
         long askAt;
         Probe.@Nullable Answer answer;
         /** Whether its link has worked, or this node's link to it. */
         boolean isProven;
-
-        boolean hasRefused;
+        /** The probes that have failed since the last answer. */
+        int failures;
     }
 
     private final Member member;
@@ -183,10 +185,11 @@ public final class CopyChecks {
         Peer asked = peers.computeIfAbsent(node.id(), id -> new Peer());
         asked.askAt = Long.MAX_VALUE;
         boolean isAfterTrial = millis() - primarySince >= TRIAL_MILLIS;
-        Probe.ask(network, node, password.get(), error -> warnOnce(node, asked, error))
+        Probe.ask(network, node, password.get(), reason -> countFailure(node, asked, reason))
                 .thenAccept(answer -> lifetime.later(() -> {
                     if (answer != null && peers.get(node.id()) == asked && Objects.equals(shardPrimary(), primary)) {
                         asked.answer = answer;
+                        asked.failures = 0;
                         judge(node, asked, answer, isAfterTrial);
                     }
                     boolean isInDoubt = isInShard(node) ? !asked.isProven : matters && member.isCopiedBy(node.id());
@@ -197,14 +200,14 @@ public final class CopyChecks {
                 }));
     }
 
-    private void warnOnce(ClusterNode node, Peer peer, String error) {
-        if (!peer.hasRefused && isInShard(node)) {
-            peer.hasRefused = true;
+    private void countFailure(ClusterNode node, Peer peer, String reason) {
+        if (isInShard(node) && ++peer.failures == FAILURES_BEFORE_WARNING) {
             log.line(
                     Level.WARNING,
                     "cannot check whether node " + node.id() + " at " + node.host() + ":" + node.port()
                             + " replicates with this store, so a replica without keys could be elected."
-                            + " Give all nodes of the shard the same password. The node replies: " + error);
+                            + " Its client port must accept this node's masterauth for the default user, and permit"
+                            + " CLUSTER MYID, COMMAND INFO, INFO and PING. Cause: " + reason);
         }
     }
 

@@ -58,25 +58,31 @@ final class Probe extends ByteToMessageDecoder {
     private final List<RespValue> replies = new ArrayList<>();
     private final ClusterNode node;
     private final byte[] password;
-    private final Consumer<String> refused;
+    private final Consumer<String> failed;
 
-    private Probe(ClusterNode node, byte[] password, Consumer<String> refused) {
+    private Probe(ClusterNode node, byte[] password, Consumer<String> failed) {
         this.node = node;
         this.password = password;
-        this.refused = refused;
+        this.failed = failed;
     }
 
     /**
      * The result is null if the node does not answer all questions, or another node is at its address.
      *
-     * @param refused gets the error if the node refuses a question, unless it is only loading or running a script
+     * @param failed gets the reason for a null result, unless the node is only loading or running a script
      */
     static CompletableFuture<@Nullable Answer> ask(
-            Network network, ClusterNode node, byte[] password, Consumer<String> refused) {
-        Probe probe = new Probe(node, password, refused);
+            Network network, ClusterNode node, byte[] password, Consumer<String> failed) {
+        Probe probe = new Probe(node, password, failed);
         Channel channel = network.connect(new InetSocketAddress(node.host(), node.port()), probe)
+                .addListener(connected -> {
+                    if (!connected.isSuccess()) {
+                        probe.fail(connected.cause().toString());
+                    }
+                })
                 .channel();
-        Future<?> timer = network.loop().schedule(() -> probe.result.complete(null), TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        Future<?> timer =
+                network.loop().schedule(() -> probe.fail("it does not reply"), TIMEOUT_SECONDS, TimeUnit.SECONDS);
         probe.result.thenRun(() -> {
             timer.cancel(false);
             if (channel.isOpen()) {
@@ -110,12 +116,13 @@ final class Probe extends ByteToMessageDecoder {
             // With replica-serve-stale-data no, MASTERDOWN is the reply to PING of a replica that has no copy.
             if (answer.isError() && !answer.text().startsWith("MASTERDOWN ")) {
                 if (!answer.text().startsWith("LOADING ") && !answer.text().startsWith("BUSY ")) {
-                    refused.accept(answer.text());
+                    failed.accept("it replies " + answer.text());
                 }
                 return null;
             }
         }
         if (!answers.get(0).text().equals(node.id().toString())) {
+            failed.accept("another node has its address");
             return null;
         }
         boolean hasPsync = answers.get(1) instanceof RespAggregate commands
@@ -123,13 +130,22 @@ final class Probe extends ByteToMessageDecoder {
         return new Answer(hasPsync, answers.get(2).text().lines().toList());
     }
 
+    /** A node with too many clients, or in protected mode, sends one error and closes the connection. */
+    private void fail(String reason) {
+        if (!result.isDone()) {
+            boolean hasSaidWhy = replies.size() == 1 && replies.get(0).isError();
+            failed.accept(hasSaidWhy ? "it replies " + replies.get(0).text() : reason);
+            result.complete(null);
+        }
+    }
+
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        result.complete(null);
+        fail(cause.toString());
     }
 
     @Override
     protected void handlerRemoved0(ChannelHandlerContext context) {
-        result.complete(null);
+        fail("it closes the connection");
     }
 }
