@@ -85,6 +85,29 @@ class WaitingOrderTest extends ShardFixture {
         assertThat(source.view().myself().orElseThrow().migrating()).isEmpty();
     }
 
+    /** With 34a38a9 and 6f4746a, tools move many slots at a time. */
+    @Test
+    void aChangeOfOneSlotWaitsOnlyForChangesOfThatSlotOrOfAnySlots() throws Exception {
+        CompletableFuture<Boolean> confirmed = new CompletableFuture<>();
+        from.confirmation = confirmed;
+        PlainClient first = send(source, "CLUSTER SETSLOT 5 MIGRATING " + TARGET);
+        from.confirmation = CompletableFuture.completedFuture(true);
+        PlainClient second = send(source, "CLUSTER SETSLOT 5 STABLE");
+        PlainClient other = send(source, "CLUSTER SETSLOT 6 MIGRATING " + TARGET);
+        settle(source);
+        assertThat(source.view().myself().orElseThrow().migrating())
+                .extracting(open -> open.slots().toString())
+                .containsExactly("6");
+
+        PlainClient deleter = send(source, "CLUSTER DELSLOTS 7");
+        PlainClient last = send(source, "CLUSTER SETSLOT 7 MIGRATING " + TARGET);
+        settle(source);
+        assertThat(source.view().myself().orElseThrow().slots().contains(7)).isTrue();
+        confirmed.complete(true);
+        assertThat(first.read() + second.read() + other.read() + deleter.read()).isEqualTo("+OK+OK+OK+OK");
+        assertThat(last.read()).startsWith("-ERR I'm not the owner");
+    }
+
     @Test
     void aRequestWhoseClientHasLeftHoldsUpNoOther() throws Exception {
         assertThat(stallMigrate()).isNotDone();

@@ -46,7 +46,7 @@ final class ClusterRequests {
 
     /** Keeps the place of a change that has to wait. */
     void enqueue(Call request) {
-        member.pauses().queueChange();
+        member.pauses().queueChange(slotOf(request));
         if (isSetSlot(request) && isValidChange(request)) {
             member.pauses().queueWrite(slotOf(request));
         }
@@ -69,11 +69,11 @@ final class ClusterRequests {
             durable.join();
             replicateAndRun(request, executed);
             if (!executed.isDone()) {
-                member.pauses().change(executed);
+                member.pauses().change(slotOf(request), executed);
             }
             return;
         }
-        member.pauses().change(executed);
+        member.pauses().change(slotOf(request), executed);
         // No further key of the slot may be deleted before the command has run.
         member.pauses().hold(slotOf(request), executed);
         request.client().await(request, durable.handle((result, failure) -> true), ended -> {

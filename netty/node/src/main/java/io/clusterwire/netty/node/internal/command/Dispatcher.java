@@ -205,7 +205,8 @@ public final class Dispatcher implements RequestHandler {
                     : transaction.isWrite() && pauses.stopsWrite(transaction.slot());
         }
         if (ClusterRequests.isChange(request) && !transaction.isOpen()) {
-            return pauses.stopsChange() || (mayWrite(request) && pauses.stopsWrite(ClusterRequests.slotOf(request)));
+            int slot = ClusterRequests.slotOf(request);
+            return pauses.stopsChange(slot) || (mayWrite(request) && pauses.stopsWrite(slot));
         }
         return mayWrite(request) && pauses.stopsWrite(request.slot());
     }

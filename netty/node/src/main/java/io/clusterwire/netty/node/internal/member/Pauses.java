@@ -3,6 +3,7 @@ package io.clusterwire.netty.node.internal.member;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The reasons for which requests wait, and the clients that wait. A waiting request is a reason too: no later write to
- * its slot overtakes it, and no later change of slots overtakes a waiting one.
+ * its slot overtakes it, and no later change of a slot overtakes a waiting change of that slot.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failure ends a pause too.
 public final class Pauses {
@@ -48,9 +49,11 @@ public final class Pauses {
     private final List<CompletableFuture<Boolean>> plannedPauses = new ArrayList<>();
     /** The slots of the writes that wait. */
     private final Set<Integer> queuedSlots = new HashSet<>();
+    /** The slots of the changes that wait for their turn. */
+    private final Set<Integer> queuedChanges = new HashSet<>();
+    /** The slots of the changes that wait for a commit or for the replicas. */
+    private final List<Integer> runningChanges = new ArrayList<>();
 
-    private boolean isChangeQueued;
-    private boolean isChangeRunning;
     private boolean isResumePlanned;
     private boolean isFailingOver;
     private Mode mode = Mode.NONE;
@@ -94,11 +97,11 @@ public final class Pauses {
                         .handle((result, failure) -> true);
     }
 
-    /** Makes further changes of slots wait until the present one has run. */
-    public void change(CompletionStage<?> until) {
-        isChangeRunning = true;
+    /** Makes further changes of a slot wait until the present one has run. */
+    public void change(int slot, CompletionStage<?> until) {
+        runningChanges.add(slot);
         until.whenComplete((result, failure) -> later.execute(() -> {
-            isChangeRunning = false;
+            runningChanges.remove(Integer.valueOf(slot));
             resume();
         }));
     }
@@ -165,13 +168,16 @@ public final class Pauses {
         return isFailingOver
                 || mode != Mode.NONE
                 || (!held.isEmpty() && (slot == ALL_SLOTS || holdOf(slot) != null || holdOf(ALL_SLOTS) != null))
-                || (!queuedSlots.isEmpty()
-                        && (slot == ALL_SLOTS || queuedSlots.contains(slot) || queuedSlots.contains(ALL_SLOTS)));
+                || overlaps(queuedSlots, slot);
     }
 
-    /** Whether a change of slots has to wait for an earlier one. As at servers, CLIENT PAUSE stops only SETSLOT. */
-    public boolean stopsChange() {
-        return isChangeRunning || (isChangeQueued && mode == Mode.NONE);
+    /** Whether a change of a slot has to wait for an earlier one. As at servers, CLIENT PAUSE stops only SETSLOT. */
+    public boolean stopsChange(int slot) {
+        return overlaps(runningChanges, slot) || (mode == Mode.NONE && overlaps(queuedChanges, slot));
+    }
+
+    private static boolean overlaps(Collection<Integer> slots, int slot) {
+        return !slots.isEmpty() && (slot == ALL_SLOTS || slots.contains(slot) || slots.contains(ALL_SLOTS));
     }
 
     public void await(Waiter client) {
@@ -183,9 +189,9 @@ public final class Pauses {
         queuedSlots.add(slot);
     }
 
-    /** The request that is about to {@link #await} changes slots. */
-    public void queueChange() {
-        isChangeQueued = true;
+    /** The request that is about to {@link #await} changes this slot. */
+    public void queueChange(int slot) {
+        queuedChanges.add(slot);
     }
 
     public void remove(Waiter client) {
@@ -206,7 +212,7 @@ public final class Pauses {
         List<Waiter> clients = List.copyOf(waiting);
         waiting.clear();
         queuedSlots.clear();
-        isChangeQueued = false;
+        queuedChanges.clear();
         isResumePlanned = false;
         clients.forEach(Waiter::resume);
     }
