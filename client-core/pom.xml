@@ -14,7 +14,7 @@
 
   <properties>
     <library.rules.skip>false</library.rules.skip>
-    <mutation.threshold>77</mutation.threshold>
+    <mutation.threshold>82</mutation.threshold>
   </properties>
 
   <dependencies>

@@ -90,6 +90,18 @@ class EmptyRivalTest extends TestNode {
     }
 
     @Test
+    void shouldKeepTheKeysThatItHasCopiedInANewShardIfTheRivalIsElectedThere() {
+        SlotSet slots = at(1).slots().union(at(0).slots());
+        claim(1, 4, slots);
+        follow(4, 1);
+        advanceTo(100);
+        core.replicated(id(1), 9, now, now);
+        claim(4, 5, slots);
+        assertThat(core.state().primary()).isNull();
+        assertThat(core.state().keptSlots()).isEqualTo(slots);
+    }
+
+    @Test
     void shouldStayWithItsPrimaryIfTheSlotsGoToANodeThatItCannotCopy() {
         core.copiedBy(id(1), false);
         claim(1, 4, at(1).slots().union(at(0).slots()));

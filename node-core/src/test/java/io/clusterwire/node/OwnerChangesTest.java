@@ -87,6 +87,8 @@ class OwnerChangesTest extends TestNode {
         core.slotCommands().setImporting(16_000, id(1), now);
         releaseAndAnswer(1, 6000);
         assertThat(core.state().owner(16_000)).isEqualTo(id(2));
+        releaseAndAnswer(2, 16_000);
+        assertThat(core.state().owner(16_000)).isEqualTo(id(2));
     }
 
     @Test

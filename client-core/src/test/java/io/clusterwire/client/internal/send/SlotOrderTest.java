@@ -21,6 +21,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands of one slot, known by their sequence numbers. */
 class SlotOrderTest {
@@ -112,6 +114,21 @@ class SlotOrderTest {
         assertFalse(order.enter(calls.get(1)));
         order.leave(calls.get(0));
         assertEquals(List.of(2L), sent());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void keepsABarrierWhenAnEarlierCommandIsAnswered(boolean isRead) {
+        calls.get(1).traits().describe(isRead, false, ResendRule.NEVER);
+        calls.get(1).makeBarrier(true);
+        assertTrue(order.enter(calls.get(0)));
+        assertTrue(order.enter(calls.get(1)));
+        order.leave(calls.get(0));
+        assertEquals(List.of(), sent());
+
+        assertFalse(order.enter(calls.get(2)));
+        order.leave(calls.get(1));
+        assertEquals(List.of(3L), sent());
     }
 
     @Test
