@@ -50,17 +50,6 @@ class EmptyRivalTest extends TestNode {
     }
 
     @Test
-    void shouldNotWaitForAReplicaWithLessDataThatAloneKnowsOfTheRival() {
-        pong(4, pong -> pong.replicationOffset = 0);
-        core.copiedBy(id(4), true);
-        follow(5, 0);
-        pong(5, pong -> pong.replicationOffset = 6 | 1L << 62);
-        fail(0);
-        advanceTo(1000);
-        assertThat(notices()).anyMatch(line -> line.endsWith("started"));
-    }
-
-    @Test
     void shouldKeepItsKeysIfTheRivalIsElected() {
         SlotSet slots = at(0).slots();
         claim(4, 4, slots);

@@ -250,9 +250,9 @@ public final class Election {
 
     private int betterReplicas() {
         int count = 0;
+        long headStart = headStart();
         for (KnownNode other : table.self().slotOwner().replicas()) {
-            // Only one of the two may have announced the head start.
-            int order = Long.compareUnsigned(other.replicationOffset() | HEAD_START, progress.offset() | HEAD_START);
+            int order = Long.compareUnsigned(other.replicationOffset() | headStart, progress.offset() | headStart);
             if (order == 0 && settings.rules.ranksByPriority) {
                 order = Long.compare(
                         table.self().texts().priority(), other.texts().priority());
