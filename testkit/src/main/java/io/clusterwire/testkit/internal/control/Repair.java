@@ -48,9 +48,10 @@ final class Repair {
             restartAll();
         }
         Goals goals = new Goals(control);
+        long since = System.currentTimeMillis();
         control.awaitGossip("the repair of the cluster", () -> {
             List<Status> now = statuses();
-            if (!replaceLostMembers(now) && !assignSlots(now)) {
+            if (!replaceLostMembers(now, since) && !assignSlots(now)) {
                 correctViews(now);
                 List<Node> nodes = now.stream().map(Status::node).toList();
                 Optional<String> stranger = Membership.introduceOnce(control, nodes);
@@ -119,18 +120,20 @@ final class Repair {
 
     /**
      * Takes one step to remove ids from before CLUSTER RESET HARD, and nodes that the test has started and ended.
-     * Returns false if there are none.
+     * Returns false if there are none. Only a reply after {@code since} shows that a node is alive, because a link is
+     * also "connected" during an attempt to connect.
      */
-    private boolean replaceLostMembers(List<Status> all) throws IOException {
+    private boolean replaceLostMembers(List<Status> all, long since) throws IOException {
         List<NodeId> lost = new ArrayList<>();
         for (NodeId id : all.stream().flatMap(Repair::ids).distinct().toList()) {
             Node node = cluster.find(id).orElse(null);
             List<ClusterNode> lines = all.stream()
                     .flatMap(status -> status.view().node(id).stream())
                     .toList();
-            if (node == null && lines.stream().noneMatch(Repair::hasReplied)) {
-                if (lines.stream().noneMatch(Goals::isTroubled)) {
-                    return true; // It may be alive, and a node that has just started has no link to it yet.
+            if (node == null && lines.stream().noneMatch(line -> line.pongReceived() > since)) {
+                if (lines.stream().noneMatch(Goals::isTroubled)
+                        || lines.stream().anyMatch(Repair::seemsAlive)) {
+                    return true; // The next ping decides.
                 }
                 lost.add(id);
             } else if (node != null && !node.id().equals(id) && !cluster.strays.contains(node.id())) {
@@ -147,8 +150,7 @@ final class Repair {
         return !lost.isEmpty();
     }
 
-    /** The link state alone is not enough: a link is also "connected" during an attempt to connect. */
-    private static boolean hasReplied(ClusterNode line) {
+    private static boolean seemsAlive(ClusterNode line) {
         return line.linkState().equals(ClusterNode.CONNECTED) && line.pingSent() == 0 && line.pongReceived() > 0;
     }
 
