@@ -14,6 +14,7 @@
 
   <properties>
     <library.rules.skip>false</library.rules.skip>
+    <mutation.threshold>87</mutation.threshold>
   </properties>
 
   <dependencies>

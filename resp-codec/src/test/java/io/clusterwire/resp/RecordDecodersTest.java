@@ -128,4 +128,16 @@ class RecordDecodersTest {
     private static byte[] wire(String reply) {
         return (reply + " ").replace(" ", "\r\n").getBytes(UTF_8);
     }
+
+    @Test
+    void shouldShareNoArrayWithAValueOrBetweenResults() {
+        ReplyDecoder<byte[]> second = arrayOf(array -> {
+            array.get(0, BYTES)[0] = 'x';
+            return array.get(0, BYTES);
+        });
+        RespValue value = ReplyDecoder.VALUE.decode("*1\r\n$1\r\na\r\n".getBytes(UTF_8));
+        listOf(BYTES).decode(value).get(0)[0] = 'x';
+        assertThat(second.decode(value)).containsExactly('a');
+        assertThat(ValueConverter.OWNED.convert(value, second)).isEqualTo(new byte[] {'a'});
+    }
 }
