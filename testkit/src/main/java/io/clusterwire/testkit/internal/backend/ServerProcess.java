@@ -244,15 +244,14 @@ public final class ServerProcess extends Node {
     @Override
     public synchronized void freeze(boolean frozen) throws IOException {
         if (frozen != isFrozen()) {
-            String command = frozen ? "kill -STOP $0" : "kill -CONT $0";
-            if (!isRunning()
-                    || Workspace.awaitExit(
-                                    Workspace.shell(command, "" + process().pid()))
-                            != 0) {
+            if (!isRunning() || !Signals.send(process(), frozen)) {
                 throw new IOException("cannot send a signal to " + this);
             }
             isStopped = frozen;
             updateRoute(true);
+            if (frozen) {
+                Signals.awaitSuspended(process(), backend.setup.waitLimit());
+            }
         }
     }
 
