@@ -63,8 +63,8 @@
                 <excludedTestClass>*SearchTest</excludedTestClass>
               </excludedTestClasses>
               <!-- These tests mostly wait for sockets and timers. One thread would take hours. -->
-              <threads>4</threads>
-              <mutationUnitSize>20</mutationUnitSize>
+              <threads>6</threads>
+              <mutationUnitSize>15</mutationUnitSize>
             </configuration>
           </plugin>
         </plugins>
