@@ -28,6 +28,35 @@ final class Conversions {
 
     private Conversions() {}
 
+    /** {@return the result for a value that consists of the line from {@code start} to {@code next}} */
+    static @Nullable Object ofLine(byte[] bytes, int start, int next, ReplyDecoder<?> decoder) {
+        int head = bytes[start];
+        int length = next - start - 3;
+        if (head == ':') {
+            long number = ArrayLines.integer(bytes, start + 1, length);
+            return number == ArrayLines.NO_INTEGER || length > LONGEST_INTEGER ? UNREAD : ofInteger(number, decoder);
+        }
+        if (head != '+') {
+            return ofOtherLine(bytes, start, length, decoder);
+        }
+        int status = Statuses.find(ArrayLines.word(bytes, start));
+        return status < 0 ? ofStatus(bytes, start + 1, length, decoder) : Statuses.result(status, decoder);
+    }
+
+    private static @Nullable Object ofOtherLine(byte[] bytes, int start, int length, ReplyDecoder<?> decoder) {
+        int from = start + 1;
+        if (bytes[start] == ',') {
+            long bits = DoubleParser.parse(bytes, from, from + length);
+            return bits == DoubleParser.INVALID
+                    ? UNREAD
+                    : ofDouble(Double.longBitsToDouble(bits), bytes, from, length, decoder);
+        }
+        if (bytes[start] == '#' && length == 1 && (bytes[from] == 't' || bytes[from] == 'f')) {
+            return ofBoolean(bytes[from] == 't', decoder);
+        }
+        return ArrayLines.nullLength(ArrayLines.word(bytes, start)) > 0 ? ofNull(bytes[start], decoder) : UNREAD;
+    }
+
     /** Converts the null whose type byte is {@code head}. */
     static @Nullable Object ofNull(int head, ReplyDecoder<?> decoder) {
         if (decoder.givesValue()) {
@@ -43,7 +72,7 @@ final class Conversions {
         return decoder.givesValue() ? RespScalar.of(number) : ofOtherNumber(number, decoder);
     }
 
-    static @Nullable Object ofBoolean(boolean value, ReplyDecoder<?> decoder) {
+    private static @Nullable Object ofBoolean(boolean value, ReplyDecoder<?> decoder) {
         return decoder.givesValue() ? RespScalar.of(value) : ofInteger(value ? 1 : 0, decoder);
     }
 
@@ -62,7 +91,8 @@ final class Conversions {
     }
 
     /** Converts a double, which was sent as the given text. */
-    static @Nullable Object ofDouble(double value, byte[] bytes, int from, int length, ReplyDecoder<?> decoder) {
+    private static @Nullable Object ofDouble(
+            double value, byte[] bytes, int from, int length, ReplyDecoder<?> decoder) {
         if (decoder == DOUBLE) {
             return value;
         }

@@ -4,7 +4,6 @@ import static io.clusterwire.resp.Conversions.UNREAD;
 
 import io.clusterwire.resp.internal.ArrayLines;
 import io.clusterwire.resp.internal.BufferCopy;
-import io.clusterwire.resp.internal.DoubleParser;
 import io.clusterwire.resp.internal.Words;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
@@ -126,7 +125,7 @@ final class ReplyBuilder extends InputWindow {
         boolean isCounted = head == '*' || head == '%' || head == '$' || head == '~';
         int count = isCounted ? ArrayLines.count(bytes, at, next) : ArrayLines.NO_COUNT;
         if (count < 0) {
-            return movedTo(next, line(bytes, at, next, decoder));
+            return movedTo(next, Conversions.ofLine(bytes, at, next, decoder));
         }
         return head == '$'
                 ? string(in, bytes, next, count, decoder, depth)
@@ -180,39 +179,6 @@ final class ReplyBuilder extends InputWindow {
             previous = child;
         }
         return OpenValue.result(decoder, type, size, children);
-    }
-
-    /** {@return the result for a value that consists of the line from {@code start} to {@code next}} */
-    static @Nullable Object line(byte[] bytes, int start, int next, ReplyDecoder<?> decoder) {
-        int head = bytes[start];
-        int length = next - start - 3;
-        if (head == ':') {
-            long number = ArrayLines.integer(bytes, start + 1, length);
-            return number == ArrayLines.NO_INTEGER || length > Conversions.LONGEST_INTEGER
-                    ? UNREAD
-                    : Conversions.ofInteger(number, decoder);
-        }
-        if (head != '+') {
-            return otherLine(bytes, start, length, decoder);
-        }
-        int status = Statuses.find(ArrayLines.word(bytes, start));
-        return status < 0 ? Conversions.ofStatus(bytes, start + 1, length, decoder) : Statuses.result(status, decoder);
-    }
-
-    private static @Nullable Object otherLine(byte[] bytes, int start, int length, ReplyDecoder<?> decoder) {
-        int from = start + 1;
-        if (bytes[start] == ',') {
-            long bits = DoubleParser.parse(bytes, from, from + length);
-            return bits == DoubleParser.INVALID
-                    ? UNREAD
-                    : Conversions.ofDouble(Double.longBitsToDouble(bits), bytes, from, length, decoder);
-        }
-        if (bytes[start] == '#' && length == 1 && (bytes[from] == 't' || bytes[from] == 'f')) {
-            return Conversions.ofBoolean(bytes[from] == 't', decoder);
-        }
-        return ArrayLines.nullLength(ArrayLines.word(bytes, start)) > 0
-                ? Conversions.ofNull(bytes[start], decoder)
-                : UNREAD;
     }
 
     /** Reads the payload of the bulk string whose header ends at {@code from}. */

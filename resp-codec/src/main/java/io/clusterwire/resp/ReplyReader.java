@@ -55,7 +55,7 @@ abstract class ReplyReader extends TokenReader {
                     ? Conversions.ofText(RespType.BULK_STRING, bytes, end - 2 - count, count, decoder)
                     : UNREAD;
         }
-        return ArrayLines.end(bytes, from, end) == end ? ReplyBuilder.line(bytes, from, end, decoder) : UNREAD;
+        return ArrayLines.end(bytes, from, end) == end ? Conversions.ofLine(bytes, from, end, decoder) : UNREAD;
     }
 
     /**
