@@ -29,7 +29,12 @@ final class OpenValue {
         /** A key and its value, which are then added to a list or a map by one of the following two forms. */
         PAIR,
         PAIRS_TO_LIST,
-        PAIRS_TO_MAP
+        PAIRS_TO_MAP;
+
+        /** {@return whether each child is appended to a collection that grows by itself} */
+        boolean appends() {
+            return this == LIST || this == LAYOUT;
+        }
     }
 
     final RespType type;
@@ -46,7 +51,9 @@ final class OpenValue {
     /** The number of children that have been added. */
     int count;
 
-    private Object children;
+    /** The collection that {@link #newChildren} has created. */
+    Object children;
+
     private @Nullable Object previous;
 
     OpenValue(
@@ -97,13 +104,11 @@ final class OpenValue {
         return form == Form.PAIR ? new Object[2] : new RespValue[capacity];
     }
 
-    /** Adds a child, which ends {@code end} bytes after the start of the reply. The previous child may be its key. */
+    /** Adds a child to any collection but a layout. The previous child may be its key. */
     @SuppressWarnings("unchecked") // The form determines the type.
-    static void put(Form form, Object children, int index, @Nullable Object previous, @Nullable Object child, int end) {
+    static void put(Form form, Object children, int index, @Nullable Object previous, @Nullable Object child) {
         if (form == Form.LIST) {
             ((ArrayList<@Nullable Object>) children).add(child);
-        } else if (form == Form.LAYOUT) {
-            ((Layout) children).add((Layout) child, end);
         } else if (form == Form.VALUES || form == Form.PAIR) {
             ((@Nullable Object[]) children)[index] = child;
         } else if (form == Form.MAP) {
@@ -112,8 +117,8 @@ final class OpenValue {
             }
         } else if (child instanceof Object[] pair) {
             Form target = form == Form.PAIRS_TO_MAP ? Form.MAP : Form.LIST;
-            put(target, children, 0, null, pair[0], end);
-            put(target, children, 1, pair[0], pair[1], end);
+            put(target, children, 0, null, pair[0]);
+            put(target, children, 1, pair[0], pair[1]);
         }
     }
 
@@ -122,13 +127,17 @@ final class OpenValue {
         return decoder.givesValue() ? new RespAggregate(type, size == STREAMED, (RespValue[]) children) : children;
     }
 
-    /** Adds a child as {@link #put} does. Returns whether it was the last one. */
+    /** Adds a child that ends {@code end} bytes after the start of the reply. Returns whether it was the last one. */
     boolean add(@Nullable Object child, int end) {
         if (decoder.givesValue() && count == ((RespValue[]) children).length) {
             long capacity = Math.min(2L * count, size == STREAMED ? Integer.MAX_VALUE : size);
             children = Arrays.copyOf((RespValue[]) children, (int) capacity);
         }
-        put(decoder.form, children, count, previous, child, end);
+        if (children instanceof Layout layout) {
+            layout.add((Layout) child, end);
+        } else {
+            put(decoder.form, children, count, previous, child);
+        }
         previous = child;
         return ++count == size;
     }

@@ -150,8 +150,10 @@ final class PartialReply {
 
     private @Nullable Object build(ByteBuf in, byte[] bytes) {
         while (true) {
-            boolean isUsual = attributes == null && !tokens.isInString();
-            Object child = isUsual ? builder.value(in, bytes, expected(), depth) : UNREAD;
+            Object child = UNREAD;
+            if (attributes == null && !tokens.isInString()) {
+                child = open == null ? builder.value(in, bytes, decoder, 0) : builder.child(in, bytes, open, depth);
+            }
             if (child == UNREAD) {
                 addOpen(builder.takeSaved());
                 int next = tokens.readInside(open, depth, attributes != null, in, builder.index());

@@ -6,6 +6,7 @@ import io.clusterwire.resp.internal.ArrayLines;
 import io.clusterwire.resp.internal.BufferCopy;
 import io.clusterwire.resp.internal.Words;
 import io.netty.buffer.ByteBuf;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,26 +86,51 @@ final class ReplyBuilder extends InputWindow {
         int start = at;
         long word = ArrayLines.word(bytes, start);
         int next = start + Words.headerLength(word);
-        return Words.isBulkHeader(word) && next <= limit
-                ? string(in, bytes, next, Words.headerNumber(word), decoder, depth)
+        if (Words.isBulkHeader(word) && next <= limit) {
+            return string(in, bytes, next, Words.headerNumber(word), decoder, depth);
+        }
+        return (byte) word == ':'
+                ? integer(in, bytes, word, decoder, depth)
                 : otherValue(in, bytes, word, decoder, depth);
     }
 
-    /** Reads the other frequent tokens from their first eight bytes, without a search (replies.sh, integer). */
+    /**
+     * Reads the next child of an aggregate that was open at a stop. A list or layout is first filled up to its last
+     * child, which the caller adds, because it must close the aggregate then.
+     */
+    @Nullable
+    Object child(ByteBuf in, byte[] bytes, OpenValue open, int depth) {
+        int last = open.size - 1;
+        if (open.count < last && open.decoder.form.appends()) {
+            open.count = append(in, bytes, open.decoder, open.children, open.count, last, depth);
+            if (open.count < last) {
+                return UNREAD;
+            }
+        }
+        return value(in, bytes, open.decoder.ofChild(open.count), depth);
+    }
+
+    /** Reads up to seven digits from their word, without a search (replies.sh, integer). */
+    private @Nullable Object integer(ByteBuf in, byte[] bytes, long word, ReplyDecoder<?> decoder, int depth) {
+        long digits = Words.digits(word >>> Byte.SIZE);
+        int count = Words.digitCount(digits);
+        int next = at + count + 3;
+        if (count == 0 || count > safeLength || next > limit || !Words.isCrLf(bytes, next - 2)) {
+            return anyValue(in, bytes, decoder, depth);
+        }
+        return decoder == ReplyDecoder.LAYOUT
+                ? movedTo(next, null)
+                : movedTo(next, Conversions.ofInteger(Words.number(digits, count), decoder));
+    }
+
+    /** Does the same for the header of an array, and for a missing value (replies.sh, entry and bytes). */
     private @Nullable Object otherValue(ByteBuf in, byte[] bytes, long word, ReplyDecoder<?> decoder, int depth) {
         int start = at;
         int next = start + Words.headerLength(word);
-        if ((byte) word == ':') {
-            // :<1 to 7 digits>\r\n
-            long digits = Words.digits(word >>> Byte.SIZE);
-            int count = Words.digitCount(digits);
-            next = start + count + 3;
-            if (count > 0 && count <= safeLength && next <= limit && Words.isCrLf(bytes, next - 2)) {
-                return movedTo(next, Conversions.ofInteger(Words.number(digits, count), decoder));
-            }
-        } else if ((byte) word == '*' && Words.isHeader(word) && next <= limit) {
+        if ((byte) word == '*' && Words.isHeader(word) && next <= limit) {
             return aggregate(in, bytes, next, Words.headerNumber(word), decoder, depth);
-        } else if ((byte) word == '$' && ArrayLines.nullLength(word) > 0 && start + 5 <= limit && safeLength > 1) {
+        }
+        if ((byte) word == '$' && ArrayLines.nullLength(word) > 0 && start + 5 <= limit && safeLength > 1) {
             return movedTo(start + 5, Conversions.ofNull('$', decoder));
         }
         return anyValue(in, bytes, decoder, depth);
@@ -160,14 +186,65 @@ final class ReplyBuilder extends InputWindow {
             return UNREAD;
         }
         at = next;
-        return children(in, bytes, type, size, decoder, depth + 1);
+        Object children = OpenValue.newChildren(decoder, type, size, size, replyLength());
+        if (!decoder.form.appends()) {
+            return fill(in, bytes, type, size, decoder, children, depth + 1);
+        }
+        int read = append(in, bytes, decoder, children, 0, size, depth + 1);
+        if (read < size) {
+            saved = new OpenValue(saved, decoder, type, size, children, read, null);
+            return UNREAD;
+        }
+        return children;
     }
 
-    private Object children(ByteBuf in, byte[] bytes, RespType type, int size, ReplyDecoder<?> decoder, int depth) {
+    /**
+     * Reads the children from {@code from} to before {@code to}, and returns the index of the first unread one. HotSpot
+     * does not inline {@link OpenValue#put}, so lists and layouts have their own loops (replies.sh, list and page).
+     */
+    @SuppressWarnings("unchecked") // The form determines the type.
+    private int append(
+            ByteBuf in, byte[] bytes, ReplyDecoder<?> decoder, Object children, int from, int to, int depth) {
+        return children instanceof Layout layout
+                ? toLayout(in, bytes, layout, from, to, depth)
+                : toList(in, bytes, decoder.ofChild(0), (List<@Nullable Object>) children, from, to, depth);
+    }
+
+    private int toList(
+            ByteBuf in,
+            byte[] bytes,
+            ReplyDecoder<?> element,
+            List<@Nullable Object> list,
+            int from,
+            int to,
+            int depth) {
+        for (int i = from; i < to; i++) {
+            Object child = value(in, bytes, element, depth);
+            if (child == UNREAD) {
+                return i;
+            }
+            list.add(child);
+        }
+        return to;
+    }
+
+    private int toLayout(ByteBuf in, byte[] bytes, Layout layout, int from, int to, int depth) {
+        for (int i = from; i < to; i++) {
+            Object child = value(in, bytes, ReplyDecoder.LAYOUT, depth);
+            if (child == UNREAD) {
+                return i;
+            }
+            layout.add((Layout) child, replyLength());
+        }
+        return to;
+    }
+
+    /** Reads all children for any other form. */
+    private Object fill(
+            ByteBuf in, byte[] bytes, RespType type, int size, ReplyDecoder<?> decoder, Object children, int depth) {
         OpenValue.Form form = decoder.form;
         ReplyDecoder<?> even = decoder.ofChild(0);
         ReplyDecoder<?> odd = decoder.ofChild(1);
-        Object children = OpenValue.newChildren(decoder, type, size, size, replyLength());
         Object previous = null;
         for (int i = 0; i < size; i++) {
             Object child = value(in, bytes, (i & 1) == 0 ? even : odd, depth);
@@ -175,7 +252,7 @@ final class ReplyBuilder extends InputWindow {
                 saved = new OpenValue(saved, decoder, type, size, children, i, previous);
                 return UNREAD;
             }
-            OpenValue.put(form, children, i, previous, child, form == OpenValue.Form.LAYOUT ? replyLength() : 0);
+            OpenValue.put(form, children, i, previous, child);
             previous = child;
         }
         return OpenValue.result(decoder, type, size, children);
