@@ -16,6 +16,7 @@
   <properties>
     <library.rules.skip>false</library.rules.skip>
     <library.dependencies.skip>true</library.dependencies.skip>
+    <mutation.threshold>88</mutation.threshold>
   </properties>
 
   <dependencies>

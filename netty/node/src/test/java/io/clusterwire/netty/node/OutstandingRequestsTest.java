@@ -30,6 +30,18 @@ class OutstandingRequestsTest extends ShardFixture {
         assertThat(reader.read() + mover.read()).isEqualTo("1+OK");
     }
 
+    @Test
+    void aWriteStaysOutstandingWhenAnotherOfItsSlotEnds() throws Exception {
+        PlainClient first = send(source, "SLOWSET {b}first 1");
+        send(source, "SLOWSET {b}second 2");
+
+        from.nextReply().completeExceptionally(new CommandException("ERR disk full"));
+
+        assertThat(first.read()).isEqualTo("-ERR disk full");
+        assertThat(operator.call("CLUSTER GETKEYSINSLOT 3300 10")).isEqualTo("[{b}second]");
+        assertThat(operator.call("CLUSTER SETSLOT 3300 NODE " + TARGET)).contains("still hold keys");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aReadWhoseKeyHasMovedIsRedirected(boolean fails) throws Exception {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterwire.testing.PlainClient;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands that wait take effect in the order in which they arrived, or not at all. */
 class WaitingOrderTest extends ShardFixture {
@@ -108,11 +110,52 @@ class WaitingOrderTest extends ShardFixture {
         assertThat(last.read()).startsWith("-ERR I'm not the owner");
     }
 
+    /** The second transaction has a command without keys, so it waits for every slot. */
+    @ParameterizedTest
+    @ValueSource(strings = {"PING", "CLUSTER SETSLOT 5 STABLE"})
+    void aWriteRightAfterUnpauseFollowsATransactionThatHasWaited(String other) throws Exception {
+        PlainClient writer = send(source, "MULTI", "SET a first", other);
+        assertThat(writer.read() + writer.read() + writer.read()).isEqualTo("+OK+QUEUED+QUEUED");
+        operator.call("CLIENT PAUSE 600000 WRITE");
+        writer.write("ECHO sent\r\nEXEC\r\n");
+        assertThat(writer.read()).isEqualTo("+QUEUED");
+
+        operator.write("CLIENT UNPAUSE\r\nSET a second\r\n");
+
+        assertThat(operator.read() + operator.read()).isEqualTo("+OK+OK");
+        assertThat(writer.read()).startsWith("[+OK");
+        assertThat(new String(from.values.get("a").asString(), UTF_8)).isEqualTo("second");
+    }
+
+    /** This store does not replicate. As at servers, writes go on while SETSLOT waits for replicas. */
+    @Test
+    void aWriteRightAfterUnpauseFollowsTheHandoverOfItsSlot() throws Exception {
+        NettyNode owner = serving(builder());
+        NettyNode next = joining(builder(new TestStore()), owner);
+        PlainClient writer = connect(owner);
+        writer.call("CLIENT PAUSE 600000 WRITE");
+        PlainClient handover = send(owner, "CLUSTER SETSLOT 3300 NODE " + next.id());
+
+        writer.write("CLIENT UNPAUSE\r\nSET b 1\r\n");
+
+        assertThat(handover.read()).isEqualTo("+OK");
+        assertThat(writer.read() + writer.read()).isEqualTo("+OK-MOVED 3300 " + address(next));
+    }
+
     @Test
     void aRequestWhoseClientHasLeftHoldsUpNoOther() throws Exception {
-        assertThat(stallMigrate()).isNotDone();
-        PlainClient leaving = send(source, "MULTI", "SET a 1", "CLUSTER SETSLOT 5 STABLE", "EXEC");
+        PlainClient leaving = send(source, "MULTI", "SET a 1", "CLUSTER SETSLOT 5 STABLE");
+        assertThat(leaving.read() + leaving.read() + leaving.read()).isEqualTo("+OK+QUEUED+QUEUED");
+        CompletableFuture<Boolean> stalled = stallMigrate();
+        leaving.write("ECHO sent\r\nEXEC\r\n");
+        assertThat(leaving.read()).isEqualTo("+QUEUED");
+        PlainClient writer = send(source, "SET a 2");
+        assertThat(from.values).doesNotContainKey("a");
+
         leaving.close();
-        assertThat(operator.call("SET a 2")).isEqualTo("+OK");
+
+        assertThat(writer.read()).isEqualTo("+OK");
+        stalled.complete(true);
+        assertThat(mover.read()).as("MIGRATE has not timed out").isEqualTo("+OK");
     }
 }
