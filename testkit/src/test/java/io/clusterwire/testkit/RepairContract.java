@@ -3,6 +3,7 @@ package io.clusterwire.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
 import java.time.Duration;
@@ -154,6 +155,25 @@ abstract class RepairContract {
             node.kill();
             cluster.reset();
             assertThat(node.view().node(other.node(0).id())).isPresent();
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void asIn34a38a9AFrozenNodeOfTheTestStaysAMember() {
+        ClusterBuilder patient = keeping().primaries(1).replicas(0).nodeTimeout(Duration.ofMinutes(10));
+        try (TestCluster cluster = patient.start();
+                TestCluster other = builder().unformed(1).start()) {
+            TestNode node = cluster.node(0);
+            TestNode frozen = other.node(0);
+            NodeId id = frozen.id();
+            send(cluster, 0, "MEET 127.0.0.1 " + frozen.port());
+            cluster.await(
+                    "the handshake",
+                    () -> frozen.isServing() && node.view().node(id).isPresent());
+            frozen.freeze();
+            cluster.reset();
+            assertThat(node.view().node(id)).isPresent();
         }
     }
 

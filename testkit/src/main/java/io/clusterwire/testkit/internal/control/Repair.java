@@ -9,6 +9,9 @@ import io.clusterwire.testkit.internal.backend.PermanentException;
 import io.clusterwire.testkit.internal.backend.Poll;
 import io.clusterwire.testkit.internal.backend.ServerProcess;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -22,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * and each slot has one owner. All nodes are reachable. Those that have lost their disk are left to {@link Recovery}.
  */
 final class Repair {
+    private static final int CONNECT_MILLIS = 500;
+
     private final Control control;
     private final Cluster cluster;
 
@@ -120,8 +125,8 @@ final class Repair {
 
     /**
      * Takes one step to remove ids from before CLUSTER RESET HARD, and nodes that the test has started and ended.
-     * Returns false if there are none. Only a reply after {@code since} shows that a node is alive, because a link is
-     * also "connected" during an attempt to connect.
+     * Returns false if there are none. A node is alive if it has replied after {@code since}, or if it still listens,
+     * as a frozen one does. The state of a link proves nothing: it is also "connected" during an attempt to connect.
      */
     private boolean replaceLostMembers(List<Status> all, long since) throws IOException {
         List<NodeId> lost = new ArrayList<>();
@@ -130,7 +135,7 @@ final class Repair {
             List<ClusterNode> lines = all.stream()
                     .flatMap(status -> status.view().node(id).stream())
                     .toList();
-            if (node == null && lines.stream().noneMatch(line -> line.pongReceived() > since)) {
+            if (node == null && lines.stream().noneMatch(line -> line.pongReceived() > since || listens(line))) {
                 if (lines.stream().noneMatch(Goals::isTroubled)
                         || lines.stream().anyMatch(Repair::seemsAlive)) {
                     return true; // The next ping decides.
@@ -148,6 +153,19 @@ final class Repair {
         }
         Membership.forget(control, lost);
         return !lost.isEmpty();
+    }
+
+    private static boolean listens(ClusterNode line) {
+        String host = line.host();
+        if (host == null || line.port() <= 0) {
+            return false;
+        }
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(host, line.port()), CONNECT_MILLIS);
+            return true;
+        } catch (IOException e) {
+            return e instanceof SocketTimeoutException; // The backlog of a frozen node can be full.
+        }
     }
 
     private static boolean seemsAlive(ClusterNode line) {
