@@ -252,7 +252,11 @@ final class ReplyBuilder extends InputWindow {
                 saved = new OpenValue(saved, decoder, type, size, children, i, previous);
                 return UNREAD;
             }
-            OpenValue.put(form, children, i, previous, child);
+            if (form == OpenValue.Form.VALUES) { // HotSpot does not inline put (ReadValuesBenchmark, shards300).
+                ((RespValue[]) children)[i] = (RespValue) child;
+            } else {
+                OpenValue.put(form, children, i, previous, child);
+            }
             previous = child;
         }
         return OpenValue.result(decoder, type, size, children);
