@@ -1,6 +1,6 @@
 package io.clusterwire.benchmarks.replies;
 
-import io.clusterwire.benchmarks.replies.Reading.Arrival;
+import io.clusterwire.benchmarks.replies.ReadingCell.Arrival;
 import io.netty.util.ResourceLeakDetector;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -51,13 +51,13 @@ public final class CompareReaders {
 
     /** {@return a table in Markdown} */
     static String table(List<ReplyKind> kinds, int rounds) throws IOException {
-        List<Reading> cells = new ArrayList<>();
+        List<ReadingCell> cells = new ArrayList<>();
         for (ReplyKind kind : kinds) {
             ReplyKind.Replies replies = kind.replies();
-            Arrays.stream(Arrival.values()).forEach(arrival -> cells.add(new Reading(kind, replies, arrival)));
+            Arrays.stream(Arrival.values()).forEach(arrival -> cells.add(new ReadingCell(kind, replies, arrival)));
         }
         double[] ratios = new CompareReaders().measure(cells, rounds);
-        cells.forEach(Reading::release);
+        cells.forEach(ReadingCell::release);
 
         int columns = Arrival.values().length;
         double[] mean = new double[columns];
@@ -78,7 +78,7 @@ public final class CompareReaders {
         return out + row("**geometric mean**", mean) + row("**worst**", worst);
     }
 
-    private double[] measure(List<Reading> cells, int rounds) throws IOException {
+    private double[] measure(List<ReadingCell> cells, int rounds) throws IOException {
         double[][] ratios = new double[cells.size()][rounds];
         for (int round = 0; round < rounds; round++) {
             for (int cell = 0; cell < cells.size(); cell++) {
@@ -97,7 +97,7 @@ public final class CompareReaders {
     }
 
     /** The first pass loads the caches and is not counted. */
-    private long nanoseconds(Reading cell, boolean ours) throws IOException {
+    private long nanoseconds(ReadingCell cell, boolean ours) throws IOException {
         long start = 0;
         for (int pass = 0; pass <= PASSES; pass++) {
             start = pass == 1 ? THREADS.getCurrentThreadCpuTime() : start;

@@ -15,8 +15,8 @@ class CompareReadersTest {
     void shouldGiveBothLibrariesTheSameWork() throws IOException {
         for (ReplyKind kind : ReplyKind.all()) {
             ReplyKind.Replies replies = kind.replies();
-            for (Reading.Arrival arrival : Reading.Arrival.values()) {
-                Reading reading = new Reading(kind, replies, arrival);
+            for (ReadingCell.Arrival arrival : ReadingCell.Arrival.values()) {
+                ReadingCell reading = new ReadingCell(kind, replies, arrival);
                 List<Object> ours = new ArrayList<>();
                 List<Object> jedis = new ArrayList<>();
                 reading.ours(result -> ours.add(comparable(result)));

@@ -10,13 +10,13 @@ import io.clusterwire.node.internal.host.Clock;
 import io.clusterwire.node.internal.host.HostEvents;
 import io.clusterwire.node.internal.host.Randomness;
 import io.clusterwire.node.internal.host.SaveRequests;
+import io.clusterwire.node.internal.membership.ClaimHandler;
 import io.clusterwire.node.internal.membership.FailureDetector;
 import io.clusterwire.node.internal.membership.Gossip;
 import io.clusterwire.node.internal.membership.Handshakes;
 import io.clusterwire.node.internal.membership.Heartbeat;
 import io.clusterwire.node.internal.membership.PeerRoles;
 import io.clusterwire.node.internal.membership.Removals;
-import io.clusterwire.node.internal.membership.SlotClaims;
 import io.clusterwire.node.internal.membership.UnclaimedImports;
 import io.clusterwire.node.internal.state.CheckSchedule;
 import io.clusterwire.node.internal.state.Epochs;
@@ -88,7 +88,7 @@ public final class Assembly {
         Gossip gossip = new Gossip(settings, clock, random, schedule, table, forgotten, failures, handshakes);
         heartbeat = new Heartbeat(settings, clock, random, schedule, table, links, outbox, failures, removals);
         PeerRoles peerRoles = new PeerRoles(table, epochs, openSlots, owners);
-        SlotClaims claims = new SlotClaims(settings, table, epochs, openSlots, owners, tentative, outbox);
+        ClaimHandler claims = new ClaimHandler(settings, table, epochs, openSlots, owners, tentative, outbox);
         UnclaimedImports imports = new UnclaimedImports(table, epochs, openSlots, owners, serving, heartbeat);
 
         Voter voter = new Voter(settings, clock, events, table, epochs, serving, outbox, claims);

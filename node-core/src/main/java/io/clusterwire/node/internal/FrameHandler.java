@@ -8,12 +8,12 @@ import io.clusterwire.node.internal.failover.ManualFailover;
 import io.clusterwire.node.internal.failover.OwnRole;
 import io.clusterwire.node.internal.failover.Voter;
 import io.clusterwire.node.internal.host.Clock;
+import io.clusterwire.node.internal.membership.ClaimHandler;
 import io.clusterwire.node.internal.membership.FailureDetector;
 import io.clusterwire.node.internal.membership.Gossip;
 import io.clusterwire.node.internal.membership.Handshakes;
 import io.clusterwire.node.internal.membership.PeerRoles;
 import io.clusterwire.node.internal.membership.Removals;
-import io.clusterwire.node.internal.membership.SlotClaims;
 import io.clusterwire.node.internal.membership.UnclaimedImports;
 import io.clusterwire.node.internal.state.Epochs;
 import io.clusterwire.node.internal.state.KnownNode;
@@ -41,7 +41,7 @@ public final class FrameHandler {
     private final Handshakes handshakes;
     private final Gossip gossip;
     private final PeerRoles peerRoles;
-    private final SlotClaims claims;
+    private final ClaimHandler claims;
     private final UnclaimedImports imports;
     private final Voter voter;
     private final Election election;
@@ -61,7 +61,7 @@ public final class FrameHandler {
             Handshakes handshakes,
             Gossip gossip,
             PeerRoles peerRoles,
-            SlotClaims claims,
+            ClaimHandler claims,
             UnclaimedImports imports,
             Voter voter,
             Election election,

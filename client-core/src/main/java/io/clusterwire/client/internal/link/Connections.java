@@ -35,7 +35,7 @@ public final class Connections {
     private final Calls calls;
     private final Counters counters;
     private final Identity identity;
-    private final Credentials credentials;
+    private final Reauthentication credentials;
     private final ScriptLoads scripts;
     private final ReadModes readModes;
     private final ClientOptions options;
@@ -57,7 +57,7 @@ public final class Connections {
         this.calls = calls;
         this.counters = counters;
         this.identity = identity;
-        credentials = new Credentials(options, timers, this);
+        credentials = new Reauthentication(options, timers, this);
         scripts = new ScriptLoads(calls);
         readModes = new ReadModes(options.readRule());
     }

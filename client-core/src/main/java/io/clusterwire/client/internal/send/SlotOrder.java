@@ -124,7 +124,7 @@ public final class SlotOrder {
         SlotQueue queue = queues[call.slot() + 1];
         if (queue != null && queue.held) {
             if (queue.effects == null) {
-                queue.effects = new Effects();
+                queue.effects = new ExecutedCommands();
             }
             queue.effects.add(call, parser.footprint(call.command()));
         }
@@ -231,7 +231,7 @@ public final class SlotOrder {
     }
 
     private void failOvertaken(SlotQueue queue, Outlet outlet) {
-        Effects effects = queue.effects;
+        ExecutedCommands effects = queue.effects;
         queue.effects = null;
         CoreCall call = queue.waiting.first();
         while (effects != null && call != null && effects.hasLaterThan(call)) {

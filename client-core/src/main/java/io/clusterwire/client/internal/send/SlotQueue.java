@@ -33,7 +33,7 @@ final class SlotQueue extends Timer implements Timer.Action {
 
     /** When {@link #held}, what has been executed since; null for nothing. */
     @Nullable
-    Effects effects;
+    ExecutedCommands effects;
 
     /** The {@link CoreCall#connectionKey} of the commands on their way. */
     @Nullable

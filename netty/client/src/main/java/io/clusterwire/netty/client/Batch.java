@@ -8,7 +8,7 @@ import java.util.List;
  * commands are added.
  */
 public final class Batch {
-    final List<Command> commands = new ArrayList<>();
+    final List<CommandCopy> commands = new ArrayList<>();
 
     /** Creates an empty batch. */
     public Batch() {}
@@ -21,7 +21,7 @@ public final class Batch {
      * @throws IllegalArgumentException if there is no word, or one is null
      */
     public Batch add(String... words) {
-        commands.add(new Command(words));
+        commands.add(new CommandCopy(words));
         return this;
     }
 
@@ -33,7 +33,7 @@ public final class Batch {
      * @throws IllegalArgumentException if there is no word, or one is null
      */
     public Batch add(byte[]... words) {
-        commands.add(new Command(words));
+        commands.add(new CommandCopy(words));
         return this;
     }
 
@@ -46,13 +46,13 @@ public final class Batch {
      * @throws IllegalArgumentException if there is no word, or one is null or has another type
      */
     public Batch add(List<?> words) {
-        commands.add(new Command(words.toArray(new Object[0])));
+        commands.add(new CommandCopy(words.toArray(new Object[0])));
         return this;
     }
 
     /** {@return an unmodifiable copy of the commands, for tests with a fake {@link ClusterCommands}} Each word is a {@code String} or a {@code byte[]}. */
     public List<List<Object>> commands() {
-        return commands.stream().map(Command::words).toList();
+        return commands.stream().map(CommandCopy::words).toList();
     }
 
     /** {@return the number of commands} */

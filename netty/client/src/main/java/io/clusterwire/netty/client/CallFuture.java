@@ -28,7 +28,7 @@ final class CallFuture<T extends @Nullable Object> extends CancellableFuture<T> 
 
     private final Driver driver;
     private final @Nullable Object firstWord;
-    private List<Command> commands;
+    private List<CommandCopy> commands;
     /** Null if there is no listener, the user has not made this call, or its end has been reported. */
     private @Nullable Observer observer;
 
@@ -38,7 +38,7 @@ final class CallFuture<T extends @Nullable Object> extends CancellableFuture<T> 
             Driver driver,
             @Nullable Session session,
             CallOptions options,
-            List<Command> commands,
+            List<CommandCopy> commands,
             Function<ClientCore<?>, T> result) {
         super(driver.loop);
         this.driver = driver;
@@ -76,7 +76,7 @@ final class CallFuture<T extends @Nullable Object> extends CancellableFuture<T> 
     }
 
     String name() {
-        return Command.name(firstWord);
+        return CommandCopy.name(firstWord);
     }
 
     /** Reports and fails the call. */

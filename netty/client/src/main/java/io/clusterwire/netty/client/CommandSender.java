@@ -96,16 +96,16 @@ abstract class CommandSender implements ClusterCommands {
 
     @Override
     public CompletableFuture<RespValue> transaction(CallOptions options, Batch batch) {
-        if (batch.commands.stream().anyMatch(Command::delimitsTransaction)) {
+        if (batch.commands.stream().anyMatch(CommandCopy::delimitsTransaction)) {
             return invalid(
-                    Command.MULTI,
+                    CommandCopy.MULTI,
                     VALUE,
                     "transaction: MULTI, EXEC or DISCARD in the batch (expected: only the commands between them)");
         }
-        List<Command> commands = new ArrayList<>(batch.size() + 2);
-        commands.add(Command.MULTI);
+        List<CommandCopy> commands = new ArrayList<>(batch.size() + 2);
+        commands.add(CommandCopy.MULTI);
         commands.addAll(batch.commands);
-        commands.add(Command.EXEC);
+        commands.add(CommandCopy.EXEC);
         return submit(newCall(options, commands, VALUE));
     }
 
@@ -116,14 +116,14 @@ abstract class CommandSender implements ClusterCommands {
 
     private <T extends @Nullable Object> CallFuture<T> send(
             CallOptions options, Object[] words, Function<ClientCore<?>, T> result) {
-        Command command;
+        CommandCopy command;
         try {
-            command = new Command(words);
+            command = new CommandCopy(words);
         } catch (IllegalArgumentException e) {
-            return invalid(Command.nameOf(words), result, String.valueOf(e.getMessage()));
+            return invalid(CommandCopy.nameOf(words), result, String.valueOf(e.getMessage()));
         } catch (OutOfMemoryError e) {
-            String message = Command.name(words[0]) + ": no memory for a copy of the command";
-            return refused(Command.nameOf(words), result, new ClientException(Reason.OVERLOAD, false, message, e));
+            String message = CommandCopy.name(words[0]) + ": no memory for a copy of the command";
+            return refused(CommandCopy.nameOf(words), result, new ClientException(Reason.OVERLOAD, false, message, e));
         }
         return submit(newCall(options, List.of(command), result));
     }
@@ -131,7 +131,7 @@ abstract class CommandSender implements ClusterCommands {
     private <T extends @Nullable Object> List<CompletableFuture<T>> sendAll(
             CallOptions options, Batch batch, Function<ClientCore<?>, T> result) {
         List<CallFuture<T>> calls = new ArrayList<>(batch.size());
-        for (Command command : batch.commands) {
+        for (CommandCopy command : batch.commands) {
             calls.add(newCall(options, List.of(command), result));
         }
         driver.submit(calls);
@@ -139,7 +139,7 @@ abstract class CommandSender implements ClusterCommands {
     }
 
     private <T extends @Nullable Object> CallFuture<T> newCall(
-            CallOptions options, List<Command> commands, Function<ClientCore<?>, T> result) {
+            CallOptions options, List<CommandCopy> commands, Function<ClientCore<?>, T> result) {
         return new CallFuture<>(driver, asSession(), options, commands, result).observed();
     }
 
@@ -149,12 +149,12 @@ abstract class CommandSender implements ClusterCommands {
     }
 
     private <T extends @Nullable Object> CallFuture<T> invalid(
-            Command name, Function<ClientCore<?>, T> result, String message) {
+            CommandCopy name, Function<ClientCore<?>, T> result, String message) {
         return refused(name, result, new ClientException(Reason.UNSUPPORTED, false, message));
     }
 
     private <T extends @Nullable Object> CallFuture<T> refused(
-            Command name, Function<ClientCore<?>, T> result, ClientException failure) {
+            CommandCopy name, Function<ClientCore<?>, T> result, ClientException failure) {
         CallFuture<T> call = newCall(CallOptions.DEFAULT, List.of(name), result);
         call.refuse(failure);
         return call;

@@ -25,7 +25,7 @@ final class Readiness extends CancellableFuture<@Nullable Void> {
     /** How long a node that is down delays the result. */
     private static final long ROUND_MILLIS = 2_000;
 
-    private static final List<Command> PING = List.of(new Command(new String[] {"PING"}));
+    private static final List<CommandCopy> PING = List.of(new CommandCopy(new String[] {"PING"}));
 
     private final Driver driver;
     private final boolean usesReplicas;

@@ -3,12 +3,12 @@ package io.clusterwire.netty.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.netty.node.internal.client.ClientContext;
-import io.clusterwire.netty.node.internal.client.ClientPort;
+import io.clusterwire.netty.node.internal.client.ClientRegistry;
 import io.clusterwire.netty.node.internal.client.Passwords;
 import io.clusterwire.netty.node.internal.client.Subscriptions;
 import io.clusterwire.netty.node.internal.command.Backend;
 import io.clusterwire.netty.node.internal.command.CommandCatalog;
-import io.clusterwire.netty.node.internal.command.Dispatcher;
+import io.clusterwire.netty.node.internal.command.RequestDispatcher;
 import io.clusterwire.netty.node.internal.command.Settings;
 import io.clusterwire.netty.node.internal.io.Lifetime;
 import io.clusterwire.netty.node.internal.io.Listeners;
@@ -92,7 +92,7 @@ public final class NettyNode implements AutoCloseable {
     private final NodeFolder folder;
     private final Lifetime lifetime;
     private @Nullable Member member;
-    private @Nullable ClientPort clients;
+    private @Nullable ClientRegistry clients;
 
     NettyNode(Store store, Setup setup, @Nullable Path path, String password, Logger logger) throws IOException {
         this.store = store;
@@ -176,14 +176,14 @@ public final class NettyNode implements AutoCloseable {
             member = started;
             ClientContext context =
                     new ClientContext(options.version(), setup.clientMemory(), passwords, lifetime::later, log);
-            ClientPort port = new ClientPort(context, started.state(), network, setup.maxClients());
+            ClientRegistry port = new ClientRegistry(context, started.state(), network, setup.maxClients());
             clients = port;
             Settings settings = new Settings(setup, options, address().getPort(), passwords, started);
             ValueCommands values = new ValueCommands(backend, started, network, lifetime, setup);
             CopyChecks checks =
                     new CopyChecks(started, backend, catalog.psync(), network, lifetime, passwords::primary, log);
-            Dispatcher dispatcher =
-                    new Dispatcher(started, backend, catalog, settings, subscriptions, port, values, checks, log);
+            RequestDispatcher dispatcher = new RequestDispatcher(
+                    started, backend, catalog, settings, subscriptions, port, values, checks, log);
             store.start(this);
             lifetime.onEnd(store::stop);
             started.start();

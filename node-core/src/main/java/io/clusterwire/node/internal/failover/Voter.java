@@ -6,7 +6,7 @@ import io.clusterwire.bus.NodeFlags;
 import io.clusterwire.bus.RefusalReason;
 import io.clusterwire.node.internal.host.Clock;
 import io.clusterwire.node.internal.host.HostEvents;
-import io.clusterwire.node.internal.membership.SlotClaims;
+import io.clusterwire.node.internal.membership.ClaimHandler;
 import io.clusterwire.node.internal.state.Epochs;
 import io.clusterwire.node.internal.state.KnownNode;
 import io.clusterwire.node.internal.state.Link;
@@ -27,7 +27,7 @@ public final class Voter {
     private final Epochs epochs;
     private final ServingState serving;
     private final Outbox outbox;
-    private final SlotClaims claims;
+    private final ClaimHandler claims;
 
     /** The primary that this core has replaced. It votes for the shard until it learns of that. */
     private @Nullable KnownNode predecessor;
@@ -46,7 +46,7 @@ public final class Voter {
             Epochs epochs,
             ServingState serving,
             Outbox outbox,
-            SlotClaims claims) {
+            ClaimHandler claims) {
         this.settings = settings;
         this.clock = clock;
         this.events = events;

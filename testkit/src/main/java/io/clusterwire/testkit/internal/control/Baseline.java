@@ -173,15 +173,15 @@ public final class Baseline {
         for (Node node : cluster.nodes()) {
             node.skipBaseline(false);
             try (Control quick = new Control(cluster, QUICK_LIMIT)) {
-                Recovery.revive(node);
+                FaultRecovery.revive(node);
                 restoreSettings(quick, node);
             } catch (IOException | IllegalStateException e) {
                 node.kill(); // The test has blocked it, or has changed its password.
-                Recovery.revive(node);
+                FaultRecovery.revive(node);
             }
         }
         if (formation.primaries > 0) {
-            Recovery.complete(control, hadFault);
+            FaultRecovery.complete(control, hadFault);
         }
         for (Node node : cluster.nodes()) {
             configurations.put(node, Configuration.read(control, node));

@@ -3,7 +3,7 @@ package io.clusterwire.netty.node.internal.command;
 import io.clusterwire.netty.node.CommandException;
 import io.clusterwire.netty.node.internal.client.Call;
 import io.clusterwire.netty.node.internal.client.ClientConnection;
-import io.clusterwire.netty.node.internal.client.ClientPort;
+import io.clusterwire.netty.node.internal.client.ClientRegistry;
 import io.clusterwire.netty.node.internal.io.NodeLog;
 import io.clusterwire.netty.node.internal.member.Member;
 import io.clusterwire.netty.node.internal.migration.ValueCommands;
@@ -20,7 +20,7 @@ final class StoreCommands implements Backend.Services {
     private final Member member;
     private final LateReplies late;
     private final ReplicaHandshakes handshakes;
-    private final ClientPort clients;
+    private final ClientRegistry clients;
     private final ServerVersion version;
 
     StoreCommands(
@@ -28,7 +28,7 @@ final class StoreCommands implements Backend.Services {
             Member member,
             RequestKeys keys,
             ReplicaHandshakes handshakes,
-            ClientPort clients,
+            ClientRegistry clients,
             ServerVersion version) {
         this.store = store;
         this.member = member;

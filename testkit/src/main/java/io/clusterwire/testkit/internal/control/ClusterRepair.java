@@ -22,15 +22,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Repairs what a test's own CLUSTER commands have broken, without deleting a key. Afterwards the nodes know each other,
- * and each slot has one owner. All nodes are reachable. Those that have lost their disk are left to {@link Recovery}.
+ * and each slot has one owner. All nodes are reachable. Those that have lost their disk are left to
+ * {@link FaultRecovery}.
  */
-final class Repair {
+final class ClusterRepair {
     private static final int CONNECT_MILLIS = 500;
 
     private final Control control;
     private final Cluster cluster;
 
-    Repair(Control control) {
+    ClusterRepair(Control control) {
         this.control = control;
         cluster = control.cluster;
     }
@@ -130,14 +131,14 @@ final class Repair {
      */
     private boolean replaceLostMembers(List<Status> all, long since) throws IOException {
         List<NodeId> lost = new ArrayList<>();
-        for (NodeId id : all.stream().flatMap(Repair::ids).distinct().toList()) {
+        for (NodeId id : all.stream().flatMap(ClusterRepair::ids).distinct().toList()) {
             Node node = cluster.find(id).orElse(null);
             List<ClusterNode> lines = all.stream()
                     .flatMap(status -> status.view().node(id).stream())
                     .toList();
             if (node == null && lines.stream().noneMatch(line -> line.pongReceived() > since || listens(line))) {
                 if (lines.stream().noneMatch(Goals::isTroubled)
-                        || lines.stream().anyMatch(Repair::seemsAlive)) {
+                        || lines.stream().anyMatch(ClusterRepair::seemsAlive)) {
                     return true; // The next ping decides.
                 }
                 lost.add(id);
@@ -235,7 +236,7 @@ final class Repair {
      */
     void closeSlots() throws IOException {
         List<Status> primaries = statuses().stream().filter(Status::isPrimary).toList();
-        SlotSet owned = primaries.stream().map(Repair::claims).reduce(SlotSet.EMPTY, SlotSet::union);
+        SlotSet owned = primaries.stream().map(ClusterRepair::claims).reduce(SlotSet.EMPTY, SlotSet::union);
         List<SlotSet> arrived = new ArrayList<>();
         for (Status primary : primaries) {
             arrived.add(withKeys(primary, owned.minus(claims(primary)))); // Redis hides them in a closed slot.

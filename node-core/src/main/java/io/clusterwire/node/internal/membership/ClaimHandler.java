@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Applies what primaries claim to own: a slot goes to the claim with the greater config epoch. */
-public final class SlotClaims {
+public final class ClaimHandler {
     private final Settings settings;
     private final NodeTable table;
     private final Epochs epochs;
@@ -24,7 +24,7 @@ public final class SlotClaims {
     private final TentativeSlots tentative;
     private final Outbox outbox;
 
-    public SlotClaims(
+    public ClaimHandler(
             Settings settings,
             NodeTable table,
             Epochs epochs,

@@ -17,7 +17,7 @@ import java.util.Objects;
  * Keeps the open connections authenticated with the current credentials. A connection whose node refuses them stays in
  * use with the earlier ones, and tries again with backoff: a new password may reach the client before the servers.
  */
-final class Credentials extends Timer implements Timer.Action {
+final class Reauthentication extends Timer implements Timer.Action {
     private static final long FIRST_RETRY = 1_000;
     private static final long LONGEST_RETRY = 30_000;
 
@@ -29,7 +29,7 @@ final class Credentials extends Timer implements Timer.Action {
     private ClientOptions options;
     private long retryInterval = FIRST_RETRY;
 
-    Credentials(ClientOptions options, Timers timers, Connections connections) {
+    Reauthentication(ClientOptions options, Timers timers, Connections connections) {
         this.options = options;
         this.timers = timers;
         this.connections = connections;

@@ -10,8 +10,8 @@ import java.util.List;
  * Ends all faults as an operator would: the data stays, and so do the members, roles and slots that the faults have
  * left.
  */
-final class Recovery {
-    private Recovery() {}
+final class FaultRecovery {
+    private FaultRecovery() {}
 
     /** Makes a node reachable, without waiting for the others. */
     static void revive(Node node) throws IOException {
@@ -36,7 +36,7 @@ final class Recovery {
         if (cluster.nodes().isEmpty()) {
             throw new IllegalStateException("all nodes were removed");
         }
-        Repair repair = new Repair(control);
+        ClusterRepair repair = new ClusterRepair(control);
         repair.run(hadFault);
         for (Node node : strays(cluster)) {
             Survey survey = control.survey();

@@ -11,8 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a node does when others claim slots. The node is the first primary. Slot 5 belongs to it, 6000 to node 1, and 16000 to node 2. */
-class SlotClaimsTest extends TestNode {
-    SlotClaimsTest() {
+class ClaimHandlerTest extends TestNode {
+    ClaimHandlerTest() {
         super(0);
     }
 

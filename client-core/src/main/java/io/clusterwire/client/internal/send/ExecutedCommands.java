@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** The commands of a held slot that were executed, or may have been. Earlier ones that conflict are overtaken. */
-final class Effects {
+final class ExecutedCommands {
     /** The sequence numbers of the latest commands that used some data. */
     private static final class Latest {
         long write;

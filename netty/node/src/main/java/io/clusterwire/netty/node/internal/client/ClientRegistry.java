@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Admits clients, and lists those that are connected. */
-public final class ClientPort {
+public final class ClientRegistry {
     private static final String TOO_MANY = "ERR max number of clients reached";
 
     private final ClientContext context;
@@ -27,7 +27,7 @@ public final class ClientPort {
     private final Set<ClientConnection> connections = new LinkedHashSet<>();
     private long lastId;
 
-    public ClientPort(ClientContext context, NodeState state, Network network, int maxClients) {
+    public ClientRegistry(ClientContext context, NodeState state, Network network, int maxClients) {
         this.context = context;
         this.state = state;
         this.network = network;

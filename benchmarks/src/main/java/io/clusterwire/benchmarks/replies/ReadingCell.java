@@ -14,7 +14,7 @@ import redis.clients.jedis.Protocol;
 import redis.clients.jedis.util.RedisInputStream;
 
 /** A cell of the comparison: both libraries read all replies of one kind, which arrive in one way. */
-final class Reading {
+final class ReadingCell {
     /** Bytes that arrive at a time, unless the replies are whole. */
     private static final int PIECE = 16 << 10;
 
@@ -38,7 +38,7 @@ final class Reading {
     private final ReplyStream stream = new ReplyStream(new Source());
     private final RedisInputStream jedis = new RedisInputStream(new Source());
 
-    Reading(ReplyKind kind, ReplyKind.Replies replies, Arrival arrival) {
+    ReadingCell(ReplyKind kind, ReplyKind.Replies replies, Arrival arrival) {
         this.kind = kind;
         this.arrival = arrival;
         decoder = kind.decoder();

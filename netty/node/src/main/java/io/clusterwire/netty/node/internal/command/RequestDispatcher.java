@@ -2,7 +2,7 @@ package io.clusterwire.netty.node.internal.command;
 
 import io.clusterwire.netty.node.internal.client.Call;
 import io.clusterwire.netty.node.internal.client.ClientConnection;
-import io.clusterwire.netty.node.internal.client.ClientPort;
+import io.clusterwire.netty.node.internal.client.ClientRegistry;
 import io.clusterwire.netty.node.internal.client.RequestHandler;
 import io.clusterwire.netty.node.internal.client.Subscriptions;
 import io.clusterwire.netty.node.internal.client.Transaction;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Checks requests in the order of servers: that the command is known, that its arguments are complete, that the client has authenticated, that this node
  * serves the keys, and that writes are allowed. Then passes them to their handlers.
  */
-public final class Dispatcher implements RequestHandler {
+public final class RequestDispatcher implements RequestHandler {
     private static final Set<String> WHILE_SUBSCRIBED = Set.of(
             "subscribe",
             "unsubscribe",
@@ -61,13 +61,13 @@ public final class Dispatcher implements RequestHandler {
     private final ReplicaHandshakes handshakes;
     private final Map<Group, Consumer<Call>> handlers = new EnumMap<>(Group.class);
 
-    public Dispatcher(
+    public RequestDispatcher(
             Member member,
             Backend store,
             CommandCatalog catalog,
             Settings settings,
             Subscriptions subscriptions,
-            ClientPort clients,
+            ClientRegistry clients,
             ValueCommands values,
             CopyChecks checks,
             NodeLog log) {

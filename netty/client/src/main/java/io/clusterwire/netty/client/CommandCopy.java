@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A copy of the words of a command, made on the thread of the caller and encoded on the event loop. Immutable. */
-final class Command {
-    static final Command MULTI = new Command(new String[] {"MULTI"});
-    static final Command EXEC = new Command(new String[] {"EXEC"});
+final class CommandCopy {
+    static final CommandCopy MULTI = new CommandCopy(new String[] {"MULTI"});
+    static final CommandCopy EXEC = new CommandCopy(new String[] {"EXEC"});
 
     private static final String NO_NAME = "INVALID";
     private static final int LONGEST_NAME = 64;
@@ -32,7 +32,7 @@ final class Command {
     private final long length;
 
     /** @throws IllegalArgumentException if there is no word, or one is null or of an unknown type */
-    Command(Object[] original) {
+    CommandCopy(Object[] original) {
         if (original.length == 0) {
             throw new IllegalArgumentException("command: no words (expected: at least its name)");
         }
@@ -79,8 +79,8 @@ final class Command {
     }
 
     /** Returns a command that stands for invalid words in the listener. */
-    static Command nameOf(Object[] invalid) {
-        return new Command(new String[] {invalid.length == 0 ? NO_NAME : name(invalid[0])});
+    static CommandCopy nameOf(Object[] invalid) {
+        return new CommandCopy(new String[] {invalid.length == 0 ? NO_NAME : name(invalid[0])});
     }
 
     /** Returns the name in upper case. It ends at a space, so that a whole command in one word does not put its arguments into metrics and logs. */
