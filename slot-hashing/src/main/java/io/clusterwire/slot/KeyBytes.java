@@ -12,7 +12,7 @@ import java.nio.ByteOrder;
  * {@link ByteBuf}, at absolute indexes. Callers check the bounds; {@code end} is exclusive.
  *
  * <p>The parameter is an {@code Object} so that there is one copy of each loop: testing the type costs less than a
- * virtual call for each word.
+ * virtual call for each word ({@code SlotOfByteBufBenchmark}).
  */
 final class KeyBytes {
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);

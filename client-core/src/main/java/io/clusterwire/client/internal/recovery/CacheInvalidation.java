@@ -21,8 +21,8 @@ import java.util.Collection;
 import java.util.Set;
 
 /**
- * Lets a host that caches values drop them all when servers no longer report which ones have changed: after a lost connection, and when a slot has another
- * primary. The host gets the push that servers send after FLUSHALL.
+ * Lets a driver that caches values drop them all when servers no longer report which ones have changed: after a lost
+ * connection, and when a slot has another primary. The driver gets the push that servers send after FLUSHALL.
  */
 public final class CacheInvalidation {
     private static final RespValue ALL_KEYS = RespAggregate.push(RespText.bulk(Push.INVALIDATE), RespScalar.NULL);
@@ -58,7 +58,7 @@ public final class CacheInvalidation {
         }
     }
 
-    /** The host gets a push that may be an invalidation. */
+    /** The driver gets a push that may be an invalidation. */
     public void pushed() {
         invalidations++;
     }

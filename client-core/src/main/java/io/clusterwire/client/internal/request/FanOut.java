@@ -27,7 +27,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A command of the host that is executed in parts, by several nodes or for several slots, and gets one reply. */
+/** A command of the driver that is executed in parts, by several nodes or for several slots, and gets one reply. */
 final class FanOut extends Job {
     /** One part: for the owner of a slot, for a node, or with both for a primary and then for its successor. */
     record Part(ByteBuf command, int slot, @Nullable Node node) {}
@@ -50,7 +50,7 @@ final class FanOut extends Job {
     private final Merge merge;
     private final List<@Nullable RespValue> replies = new ArrayList<>();
     private final Set<Node> nodes = new HashSet<>();
-    /** For a host that caches: the keys of each part that has its reply, and the invalidations until then. */
+    /** For a driver that caches: the keys of each part that has its reply, and the invalidations until then. */
     private final Map<Long, List<String>> answered = new TreeMap<>();
 
     private @Nullable Trouble failure;
@@ -118,9 +118,9 @@ final class FanOut extends Job {
     }
 
     /** Sends all parts, or none if a limit has no room for them. The limit of a node counts them as one command. */
-    void start(Object host, List<Part> parts, long deadline, Consumer<CoreCall> describe) {
+    void start(Object owner, List<Part> parts, long deadline, Consumer<CoreCall> describe) {
 
-        calls.own(this, host);
+        calls.own(this, owner);
         long bytes =
                 parts.stream().mapToLong(part -> part.command.readableBytes()).sum();
         for (Part part : parts) {
@@ -203,7 +203,7 @@ final class FanOut extends Job {
             calls.fail(this, new Trouble(failure.reason(), text, failure.cause(), failure.isOvertaken()));
         } else {
             calls.answer(this, merged, (int) length);
-            // The host has seen these invalidations before the values that they may concern.
+            // The driver has seen these invalidations before the values that they may concern.
             answered.remove(cache.invalidations());
             cache.invalidate(answered.values().stream().flatMap(List::stream).toList());
         }

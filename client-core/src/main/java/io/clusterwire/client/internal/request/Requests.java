@@ -78,7 +78,7 @@ public final class Requests {
     public void awaitReady(Object owner) {
         calls.submitting(null);
         Backlog.Entry entry =
-                backlog.new Entry(timers.now(), 0, null, (host, ready) -> calls.end(host, RespText.simple("OK")));
+                backlog.new Entry(timers.now(), 0, null, (waiter, ready) -> calls.end(waiter, RespText.simple("OK")));
         entry.need = Need.KNOWN;
         backlog.add(owner, entry, timers.in(usualTimeout), false, false);
     }
@@ -156,7 +156,8 @@ public final class Requests {
         if (waits || !unknown.isEmpty()) {
             ByteBuf copy = Unpooled.copiedBuffer(in.slice(start, in.readerIndex() - start));
             Backlog.Entry entry = backlog
-            .new Entry(since, copy.readableBytes(), session, (host, turn) -> submit(host, copy, own, session, turn));
+            .new Entry(
+                    since, copy.readableBytes(), session, (waiter, turn) -> submit(waiter, copy, own, session, turn));
             entry.scope = scope;
             entry.need = need;
             // Only in its turn: an earlier command may ask for the same description.

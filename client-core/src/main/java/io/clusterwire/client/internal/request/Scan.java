@@ -68,8 +68,8 @@ final class Scan extends Job {
         return command.argumentCount() > 1 && command.isWord(0, "scan");
     }
 
-    void start(Object host, CommandCursor command) {
-        calls.own(this, host);
+    void start(Object owner, CommandCursor command) {
+        calls.own(this, owner);
         for (int i = 1; i < command.argumentCount(); i++) {
             arguments.add(CommandParser.text(command, i));
         }

@@ -9,7 +9,7 @@ import io.clusterwire.client.internal.state.Trouble;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A command of the host that is not one call: it has several, or none yet. */
+/** A command of the driver that is not one call: it has several, or none yet. */
 public abstract class Job extends Pending implements Timer.Action, ReplyHandler, Endings.Abortable {
     protected final Calls calls;
     protected final Endings endings;
