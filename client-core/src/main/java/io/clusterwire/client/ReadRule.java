@@ -17,6 +17,9 @@ public enum ReadRule {
     NEAR_REPLICA,
     /** Replicas in the zone of the client, the primary if it is there, other replicas, the primary. */
     NEAR_NODE,
-    /** Replicas only. Without a usable replica, reads wait until their deadline. */
+    /**
+     * Replicas only: while no replica is usable, reads wait until their deadline. But if the topology lists no replica
+     * of the shard, for example after the cluster has marked the last one as failed, they go to the primary.
+     */
     REPLICA_ONLY
 }

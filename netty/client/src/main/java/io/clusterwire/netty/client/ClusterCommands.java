@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The functions of a decoder, as in {@link ReplyDecoder#map}, run on the event loop. They may start calls, but must
  * not wait for one. Whatever they throw, also an {@link Error}, fails only their own call, which has been executed.
- * An {@link IllegalStateException} becomes the cause of another one that names the command, and an
- * {@link OutOfMemoryError} is reported as {@link Reason#OVERLOAD}.
+ * Except in a transaction, an {@link IllegalStateException} becomes the cause of another one that names the command,
+ * and an {@link OutOfMemoryError} is reported as {@link Reason#OVERLOAD}.
  *
  * <p>A list of words is read on the caller's thread: what the list throws reaches the caller, and nothing is sent. A
  * word of an unsupported type fails the call, without a call of its {@code toString}.
