@@ -11,7 +11,7 @@ import io.clusterwire.slot.SlotRange;
 final class PlanScript {
     private static final String USAGE = """
         # DEL is for the second copy of a key that two nodes have (BUSYKEY), never for the copy that clients read.
-        # A source that gives away its last slot becomes a replica of the target.
+        # By default, a source that gives away its last slot becomes a replica of the target.
         # Risk: clients are redirected, and commands with several keys can get TRYAGAIN.
         #   sh move.sh --dry-run    checks every move, says how it would be made, and changes nothing
         #   sh move.sh              makes the same checks, and then moves the slots

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  *       it again.
  *   <li>The server has another replica, which could migrate away because some primary has none.
  * </ul>
+ *
+ * <p>The node then keeps its keys, unless they are the copy of another shard that it has left. Those are dropped.
  */
 public interface ReplicatingStore extends Store {
     /**
