@@ -68,6 +68,14 @@ class NodeChoiceTest {
         assertEquals(expected, reader(shard, rule, () -> 0).get());
     }
 
+    /** Protects programs of releases 6f4746a and 34a38a9, which keep reading after the last replica has failed. */
+    @Test
+    void readsFromThePrimaryOfAShardThatListsNoReplica() {
+        Shard alone = new Shard(node("P", "near"), List.of());
+        assertEquals("P", reader(alone, ReadRule.REPLICA_ONLY, () -> 0, false).get());
+        assertEquals("P", reader(alone, ReadRule.REPLICA_ONLY, () -> 0, true).get());
+    }
+
     /** Protects programs of release 6f4746a. */
     @Test
     void readsAHotSlotFromOneReplicaByDefault() {
