@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What this layer promises beyond the test kit. */
+@Tag("long")
 class EmbeddedClusterIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);

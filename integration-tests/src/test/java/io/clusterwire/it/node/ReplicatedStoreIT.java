@@ -20,9 +20,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The example of a replicating store owns slot 3300 in a cluster of two servers. */
+@Tag("long")
 class ReplicatedStoreIT {
     private static final int SLOT = 3300;
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(3);
