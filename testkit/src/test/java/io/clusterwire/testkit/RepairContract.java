@@ -56,16 +56,11 @@ abstract class RepairContract {
         REPLICATE(cluster -> send(cluster, 3, "REPLICATE " + id(cluster, 1))),
         FAILOVER(cluster -> send(cluster, 3, "FAILOVER")),
         TAKEOVER(cluster -> send(cluster, 3, "FAILOVER TAKEOVER")),
-        MEET_A_NODE_THAT_ENDS(cluster -> {
+        GIVE_SLOT_TO_A_NODE_THAT_ENDS(cluster -> {
             try (TestCluster other = TestCluster.builder().unformed(1).start()) {
-                send(cluster, 0, "MEET 127.0.0.1 " + other.node(0).port());
-                cluster.await(
-                        "the handshake",
-                        () -> cluster.node(0).view().node(other.node(0).id()).isPresent());
+                joinWithSlot0(cluster, other.node(0));
             }
-            cluster.await(
-                    "the end of the link",
-                    () -> cluster.node(0).text("CLUSTER", "NODES").contains("disconnected"));
+            cluster.await("the failure", () -> !cluster.node(0).isServing());
         }),
         WITH_FAULTS(cluster -> {
             cluster.node(5).restartWithoutDisk();
@@ -87,6 +82,28 @@ abstract class RepairContract {
 
     private static void send(TestCluster cluster, int node, String words) {
         cluster.node(node).text(("CLUSTER " + words).split(" ", -1));
+    }
+
+    private static void joinWithSlot0(TestCluster cluster, TestNode own) {
+        NodeId id = own.id();
+        cluster.nodes().forEach(node -> node.text("CLUSTER", "MEET", "127.0.0.1", "" + own.port()));
+        cluster.await(
+                "the handshake",
+                () -> own.isServing()
+                        && cluster.nodes().stream()
+                                .allMatch(node -> node.view().node(id).isPresent()
+                                        && own.view().node(node.id()).isPresent()));
+        own.text("CLUSTER", "SETSLOT", "0", "IMPORTING", id(cluster, 0));
+        own.text("CLUSTER", "SETSLOT", "0", "NODE", id.toString());
+        cluster.await("the new owner", () -> isOwnerEverywhere(cluster, id));
+    }
+
+    private static boolean isOwnerEverywhere(TestCluster cluster, NodeId id) {
+        return cluster.nodes().stream()
+                .allMatch(node -> node.view()
+                        .node(id)
+                        .filter(line -> line.slots().contains(0))
+                        .isPresent());
     }
 
     private ClusterBuilder keeping() {
@@ -122,7 +139,7 @@ abstract class RepairContract {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"FORGET_PRIMARY", "RESET_PRIMARY_HARD", "WRONG_OWNER", "MEET_A_NODE_THAT_ENDS"})
+    @EnumSource(names = {"FORGET_PRIMARY", "RESET_PRIMARY_HARD", "WRONG_OWNER"})
     @Tag("long")
     void aLongNodeTimeoutDoesNotDelayTheRepair(Damage damage) {
         recoversFrom(damage, keeping().nodeTimeout(Duration.ofMinutes(30)));
@@ -174,6 +191,36 @@ abstract class RepairContract {
             frozen.freeze();
             cluster.reset();
             assertThat(node.view().node(id)).isPresent();
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void asIn34a38a9ANodeOfTheTestKeepsItsSlotsWhileTheClusterServesWithoutIt() {
+        ClusterBuilder patient = keeping().primaries(1).replicas(0).nodeTimeout(Duration.ofMinutes(10));
+        try (TestCluster cluster = patient.start();
+                TestCluster other = builder().unformed(1).start()) {
+            NodeId id = other.node(0).id();
+            joinWithSlot0(cluster, other.node(0));
+            other.node(0).kill();
+            cluster.reset();
+            assertThat(isOwnerEverywhere(cluster, id)).isTrue();
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aFrozenNodeOfTheTestThatKeepsTheClusterDownCostsNoOtherKey() {
+        try (TestCluster cluster = keeping().primaries(2).replicas(0).start();
+                TestCluster other = builder().unformed(1).start()) {
+            TestNode node = cluster.node(0);
+            node.text("SET", "b", "kept");
+            joinWithSlot0(cluster, other.node(0));
+            other.node(0).freeze();
+            cluster.await("the failure", () -> !node.isServing());
+            cluster.reset();
+            assertThat(node.slots().contains(0)).isTrue();
+            assertThat(node.text("GET", "b")).isEqualTo("kept");
         }
     }
 

@@ -9,13 +9,11 @@ import io.clusterwire.testkit.internal.backend.PermanentException;
 import io.clusterwire.testkit.internal.backend.Poll;
 import io.clusterwire.testkit.internal.backend.ServerProcess;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * {@link FaultRecovery}.
  */
 final class ClusterRepair {
-    private static final int CONNECT_MILLIS = 500;
+    /** The time that a node of the test gets to reply, if the test has only just started or resumed it. */
+    private static final long PATIENCE_MILLIS = 5_000;
 
     private final Control control;
     private final Cluster cluster;
@@ -53,19 +52,31 @@ final class ClusterRepair {
         if (all.stream().anyMatch(status -> cluster.history.hasForgotten(status, cluster.nodes()))) {
             restartAll();
         }
-        Goals goals = new Goals(control);
+        await("the repair of the cluster", new Goals(control)::informed);
+    }
+
+    /** Waits for a goal, and repairs what keeps the nodes from reaching it. */
+    void await(String what, Poll.Check goal) {
         long since = System.currentTimeMillis();
-        control.awaitGossip("the repair of the cluster", () -> {
+        long patience =
+                Math.min(PATIENCE_MILLIS, cluster.backend.setup.waitLimit().toMillis() / 2);
+        control.awaitGossip(what, () -> {
             List<Status> now = statuses();
-            if (!replaceLostMembers(now, since) && !assignSlots(now)) {
-                correctViews(now);
-                List<Node> nodes = now.stream().map(Status::node).toList();
-                Optional<String> stranger = Membership.introduceOnce(control, nodes);
-                Membership.reunite(control, control.survey());
-                RedisRepairs.updateOwners(control, control.survey());
-                return stranger.isPresent() ? stranger : goals.informed();
+            List<NodeId> silent = silentOwners(now, since);
+            List<NodeId> lost = formerIds(now);
+            if (System.currentTimeMillis() - since >= patience) {
+                lost.addAll(silent);
             }
-            return Optional.of("a slot has no owner, or a lost node is still a member");
+            if (replace(now, lost) || assignSlots(now)) {
+                return Optional.of("a slot has no owner, or a lost node is still a member");
+            }
+            correctViews(now);
+            List<Node> nodes = now.stream().map(Status::node).toList();
+            Optional<String> problem = Membership.introduceOnce(control, nodes)
+                    .or(() -> Poll.unless(silent.isEmpty(), silent + " own slots and do not reply"));
+            Membership.reunite(control, control.survey());
+            RedisRepairs.updateOwners(control, control.survey());
+            return problem.isPresent() ? problem : goal.problem();
         });
     }
 
@@ -124,28 +135,34 @@ final class ClusterRepair {
                 "its append-only file is not complete");
     }
 
+    /** Returns the ids from before CLUSTER RESET HARD that are still members. */
+    private List<NodeId> formerIds(List<Status> all) {
+        return all.stream()
+                .flatMap(ClusterRepair::ids)
+                .filter(id -> cluster.find(id)
+                        .filter(node -> !node.id().equals(id) && !cluster.strays.contains(node.id()))
+                        .isPresent())
+                .distinct()
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
     /**
-     * Takes one step to remove ids from before CLUSTER RESET HARD, and nodes that the test has started and ended.
-     * Returns false if there are none. A node is alive if it has replied after {@code since}, or if it still listens,
-     * as a frozen one does. The state of a link proves nothing: it is also "connected" during an attempt to connect.
+     * Returns the test's own nodes that keep the cluster down: they own slots, are suspected, and have not replied
+     * after {@code since}. While the cluster serves, the test may rely on such a node to return, so there are none.
      */
-    private boolean replaceLostMembers(List<Status> all, long since) throws IOException {
-        List<NodeId> lost = new ArrayList<>();
-        for (NodeId id : all.stream().flatMap(ClusterRepair::ids).distinct().toList()) {
-            Node node = cluster.find(id).orElse(null);
-            List<ClusterNode> lines = all.stream()
-                    .flatMap(status -> status.view().node(id).stream())
-                    .toList();
-            if (node == null && lines.stream().noneMatch(line -> line.pongReceived() > since || listens(line))) {
-                if (lines.stream().noneMatch(Goals::isTroubled)
-                        || lines.stream().anyMatch(ClusterRepair::seemsAlive)) {
-                    return true; // The next ping decides.
-                }
-                lost.add(id);
-            } else if (node != null && !node.id().equals(id) && !cluster.strays.contains(node.id())) {
-                lost.add(id);
-            }
-        }
+    private List<NodeId> silentOwners(List<Status> all, long since) {
+        return all.stream()
+                .filter(status -> !status.isServing())
+                .flatMap(status -> status.view().nodes().stream())
+                .filter(line -> line.slotCount() > 0 && Goals.isTroubled(line) && line.pongReceived() <= since)
+                .map(ClusterNode::id)
+                .filter(id -> cluster.find(id).isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    /** Takes one step to remove members. Returns false if there are none. */
+    private boolean replace(List<Status> all, List<NodeId> lost) throws IOException {
         for (Status status : all) {
             if (!status.isPrimary() && lost.contains(status.self().primaryId())) {
                 control.ask(status.node(), "CLUSTER", "FAILOVER", "TAKEOVER");
@@ -154,23 +171,6 @@ final class ClusterRepair {
         }
         Membership.forget(control, lost);
         return !lost.isEmpty();
-    }
-
-    private static boolean listens(ClusterNode line) {
-        String host = line.host();
-        if (host == null || line.port() <= 0) {
-            return false;
-        }
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(host, line.port()), CONNECT_MILLIS);
-            return true;
-        } catch (IOException e) {
-            return e instanceof SocketTimeoutException; // The backlog of a frozen node can be full.
-        }
-    }
-
-    private static boolean seemsAlive(ClusterNode line) {
-        return line.linkState().equals(ClusterNode.CONNECTED) && line.pingSent() == 0 && line.pongReceived() > 0;
     }
 
     /** Gives slots that no node claims to the primary with their keys, or else to the shard of their last owner. */

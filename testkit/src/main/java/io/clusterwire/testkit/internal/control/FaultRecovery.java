@@ -60,7 +60,7 @@ final class FaultRecovery {
                     .orElseThrow(() -> survey.refusal("no primary is left for " + node));
             Membership.join(control, node, neediest.node());
         }
-        control.settle("the end of all faults");
+        repair.await("the end of all faults", new Goals(control)::settled);
         for (int slot : List.copyOf(cluster.heldMoves.keySet())) {
             SlotMover.continuing(control, slot).move(SlotSet.of(slot));
         }
