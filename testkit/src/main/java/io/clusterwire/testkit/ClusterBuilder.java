@@ -220,9 +220,10 @@ public final class ClusterBuilder {
      * all nodes restart, which closes connections and empties the script cache. Keys that a node has already deleted do
      * not return, and the reset does not report them.
      *
-     * <p>A node that the test itself has started and joined stays a member, even while it is down or frozen. But if the
-     * cluster is down because that node owns slots, the reset waits five seconds for its reply, or half the
-     * {@link #waitLimit} if that is less. Then the cluster forgets the node, and takes its slots without their keys.
+     * <p>A node that the test itself has started and joined stays a member, even while it is down or frozen. If it
+     * owns slots, its failure can therefore take the cluster down in a later test. A reset that finds the cluster down
+     * waits five seconds for that node's reply, or half the {@link #waitLimit} if that is less. Then the cluster
+     * forgets the node, and takes its slots without their keys.
      *
      * <p>If the data cannot be kept, for example because two primaries own a slot and both have keys in it, the reset
      * starts the cluster anew, runs the seed, and throws {@link IllegalStateException} with the reason. It does the

@@ -56,12 +56,8 @@ abstract class RepairContract {
         REPLICATE(cluster -> send(cluster, 3, "REPLICATE " + id(cluster, 1))),
         FAILOVER(cluster -> send(cluster, 3, "FAILOVER")),
         TAKEOVER(cluster -> send(cluster, 3, "FAILOVER TAKEOVER")),
-        GIVE_SLOT_TO_A_NODE_THAT_ENDS(cluster -> {
-            try (TestCluster other = TestCluster.builder().unformed(1).start()) {
-                joinWithSlot0(cluster, other.node(0));
-            }
-            cluster.await("the failure", () -> !cluster.node(0).isServing());
-        }),
+        OWNER_THAT_ENDS(cluster -> endAnOwnerAfter(cluster, () -> {})),
+        OWNER_THAT_ENDS_AND_LOST_DISK(cluster -> endAnOwnerAfter(cluster, cluster.node(5)::restartWithoutDisk)),
         WITH_FAULTS(cluster -> {
             cluster.node(5).restartWithoutDisk();
             cluster.node(4).kill();
@@ -82,6 +78,14 @@ abstract class RepairContract {
 
     private static void send(TestCluster cluster, int node, String words) {
         cluster.node(node).text(("CLUSTER " + words).split(" ", -1));
+    }
+
+    private static void endAnOwnerAfter(TestCluster cluster, Runnable fault) {
+        try (TestCluster other = TestCluster.builder().unformed(1).start()) {
+            joinWithSlot0(cluster, other.node(0));
+            fault.run();
+        }
+        cluster.await("the failure", () -> !cluster.node(0).isServing());
     }
 
     private static void joinWithSlot0(TestCluster cluster, TestNode own) {
@@ -205,6 +209,28 @@ abstract class RepairContract {
             other.node(0).kill();
             cluster.reset();
             assertThat(isOwnerEverywhere(cluster, id)).isTrue();
+        }
+    }
+
+    /** The node stays flagged for two node timeouts, and some members do not ping it for half of one. */
+    @Test
+    @Tag("long")
+    void asIn34a38a9AFailedNodeOfTheTestThatHasReturnedKeepsItsSlots() {
+        ClusterBuilder slow = builder().keepData().nodeTimeout(Duration.ofSeconds(15));
+        try (TestCluster cluster = slow.start();
+                TestCluster other = builder().unformed(1).start()) {
+            TestNode own = other.node(0);
+            joinWithSlot0(cluster, own);
+            own.freeze();
+            cluster.await("the failure", () -> cluster.nodes().stream().noneMatch(TestNode::isServing));
+            own.resume();
+            cluster.await(
+                    "its replies",
+                    () -> cluster.nodes().stream()
+                            .allMatch(node ->
+                                    node.view().node(own.id()).orElseThrow().pingSent() == 0));
+            cluster.reset();
+            assertThat(isOwnerEverywhere(cluster, own.id())).isTrue();
         }
     }
 

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +28,8 @@ final class ClusterRepair {
 
     private final Control control;
     private final Cluster cluster;
+    private final long start = System.currentTimeMillis();
+    private boolean isReplacing;
 
     ClusterRepair(Control control) {
         this.control = control;
@@ -52,32 +53,34 @@ final class ClusterRepair {
         if (all.stream().anyMatch(status -> cluster.history.hasForgotten(status, cluster.nodes()))) {
             restartAll();
         }
-        await("the repair of the cluster", new Goals(control)::informed);
+        Goals goals = new Goals(control);
+        control.awaitGossip("the repair of the cluster", () -> {
+            List<Status> now = statuses();
+            if (!replace(now, formerIds(now)) && !assignSlots(now)) {
+                correctViews(now);
+                List<Node> nodes = now.stream().map(Status::node).toList();
+                Optional<String> stranger = Membership.introduceOnce(control, nodes);
+                Membership.reunite(control, control.survey());
+                RedisRepairs.updateOwners(control, control.survey());
+                return stranger.isPresent() ? stranger : goals.informed();
+            }
+            return Optional.of("a slot has no owner, or a lost node is still a member");
+        });
     }
 
-    /** Waits for a goal, and repairs what keeps the nodes from reaching it. */
-    void await(String what, Poll.Check goal) {
-        long since = System.currentTimeMillis();
+    /**
+     * Takes one step to replace the test's own nodes that keep the cluster down. Such a node can fail during any wait
+     * of a reset. While the cluster serves, it stays, because the test may rely on its return.
+     */
+    Optional<String> replaceSilentOwners() throws IOException {
         long patience =
                 Math.min(PATIENCE_MILLIS, cluster.backend.setup.waitLimit().toMillis() / 2);
-        control.awaitGossip(what, () -> {
-            List<Status> now = statuses();
-            List<NodeId> silent = silentOwners(now, since);
-            List<NodeId> lost = formerIds(now);
-            if (System.currentTimeMillis() - since >= patience) {
-                lost.addAll(silent);
-            }
-            if (replace(now, lost) || assignSlots(now)) {
-                return Optional.of("a slot has no owner, or a lost node is still a member");
-            }
-            correctViews(now);
-            List<Node> nodes = now.stream().map(Status::node).toList();
-            Optional<String> problem = Membership.introduceOnce(control, nodes)
-                    .or(() -> Poll.unless(silent.isEmpty(), silent + " own slots and do not reply"));
-            Membership.reunite(control, control.survey());
-            RedisRepairs.updateOwners(control, control.survey());
-            return problem.isPresent() ? problem : goal.problem();
-        });
+        long since = System.currentTimeMillis() - patience;
+        if (since >= start) {
+            List<Status> all = statuses();
+            isReplacing = replace(all, silentOwners(all, since)) || (isReplacing && assignSlots(all));
+        }
+        return Poll.unless(!isReplacing, "a node of the test owns slots and does not reply");
     }
 
     private List<Status> statuses() throws IOException {
@@ -143,20 +146,21 @@ final class ClusterRepair {
                         .filter(node -> !node.id().equals(id) && !cluster.strays.contains(node.id()))
                         .isPresent())
                 .distinct()
-                .collect(Collectors.toCollection(ArrayList::new));
+                .toList();
     }
 
-    /**
-     * Returns the test's own nodes that keep the cluster down: they own slots, are suspected, and have not replied
-     * after {@code since}. While the cluster serves, the test may rely on such a node to return, so there are none.
-     */
+    /** Returns the test's own nodes that own slots, owe a reply, and have not replied to any member after a time. */
     private List<NodeId> silentOwners(List<Status> all, long since) {
         return all.stream()
                 .filter(status -> !status.isServing())
                 .flatMap(status -> status.view().nodes().stream())
-                .filter(line -> line.slotCount() > 0 && Goals.isTroubled(line) && line.pongReceived() <= since)
+                .filter(line -> line.slotCount() > 0 && Goals.isTroubled(line))
+                .filter(line -> line.hasFlag(ClusterNode.NOADDR) || (line.pingSent() > 0 && line.pingSent() <= since))
                 .map(ClusterNode::id)
                 .filter(id -> cluster.find(id).isEmpty())
+                .filter(id -> all.stream()
+                        .flatMap(status -> status.view().node(id).stream())
+                        .noneMatch(line -> line.pongReceived() > since))
                 .distinct()
                 .toList();
     }

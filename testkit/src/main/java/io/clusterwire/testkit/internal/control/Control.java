@@ -22,6 +22,7 @@ public final class Control implements AutoCloseable {
     final Cluster cluster;
     private final Duration replyLimit;
     private final Map<Node, List<KitConnection>> connections = new HashMap<>();
+    private Poll.Check precondition = Optional::empty;
 
     Control(Cluster cluster, Duration replyLimit) {
         this.cluster = cluster;
@@ -149,9 +150,15 @@ public final class Control implements AutoCloseable {
         try (timeouts) {
             await(what, () -> {
                 timeouts.applyIfDue();
-                return check.problem();
+                Optional<String> problem = precondition.problem();
+                return problem.isPresent() ? problem : check.problem();
             });
         }
+    }
+
+    /** Makes a check the first one of all later waits for gossip or for the detection of a failure. */
+    void checkInAllWaits(Poll.Check check) {
+        precondition = check;
     }
 
     /** Waits until the members agree, and serve and replicate as far as they can without an election. */

@@ -37,6 +37,7 @@ final class FaultRecovery {
             throw new IllegalStateException("all nodes were removed");
         }
         ClusterRepair repair = new ClusterRepair(control);
+        control.checkInAllWaits(repair::replaceSilentOwners);
         repair.run(hadFault);
         for (Node node : strays(cluster)) {
             Survey survey = control.survey();
@@ -60,7 +61,7 @@ final class FaultRecovery {
                     .orElseThrow(() -> survey.refusal("no primary is left for " + node));
             Membership.join(control, node, neediest.node());
         }
-        repair.await("the end of all faults", new Goals(control)::settled);
+        control.settle("the end of all faults");
         for (int slot : List.copyOf(cluster.heldMoves.keySet())) {
             SlotMover.continuing(control, slot).move(SlotSet.of(slot));
         }
