@@ -14,7 +14,7 @@
 
   <properties>
     <library.rules.skip>false</library.rules.skip>
-    <mutation.threshold>87</mutation.threshold>
+    <mutation.threshold>88</mutation.threshold>
   </properties>
 
   <dependencies>
