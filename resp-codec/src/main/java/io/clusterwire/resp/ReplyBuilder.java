@@ -253,7 +253,7 @@ final class ReplyBuilder extends InputWindow {
                 return UNREAD;
             }
             if (form == OpenValue.Form.VALUES) { // HotSpot does not inline put (ReadValuesBenchmark, shards300).
-                ((RespValue[]) children)[i] = (RespValue) child;
+                ((@Nullable RespValue[]) children)[i] = (RespValue) child;
             } else {
                 OpenValue.put(form, children, i, previous, child);
             }
