@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * while the reader {@link #isStreaming}.
  *
  * <p>A stream does not always start with SELECT, so take the database of a write from {@link #database()}. To resume
- * after a lost connection, keep {@link #replicationId()}, {@link #committedOffset()} and {@link #committedDatabase()}.
+ * after a lost connection, keep {@link #replicationId()}, {@link #committedOffset()} and {@link #committedDatabase()}
+ * if the reader {@link #canResume}.
  *
  * <p>An incomplete item is not consumed: call {@link #next} when more bytes have arrived, with the same buffer or with
  * another one that continues the stream at its reader index. No buffer is retained. A call that does not suit the state
@@ -363,12 +364,23 @@ public final class ReplicationReader {
     }
 
     /**
+     * {@return whether the reader has a position to resume from} Until PSYNC is accepted, that is the position that the
+     * reader was given, unless its id is {@code ?}. There is none between {@link Event#FULL_RESYNC} and the end of the
+     * snapshot. Without a position, send {@code PSYNC ? -1}.
+     */
+    public boolean canResume() {
+        return isStreaming() || (state == State.REPLY && !id.equals("?"));
+    }
+
+    /**
      * {@return the id of the history that the offsets count}
      *
-     * @throws IllegalStateException before the reply to PSYNC, and for an AOF
+     * @throws IllegalStateException before the reply to {@code PSYNC ?}, and for an AOF
      */
     public String replicationId() {
-        require(state != State.REPLY && state != State.AOF, "Only the reply to PSYNC has a replication id.");
+        require(
+                (state != State.REPLY || canResume()) && state != State.AOF,
+                "Only the reply to PSYNC has a replication id.");
         return id;
     }
 
@@ -376,10 +388,10 @@ public final class ReplicationReader {
      * {@return the replication offset after what has been read, unsigned; in an AOF, the offset in the file} After a
      * command, it equals the {@code master_repl_offset} that the primary had after that command.
      *
-     * @throws IllegalStateException before the reply to PSYNC
+     * @throws IllegalStateException before the reply to {@code PSYNC ?}
      */
     public long offset() {
-        require(state != State.REPLY, "The offset is unknown until the reply to PSYNC has been read.");
+        require(state != State.REPLY || canResume(), "The offset is unknown until the reply to PSYNC has been read.");
         return offset;
     }
 
@@ -387,10 +399,10 @@ public final class ReplicationReader {
      * {@return the offset after the last command that is not part of an open transaction} Continue from there after a
      * lost connection or an error. Commands after MULTI take effect only with EXEC.
      *
-     * @throws IllegalStateException unless the reader {@link #isStreaming}
+     * @throws IllegalStateException unless the reader {@link #canResume}
      */
     public long committedOffset() {
-        require(isStreaming(), "No offset is committed until CONTINUE or the end of the snapshot.");
+        require(canResume(), "No offset is committed until CONTINUE or the end of the snapshot.");
         return committed;
     }
 
@@ -410,10 +422,10 @@ public final class ReplicationReader {
      * {@return the database that is selected at {@link #committedOffset()}, or {@link #UNKNOWN_DATABASE}} It differs
      * from {@link #database()} after a SELECT in an open transaction. Give it to {@link #startInDatabase} to resume.
      *
-     * @throws IllegalStateException unless the reader {@link #isStreaming}
+     * @throws IllegalStateException unless the reader {@link #canResume}
      */
     public int committedDatabase() {
-        require(isStreaming(), "No database is selected until CONTINUE or the end of the snapshot.");
+        require(canResume(), "No database is selected until CONTINUE or the end of the snapshot.");
         return context.committedDatabase();
     }
 

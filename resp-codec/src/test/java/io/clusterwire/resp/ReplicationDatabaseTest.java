@@ -169,6 +169,26 @@ class ReplicationDatabaseTest {
     }
 
     @Test
+    void keepsItsPositionUntilPsyncIsAccepted() {
+        assertThat(ReplicationReader.afterPsync("?", -1).canResume()).isFalse();
+        ReplicationReader reader = ReplicationReader.afterPsync("old", 101).startInDatabase(3);
+        ByteBuf in = Unpooled.buffer().writeBytes("-LOADING\r\n+FULL".getBytes(ISO_8859_1));
+        assertThatThrownBy(() -> reader.next(in)).isInstanceOf(ErrorReplyException.class);
+        reader.next(in);
+        assertThat(reader.replicationId()).isEqualTo("old");
+        assertThat(reader.committedOffset()).isEqualTo(reader.offset()).isEqualTo(100);
+        assertThat(reader.committedDatabase()).isEqualTo(3);
+        assertThat(reader.canResume()).isTrue();
+
+        // Resuming at the offset of an incomplete snapshot would skip its keys.
+        reader.next(in.writeBytes("RESYNC new 500\r\n$0\r\n".getBytes(ISO_8859_1)));
+        assertThat(reader.canResume()).isFalse();
+        assertThatIllegalStateException().isThrownBy(reader::committedOffset);
+        reader.next(in);
+        assertThat(reader.committedOffset()).isEqualTo(500);
+    }
+
+    @Test
     void refusesCallsThatDoNotSuitTheState() {
         ReplicationReader reader = resumed();
         assertThatIllegalArgumentException().isThrownBy(() -> reader.startInDatabase(-2));
