@@ -5,7 +5,9 @@ import static io.clusterwire.resp.ValueConverter.mismatch;
 import io.clusterwire.resp.OpenValue.Form;
 import io.clusterwire.resp.ReplyDecoder.Elements;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,9 @@ abstract class Children {
     /** {@return the children of a child; null if it is no aggregate} */
     abstract @Nullable Children aggregate(int index);
 
+    /** {@return some of the children, for a function that may keep them long after the others} */
+    abstract Elements elements(int first, int count);
+
     /** {@return whether a plain decoder takes an aggregate child by child} A streamed one has a negative size. */
     static boolean isCollected(ReplyDecoder<?> decoder, RespType type, int size) {
         Form form = decoder.form;
@@ -46,14 +51,14 @@ abstract class Children {
 
     /** {@return whether an aggregate is an array of pairs for a decoder if its first child is a pair} */
     static boolean firstPairDecides(ReplyDecoder<?> decoder, RespType type) {
-        return type == RespType.ARRAY
+        return !type.isPairs()
                 && (decoder.form == Form.LIST || decoder.form == Form.MAP)
                 && decoder.ofChild(0).isScalar();
     }
 
     /** A pair can itself be a key of type VALUE. So an array has pairs for such a map only if it has nothing else. */
     private static boolean keysMayBePairs(ReplyDecoder<?> decoder, RespType type) {
-        return type == RespType.ARRAY
+        return !type.isPairs()
                 && decoder.form == Form.MAP
                 && decoder.ofChild(0).base.givesValue();
     }
@@ -61,10 +66,10 @@ abstract class Children {
     /** {@return the result of a decoder of aggregates} */
     final @Nullable Object convert(ReplyDecoder<?> withFunctions) {
         ReplyDecoder<?> decoder = withFunctions.base;
-        if (decoder.isArray()) {
-            return withFunctions.finish(new Elements(this, 0, size));
+        if (decoder.isRecord()) {
+            return record(withFunctions, 0, size);
         }
-        if (decoder.form == Form.LIST && decoder.ofChild(0).isArray() && (type.isPairs() || startsWithScalar())) {
+        if (decoder.isListOfArrays && (type.isPairs() || startsWithKey())) {
             return withFunctions.finish(grouped(decoder));
         }
         if (decoder.form == Form.PAIR && !isPair()) {
@@ -76,6 +81,16 @@ abstract class Children {
             results.add(get(i, results.decoder.ofChild(i)), 0);
         }
         return withFunctions.finish(results.result());
+    }
+
+    /** {@return the result of {@code arrayOf} or {@code tupleOf} for some of the children} */
+    private @Nullable Object record(ReplyDecoder<?> decoder, int first, int count) {
+        if (decoder.isArray()) {
+            return decoder.finish(elements(first, count));
+        }
+        @Nullable Object[] tuple = decoder.base.newTuple(count);
+        Arrays.setAll(tuple, i -> get(first + i, decoder.base.ofChild(i)));
+        return decoder.finish(tuple);
     }
 
     private boolean isPair() {
@@ -93,23 +108,35 @@ abstract class Children {
         return count > 0;
     }
 
-    private boolean startsWithScalar() {
-        RespValue first = size > 0 && aggregate(0) == null ? (RespValue) get(0, ReplyDecoder.VALUE) : RespScalar.NULL;
-        return first != null && !first.isNull() && !first.isError();
+    private boolean startsWithKey() {
+        return size > 0 && aggregate(0) == null && get(0, ReplyDecoder.VALUE) instanceof RespValue v && isKey(v);
     }
 
-    /** {@return the results of {@code arrayOf} for each key with its value} */
+    /** {@return whether a first child shows that a list of arrays was sent as alternating keys and values} */
+    static boolean isKey(RespValue first) {
+        return !first.type().isAggregate() && !first.isNull() && !first.isError();
+    }
+
+    /** {@return a record for each key with its value} */
     private List<@Nullable Object> grouped(ReplyDecoder<?> decoder) {
         requireEven(size, decoder);
         List<@Nullable Object> results = new ArrayList<>(size / 2);
         for (int i = 0; i < size; i += 2) {
-            results.add(decoder.ofChild(0).finish(new Elements(this, i, 2)));
+            results.add(record(decoder.ofChild(0), i, 2));
         }
         return results;
     }
 
     static IllegalStateException notAPair(ReplyDecoder<?> decoder) {
         return mismatch("an array of pairs and other values", decoder);
+    }
+
+    static int requireElement(int index, int size) {
+        if (index >= size) {
+            throw new IllegalStateException("The reply has an array of " + size
+                    + " elements where the decoder expects at least " + (index + 1L) + ".");
+        }
+        return Objects.checkIndex(index, size);
     }
 
     static void requireEven(int count, ReplyDecoder<?> decoder) {

@@ -51,6 +51,9 @@ final class Conversions {
                     ? UNREAD
                     : ofDouble(Double.longBitsToDouble(bits), bytes, from, length, decoder);
         }
+        if (bytes[start] == '-' && (decoder.givesValue() || decoder == LAYOUT)) {
+            return ofText(RespType.SIMPLE_ERROR, bytes, from, length, decoder);
+        }
         if (bytes[start] == '#' && length == 1 && (bytes[from] == 't' || bytes[from] == 'f')) {
             return ofBoolean(bytes[from] == 't', decoder);
         }

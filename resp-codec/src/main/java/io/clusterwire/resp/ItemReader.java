@@ -166,6 +166,9 @@ final class ItemReader {
             if (item == NEED_MORE) {
                 return NEED_MORE;
             }
+            if (item instanceof RuntimeException failure) {
+                return SingleReply.fail(failure, in, start, decoder);
+            }
             if (PartialReply.isPush(item)) {
                 pushes.accept((RespValue) item);
             } else if (isConsumed) {
@@ -176,7 +179,7 @@ final class ItemReader {
         }
     }
 
-    /** {@return the next push, or the result for the next reply} An incomplete item is not consumed. */
+    /** {@return the next push, or the result or exception for the next reply} An incomplete item is not consumed. */
     private @Nullable Object nextResult(ByteBuf in, ReplyDecoder<?> decoder) {
         int start = in.readerIndex();
         tokens.begin(start);
@@ -205,10 +208,7 @@ final class ItemReader {
             deliver(inner, in);
         }
         tokens.consume(in, end);
-        if (failure != null) {
-            throw failure;
-        }
-        return item;
+        return failure == null ? item : failure;
     }
 
     /** If the listener throws, the item is consumed up to the end of that push, so that no push is delivered twice. */

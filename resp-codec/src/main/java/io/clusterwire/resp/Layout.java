@@ -1,13 +1,17 @@
 package io.clusterwire.resp;
 
+import io.clusterwire.resp.ReplyDecoder.Elements;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the children of an aggregate are in the bytes of a reply. It is built for decoders with functions inside, which
- * may run only after the whole reply, and which choose the decoders of the elements only then.
+ * Where the children of an aggregate are in the bytes of a reply. It is built for {@code arrayOf}, whose function
+ * may run only after the whole reply, and chooses the decoders of the elements only then.
  */
 final class Layout {
+    /** Elements of up to so many bytes get their own copy if the reply is more than four times as long as this. */
+    private static final int SMALL = 16 << 10;
+
     private final RespType type;
     private final boolean isStreamed;
     private int size;
@@ -36,24 +40,38 @@ final class Layout {
         offsets[++size] = end;
     }
 
-    /** {@return the children in the bytes of the reply, which must not change any more} */
-    Children in(byte[] reply) {
+    /** {@return the children in the bytes of the reply from {@code origin} on, which must not change any more} */
+    Children in(byte[] reply, int origin) {
         return new Children(type, isStreamed, size) {
             @Override
             @Nullable
             Object get(int index, ReplyDecoder<?> decoder) {
                 Children aggregate = decoder.plain == ReplyDecoder.LAYOUT ? aggregate(index) : null;
-                int from = offsets[index];
+                int length = offsets[index + 1] - offsets[index];
                 return aggregate != null
                         ? aggregate.convert(decoder)
-                        : SingleReply.decode(reply, from, offsets[index + 1] - from, decoder, SingleReply.CHECKED);
+                        : SingleReply.decode(reply, offsets[index] - origin, length, decoder, SingleReply.CHECKED);
             }
 
             @Override
             @Nullable
             Children aggregate(int index) {
                 Layout child = nested == null ? null : nested[index];
-                return child == null ? null : child.in(reply);
+                return child == null ? null : child.in(reply, origin);
+            }
+
+            @Override
+            Elements elements(int first, int count) {
+                int from = offsets[first];
+                int to = offsets[first + count];
+                if (reply.length <= 4 * SMALL || to - from > SMALL) {
+                    return new Elements(this, first, count);
+                }
+                Layout part = count == size ? Layout.this : new Layout(type, false, count, from);
+                for (int i = first; part.size < count; i++) {
+                    part.add(nested == null ? null : nested[i], offsets[i + 1]);
+                }
+                return new Elements(part.in(Arrays.copyOfRange(reply, from - origin, to - origin), from), 0, count);
             }
         };
     }

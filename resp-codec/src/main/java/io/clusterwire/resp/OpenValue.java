@@ -26,6 +26,9 @@ final class OpenValue {
         LAYOUT,
         LIST,
         MAP,
+        TUPLE,
+        /** A list of tuples, from alternating keys and values. */
+        GROUPS,
         /** A key and its value, which are then added to a list or a map by one of the following two forms. */
         PAIR,
         PAIRS_TO_LIST,
@@ -89,8 +92,11 @@ final class OpenValue {
     /** {@return an empty collection} The first child starts {@code start} bytes after the start of the reply. */
     static Object newChildren(ReplyDecoder<?> decoder, RespType type, int size, int capacity, int start) {
         Form form = decoder.form;
-        if (form == Form.LIST || form == Form.PAIRS_TO_LIST) {
+        if (form == Form.LIST || form == Form.PAIRS_TO_LIST || form == Form.GROUPS || decoder.listsEntries) {
             return new ArrayList<>(capacity);
+        }
+        if (form == Form.TUPLE) {
+            return decoder.newTuple(size);
         }
         if (form == Form.MAP) {
             return Conversions.newMap(decoder.ofChild(0), capacity / 2);
@@ -107,10 +113,16 @@ final class OpenValue {
     /** Adds a child to any collection but a layout. The previous child may be its key. */
     @SuppressWarnings("unchecked") // The form determines the type.
     static void put(Form form, Object children, int index, @Nullable Object previous, @Nullable Object child) {
-        if (form == Form.LIST) {
+        if (form == Form.LIST || (form == Form.MAP && children instanceof ArrayList)) {
             ((ArrayList<@Nullable Object>) children).add(child);
-        } else if (form == Form.VALUES || form == Form.PAIR) {
-            ((@Nullable Object[]) children)[index] = child;
+        } else if (form == Form.VALUES || form == Form.PAIR || form == Form.TUPLE) {
+            if (index < ((Object[]) children).length) {
+                ((@Nullable Object[]) children)[index] = child;
+            }
+        } else if (form == Form.GROUPS) {
+            if (index % 2 != 0) {
+                ((ArrayList<Object>) children).add(new @Nullable Object[] {previous, child});
+            }
         } else if (form == Form.MAP) {
             if (index % 2 != 0) {
                 ((Map<@Nullable Object, @Nullable Object>) children).put(previous, child);
@@ -144,7 +156,7 @@ final class OpenValue {
 
     /** {@return the result, after the last child} It throws if a map has a key without a value. */
     Object result() {
-        if (decoder.form == Form.MAP) {
+        if (decoder.form == Form.MAP || decoder.form == Form.GROUPS) {
             Children.requireEven(count, decoder);
         }
         if (type == RespType.BULK_STRING) {

@@ -241,6 +241,8 @@ final class PartialReply {
             own = ReplyDecoder.VALUE;
         } else if (type == RespType.BULK_STRING || !Children.isCollected(own, type, size)) {
             own = ReplyDecoder.SPELLED_VALUE;
+        } else if (type.isPairs() && own.isListOfArrays) {
+            own = own.pairs();
         }
         // A streamed value may end at once, so the bytes after it justify no memory.
         int capacity = size == STREAMED ? OpenValue.FEW : Math.min(size, OpenValue.capacity(arrived, depth));
@@ -276,6 +278,9 @@ final class PartialReply {
         }
         RespValue value = attributes == null ? bare : RespAttributed.of(attributes, bare);
         attributes = null;
+        if (open != null && open.count == 0 && open.decoder.isListOfArrays && Children.isKey(bare)) {
+            open.decoder = open.decoder.pairs();
+        }
         ReplyDecoder<?> expected = expected();
         if (bare.type() == RespType.PUSH || expected.givesValue()) {
             return value;

@@ -6,6 +6,8 @@ import io.clusterwire.resp.internal.ArrayLines;
 import io.clusterwire.resp.internal.BufferCopy;
 import io.clusterwire.resp.internal.Words;
 import io.netty.buffer.ByteBuf;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Builds the result for a reply by recursion over an array, and can stop before any token.
  *
  * <p>It stops, with {@link Conversions#UNREAD}, before a token that is incomplete, malformed or near a limit, that does
- * not fit the decoder, or that is unusual, such as a push, an attribute or an error. Each open aggregate then saves
+ * not fit the decoder, or that is unusual, such as a push or an attribute. Each open aggregate then saves
  * itself while the stack unwinds, and {@link PartialReply} continues at that token. A whole reply of usual tokens
  * therefore allocates only its result.
  */
@@ -174,19 +176,23 @@ final class ReplyBuilder extends InputWindow {
         }
         RespType type = RespType.ofToken(bytes[at]);
         int size = (int) count;
-        boolean startsWithPair =
-                (int) ArrayLines.word(bytes, next) == PAIR && size > 0 && next + Integer.BYTES <= limit;
-        ReplyDecoder<?> decoder =
-                startsWithPair && Children.firstPairDecides(expected, type) ? expected.pairs() : expected;
+        // The first four bytes of the first child, if they have arrived.
+        int first = size > 0 && next + Integer.BYTES <= limit ? (int) ArrayLines.word(bytes, next) : 0;
+        boolean isPaired = expected.isListOfArrays
+                ? type.isPairs() || ((byte) first == '$' && (byte) (first >> Byte.SIZE) != '-')
+                : first == PAIR && Children.firstPairDecides(expected, type);
+        ReplyDecoder<?> decoder = isPaired ? expected.pairs() : expected;
         if (count > Math.min(safeLength, OpenValue.capacity(end - next, depth))
                 || depth >= maxDepth
                 || depth % LEVELS == LEVELS - 1
                 || !Children.isCollected(decoder, type, size)
-                || (decoder.form == OpenValue.Form.MAP && size % 2 != 0)) {
+                || ((decoder.form == OpenValue.Form.MAP || decoder.form == OpenValue.Form.GROUPS) && size % 2 != 0)) {
             return UNREAD;
         }
         at = next;
-        Object children = OpenValue.newChildren(decoder, type, size, size, replyLength());
+        Object children = decoder.form == OpenValue.Form.LIST
+                ? new ArrayList<>(size)
+                : OpenValue.newChildren(decoder, type, size, size, replyLength());
         if (!decoder.form.appends()) {
             return fill(in, bytes, type, size, decoder, children, depth + 1);
         }
@@ -239,7 +245,8 @@ final class ReplyBuilder extends InputWindow {
         return to;
     }
 
-    /** Reads all children for any other form. */
+    /** Reads all children for any other form. The common forms avoid {@link OpenValue#put} too (replies.sh, HGETALL). */
+    @SuppressWarnings("unchecked") // The form determines the type.
     private Object fill(
             ByteBuf in, byte[] bytes, RespType type, int size, ReplyDecoder<?> decoder, Object children, int depth) {
         OpenValue.Form form = decoder.form;
@@ -247,13 +254,18 @@ final class ReplyBuilder extends InputWindow {
         ReplyDecoder<?> odd = decoder.ofChild(1);
         Object previous = null;
         for (int i = 0; i < size; i++) {
-            Object child = value(in, bytes, (i & 1) == 0 ? even : odd, depth);
+            ReplyDecoder<?> own = form == OpenValue.Form.TUPLE ? decoder.ofChild(i) : (i & 1) == 0 ? even : odd;
+            Object child = value(in, bytes, own, depth);
             if (child == UNREAD) {
                 saved = new OpenValue(saved, decoder, type, size, children, i, previous);
                 return UNREAD;
             }
-            if (form == OpenValue.Form.VALUES) { // HotSpot does not inline put (ReadValuesBenchmark, shards300).
-                ((@Nullable RespValue[]) children)[i] = (RespValue) child;
+            if (children instanceof LinkedHashMap && form == OpenValue.Form.MAP) {
+                if ((i & 1) != 0) {
+                    ((LinkedHashMap<@Nullable Object, @Nullable Object>) children).put(previous, child);
+                }
+            } else if (children instanceof Object[] array && i < array.length) {
+                ((@Nullable Object[]) children)[i] = child;
             } else {
                 OpenValue.put(form, children, i, previous, child);
             }

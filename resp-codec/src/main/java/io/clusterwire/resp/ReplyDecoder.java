@@ -3,9 +3,11 @@ package io.clusterwire.resp;
 import io.clusterwire.resp.OpenValue.Form;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>The RESP2 form and the RESP3 form of a reply give equal results, unless the decoder depends on how pairs are
  *       nested. For {@code ZRANGE … WITHSCORES}, {@code listOf(listOf(STRING))} fits only RESP3, and
- *       {@code listOf(VALUE)} and {@code arrayOf} get one element for each pair under RESP3, but two under RESP2.
+ *       {@code listOf(VALUE)}, {@code tupleOf} and {@code arrayOf} get one element for each pair under RESP3, but two
+ *       under RESP2.
  *   <li>Attributes are ignored.
  *   <li>A null reply, such as the value of a missing key, gives null. The same applies to elements of lists and maps.
  *   <li>An error reply throws {@link ErrorReplyException}, also if the error is an element.
@@ -49,7 +52,7 @@ public final class ReplyDecoder<T> {
     /** A double, an integer, or a string that contains one of these, such as a score under RESP2. */
     public static final ReplyDecoder<Double> DOUBLE = new ReplyDecoder<>("DOUBLE");
 
-    /** A boolean, 1 or 0 as an integer or a string, or the status {@code OK}, which gives true. */
+    /** A boolean, 1 or 0 as an integer or a string, or the status {@code OK}, which gives true. A refused {@code SET NX} gives null. */
     public static final ReplyDecoder<Boolean> BOOLEAN = new ReplyDecoder<>("BOOLEAN");
 
     /**
@@ -66,16 +69,27 @@ public final class ReplyDecoder<T> {
 
     private static final ReplyDecoder<Elements> ARRAY = new ReplyDecoder<>("an array");
 
+    /** The name of the plain form of a map with functions. */
+    private static final String ENTRIES = "entriesOf";
+
     private final String name;
 
     /** What collects the children of an aggregate. */
     final Form form;
 
-    /** The decoder of the elements of a list, or of the keys of a map. */
+    /** The decoder of the elements of a list, of the keys of a map, or of the first element of a tuple. */
     final @Nullable ReplyDecoder<?> elements;
 
-    /** The decoder of the values of a map. */
+    /** The decoder of the values of a map, or of the second element of a tuple. */
     final @Nullable ReplyDecoder<?> values;
+
+    private final @Nullable ReplyDecoder<?> third;
+
+    /** Whether this map is read as a list of keys and values, because functions also get those of a repeated key. */
+    final boolean listsEntries;
+
+    /** Whether this is a list of {@link #arrayOf} or of tuples. */
+    final boolean isListOfArrays;
 
     /** The decoder whose result the function gets. */
     private final @Nullable ReplyDecoder<?> source;
@@ -86,8 +100,8 @@ public final class ReplyDecoder<T> {
     private final @Nullable Function<Object, ? extends @Nullable T> function;
 
     /**
-     * The decoder that reads the bytes as they arrive: the {@link #base}, or {@link #LAYOUT} if that has functions
-     * inside. So functions never see a reply that is incomplete or malformed.
+     * The decoder that reads the bytes as they arrive: this one without any function, or {@link #LAYOUT} if it
+     * contains {@link #arrayOf}. So functions never see a reply that is incomplete or malformed.
      */
     final ReplyDecoder<?> plain;
 
@@ -99,24 +113,46 @@ public final class ReplyDecoder<T> {
     }
 
     private ReplyDecoder(String name, Form form, @Nullable ReplyDecoder<?> elements, @Nullable ReplyDecoder<?> values) {
+        this(name, form, elements, values, null);
+    }
+
+    private ReplyDecoder(
+            String name,
+            Form form,
+            @Nullable ReplyDecoder<?> elements,
+            @Nullable ReplyDecoder<?> values,
+            @Nullable ReplyDecoder<?> third) {
         this.name = name;
         this.form = form;
         this.elements = elements;
         this.values = values;
+        this.third = third;
+        listsEntries = name.equals(ENTRIES);
+        isListOfArrays = form == Form.LIST && elements != null && elements.isRecord();
         source = null;
         function = null;
-        boolean isPlain =
-                (elements == null || elements.plain == elements) && (values == null || values.plain == values);
         base = this;
-        plain = isPlain ? this : LAYOUT;
+        ReplyDecoder<?> a = elements == null ? null : elements.plain;
+        ReplyDecoder<?> b = values == null ? null : values.plain;
+        ReplyDecoder<?> c = third == null ? null : third.plain;
+        if (a == elements && b == values && c == third) {
+            plain = this;
+        } else if (a == LAYOUT || b == LAYOUT || c == LAYOUT) {
+            plain = LAYOUT;
+        } else {
+            plain = new ReplyDecoder<>(form == Form.MAP ? ENTRIES : name, form, a, b, c);
+        }
     }
 
     @SuppressWarnings("unchecked") // The function gets only the results of the source.
     private <S> ReplyDecoder(ReplyDecoder<S> source, Function<? super S, ? extends @Nullable T> function) {
-        name = source == ARRAY ? "arrayOf(...)" : source + ".map(...)";
+        name = source == ARRAY ? "arrayOf(...)" : source + (source.form == Form.TUPLE ? "" : ".map(...)");
         form = Form.NONE;
         elements = null;
         values = null;
+        third = null;
+        listsEntries = false;
+        isListOfArrays = false;
         this.source = source;
         this.function = (Function<Object, ? extends @Nullable T>) Objects.requireNonNull(function, "function");
         base = source.base;
@@ -125,7 +161,7 @@ public final class ReplyDecoder<T> {
 
     /**
      * {@return a decoder of an array or a set} A map gives its keys and values in alternation, as under RESP2. If the elements are strings or numbers,
-     * so does an array of pairs, which is the RESP3 form of {@code ZRANGE … WITHSCORES}.
+     * so does an array or set of pairs, such as the RESP3 form of {@code ZRANGE … WITHSCORES}.
      *
      * @param <E> the type of the elements
      * @param elements the decoder of the elements
@@ -135,7 +171,7 @@ public final class ReplyDecoder<T> {
     }
 
     /**
-     * {@return a decoder of a map, of an array of alternating keys and values, or of an array of pairs} The map keeps the order of the reply. If a key
+     * {@return a decoder of a map, of an array of alternating keys and values, or of an array or set of pairs} The map keeps the order of the reply. If a key
      * repeats, its last value counts. With {@link #BYTES} as keys, the map compares keys by their content and is sorted by them.
      * With {@link #VALUE} as keys, an array is read as pairs if all its elements are arrays of two.
      *
@@ -150,18 +186,71 @@ public final class ReplyDecoder<T> {
     }
 
     /**
-     * {@return a decoder of an array whose elements have different types} It also accepts a set, and a map as its
-     * alternating keys and values.
+     * {@return a decoder of an array of two elements with different types} It also accepts a set, and a map as its
+     * alternating keys and values. Further elements are ignored, even errors. A shorter array does not fit.
      *
      * <pre>{@code
      * record Page(String cursor, List<String> keys) {}
-     * ReplyDecoder<Page> scan = arrayOf(array -> new Page(array.get(0, STRING), array.get(1, listOf(STRING))));
+     * ReplyDecoder<Page> scan = tupleOf(STRING, listOf(STRING), Page::new);
      * }</pre>
      *
-     * <p>{@code listOf(arrayOf(...))} also reads a map, or an array of alternating keys and values: each key and its
-     * value are then one array. So one decoder reads XREAD, or {@code ZRANGE … WITHSCORES}, under both protocols.
+     * <p>{@code listOf(tupleOf(...))} also reads a map, or an array of alternating keys and values: each key and its
+     * value are then one tuple. So one decoder reads XREAD, or {@code ZRANGE … WITHSCORES}, under both protocols.
      *
-     * <p>The elements are decoded from a copy of the bytes of the reply, which {@link Elements} keeps.
+     * @param <A> the type of the first element
+     * @param <B> the type of the second element
+     * @param <T> the type of the result
+     * @param first the decoder of the first element
+     * @param second the decoder of the second element
+     * @param function builds the result, and gets null for a null element; the rules of {@link #map} apply
+     */
+    public static <A, B, T> ReplyDecoder<T> tupleOf(
+            ReplyDecoder<A> first,
+            ReplyDecoder<B> second,
+            BiFunction<? super @Nullable A, ? super @Nullable B, ? extends @Nullable T> function) {
+        Objects.requireNonNull(function, "function");
+        return tuple(first, second, null).map(all -> function.apply(first.at(all, 0), second.at(all, 1)));
+    }
+
+    /**
+     * {@return a decoder of an array of three elements} See {@link #tupleOf(ReplyDecoder, ReplyDecoder, BiFunction)}.
+     *
+     * @param <A> the type of the first element
+     * @param <B> the type of the second element
+     * @param <C> the type of the third element
+     * @param <T> the type of the result
+     * @param first the decoder of the first element
+     * @param second the decoder of the second element
+     * @param third the decoder of the third element
+     * @param function builds the result; the rules of {@link #map} apply
+     */
+    public static <A, B, C, T> ReplyDecoder<T> tupleOf(
+            ReplyDecoder<A> first,
+            ReplyDecoder<B> second,
+            ReplyDecoder<C> third,
+            TriFunction<? super A, ? super B, ? super C, ? extends T> function) {
+        Objects.requireNonNull(function, "function");
+        Function<Object[], @Nullable T> build =
+                all -> function.apply(first.at(all, 0), second.at(all, 1), third.at(all, 2));
+        return tuple(first, second, Objects.requireNonNull(third, "third")).map(build);
+    }
+
+    private static ReplyDecoder<Object[]> tuple(ReplyDecoder<?> a, ReplyDecoder<?> b, @Nullable ReplyDecoder<?> c) {
+        return new ReplyDecoder<>(
+                "tupleOf", Form.TUPLE, Objects.requireNonNull(a, "first"), Objects.requireNonNull(b, "second"), c);
+    }
+
+    @SuppressWarnings("unchecked") // This decoder has read the element.
+    private @Nullable T at(Object[] tuple, int index) {
+        return (T) tuple[Children.requireElement(index, tuple.length)];
+    }
+
+    /**
+     * {@return a decoder of an array whose length or types vary, such as the reply to ROLE} It accepts the same
+     * aggregates as {@link #tupleOf(ReplyDecoder, ReplyDecoder, BiFunction) tupleOf}, also inside {@link #listOf}.
+     *
+     * <p>It is slower than {@code tupleOf}, because the elements are decoded from a copy of the whole reply.
+     * {@link Elements} keeps that copy, except that elements of up to 16 KiB keep at most 64 KiB of it.
      *
      * @param <T> the type of the result
      * @param function builds the result; the rules of {@link #map} apply
@@ -231,15 +320,57 @@ public final class ReplyDecoder<T> {
         return result == null || function == null ? result : function.apply(result);
     }
 
-    /** {@return the decoder of a child of the aggregate that this plain decoder reads} */
+    /** {@return the result for a result of {@link #plain}} Functions are called in the order of the reply. */
+    @Nullable
+    Object finishPlain(@Nullable Object read) {
+        return plain == this || read == null ? read : finish(plain == base ? read : base.finishChildren(read));
+    }
+
+    @SuppressWarnings("unchecked") // The form determines the type.
+    private Object finishChildren(Object read) {
+        if (form == Form.TUPLE) {
+            @Nullable Object[] tuple = (@Nullable Object[]) read;
+            for (int i = 0; i < tuple.length; i++) {
+                tuple[i] = ofChild(i).finishPlain(tuple[i]);
+            }
+            return tuple;
+        }
+        List<@Nullable Object> list = (ArrayList<@Nullable Object>) read;
+        if (form == Form.LIST) {
+            for (int i = 0; i < list.size(); i++) {
+                list.set(i, ofChild(0).finishPlain(list.get(i)));
+            }
+            return list;
+        }
+        Map<@Nullable Object, @Nullable Object> map = Conversions.newMap(ofChild(0), list.size() / 2);
+        for (int i = 0; i < list.size(); i += 2) {
+            // What a function has converted may be collected at once.
+            map.put(ofChild(0).finishPlain(list.set(i, null)), ofChild(1).finishPlain(list.set(i + 1, null)));
+        }
+        return map;
+    }
+
+    /** {@return the decoder of a child of the aggregate that this decoder reads} */
     ReplyDecoder<?> ofChild(int index) {
+        if (index > 1 && form == Form.TUPLE) {
+            return index == 2 && third != null ? third : LAYOUT;
+        }
         return elements == null ? this : values == null || index % 2 == 0 ? elements : values;
     }
 
-    /** {@return the decoder that gives the result of this list or map for an array of pairs} */
+    /** {@return an array for the elements that this tuple takes from so many children} */
+    @Nullable
+    Object[] newTuple(int size) {
+        return new Object[Math.min(size, third == null ? 2 : 3)];
+    }
+
+    /** {@return this list or map for an array of pairs; or this list of tuples for alternating keys and values} */
     ReplyDecoder<?> pairs() {
         ReplyDecoder<?> known = pairs;
-        if (known == null) {
+        if (known == null && isListOfArrays) {
+            known = new ReplyDecoder<>(name, Form.GROUPS, ofChild(0).elements, ofChild(0).values);
+            pairs = known;
+        } else if (known == null) {
             ReplyDecoder<?> pair = new ReplyDecoder<>(toString(), Form.PAIR, elements, ofChild(1));
             known = new ReplyDecoder<>(name, form == Form.MAP ? Form.PAIRS_TO_MAP : Form.PAIRS_TO_LIST, pair, null);
             pairs = known;
@@ -271,12 +402,38 @@ public final class ReplyDecoder<T> {
         return base == ARRAY;
     }
 
+    boolean isRecord() {
+        return isArray() || base.form == Form.TUPLE;
+    }
+
     /** {@return the expression that gives this decoder, such as {@code listOf(STRING)}} */
     @Override
     public String toString() {
         return elements == null || form == Form.PAIR
                 ? name
-                : name + "(" + elements + (values == null ? "" : ", " + values) + ")";
+                : name + "(" + elements + (values == null ? "" : ", " + values) + (third == null ? "" : ", " + third)
+                        + ")";
+    }
+
+    /**
+     * Builds the result for a tuple of three elements.
+     *
+     * @param <A> the type of the first element
+     * @param <B> the type of the second element
+     * @param <C> the type of the third element
+     * @param <T> the type of the result
+     */
+    @FunctionalInterface
+    public interface TriFunction<A, B, C, T> {
+        /**
+         * {@return the result, which may be null}
+         *
+         * @param first the first element, or null
+         * @param second the second element, or null
+         * @param third the third element, or null
+         */
+        @Nullable
+        T apply(@Nullable A first, @Nullable B second, @Nullable C third);
     }
 
     /** The elements of an array, for the function of {@link ReplyDecoder#arrayOf}. Immutable; they may be kept. */
@@ -308,11 +465,7 @@ public final class ReplyDecoder<T> {
          */
         @SuppressWarnings("unchecked") // The decoder determines the type.
         public <E> @Nullable E get(int index, ReplyDecoder<E> decoder) {
-            if (index >= size()) {
-                throw new IllegalStateException("The reply has an array of " + size()
-                        + " elements where the decoder expects at least " + (index + 1L) + ".");
-            }
-            return (E) children.get(first + Objects.checkIndex(index, size), decoder);
+            return (E) children.get(first + Children.requireElement(index, size), decoder);
         }
     }
 }

@@ -27,6 +27,12 @@ final class SingleReply {
 
     static <T> @Nullable T decode(byte[] bytes, int from, int length, ReplyDecoder<T> decoder, RespLimits limits) {
         Object read = ReplyReader.readShort(bytes, from, length, decoder.plain);
+        if (read == UNREAD
+                && length > 0
+                && bytes[from] == '-'
+                && ReplyReader.readShort(bytes, from, length, ReplyDecoder.VALUE) instanceof RespValue error) {
+            return (T) ValueConverter.OWNED.convert(error, decoder);
+        }
         int end = length;
         if (read == UNREAD) {
             ReplyBuilder builder = new ReplyBuilder(limits, null);
@@ -41,7 +47,7 @@ final class SingleReply {
         }
         Object result = decoder.plain == LAYOUT
                 ? fromLayout((Layout) read, Arrays.copyOfRange(bytes, from, from + end), decoder)
-                : decoder.finish(read);
+                : decoder.finishPlain(read);
         requireEnd(length - end);
         return (T) result;
     }
@@ -76,7 +82,20 @@ final class SingleReply {
             @Nullable Object read, ReplyDecoder<?> reader, ByteBuf in, int start, ReplyDecoder<?> decoder) {
         return reader == LAYOUT
                 ? fromLayout((Layout) read, ByteBufUtil.getBytes(in, start, in.readerIndex() - start), decoder)
-                : decoder.finish(read);
+                : decoder.finishPlain(read);
+    }
+
+    /**
+     * Throws for a consumed reply that has an error or does not fit. The functions of earlier elements run first, and
+     * may throw something else, so such a reply is read again.
+     */
+    static @Nullable Object fail(RuntimeException failure, ByteBuf in, int start, ReplyDecoder<?> decoder) {
+        if (decoder.plain == decoder.base || in.getByte(start) == '-') {
+            throw failure;
+        }
+        ByteBuf reply = in.slice(start, in.readerIndex() - start);
+        RespValue value = new RespReader(CHECKED).read(reply, ReplyDecoder.SPELLED_VALUE);
+        return ValueConverter.OWNED.convert(Objects.requireNonNull(value), decoder);
     }
 
     private static @Nullable Object fromLayout(@Nullable Layout layout, byte[] reply, ReplyDecoder<?> decoder) {
@@ -84,7 +103,7 @@ final class SingleReply {
             return decode(reply, 0, reply.length, decoder, CHECKED);
         }
         if (layout != null) {
-            return layout.in(reply).convert(decoder);
+            return layout.in(reply, 0).convert(decoder);
         }
         RespValue scalar = decode(reply, 0, reply.length, ReplyDecoder.SPELLED_VALUE, CHECKED);
         return ValueConverter.OWNED.convert(Objects.requireNonNull(scalar), decoder);

@@ -2,6 +2,7 @@ package io.clusterwire.resp;
 
 import static io.clusterwire.resp.Conversions.UNREAD;
 
+import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +84,13 @@ enum ValueConverter {
             @Nullable
             Children aggregate(int index) {
                 return parent.child(index).bare() instanceof RespAggregate child ? children(child) : null;
+            }
+
+            @Override
+            ReplyDecoder.Elements elements(int first, int count) {
+                RespValue[] part = new RespValue[count];
+                Arrays.setAll(part, i -> parent.child(first + i));
+                return new ReplyDecoder.Elements(children(new RespAggregate(RespType.ARRAY, false, part)), 0, count);
             }
         };
     }

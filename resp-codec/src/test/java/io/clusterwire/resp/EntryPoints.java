@@ -9,6 +9,7 @@ import static io.clusterwire.resp.ReplyDecoder.VALUE;
 import static io.clusterwire.resp.ReplyDecoder.arrayOf;
 import static io.clusterwire.resp.ReplyDecoder.listOf;
 import static io.clusterwire.resp.ReplyDecoder.mapOf;
+import static io.clusterwire.resp.ReplyDecoder.tupleOf;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,6 +23,7 @@ import java.io.InputStream;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -52,6 +54,10 @@ final class EntryPoints {
             listOf(arrayOf(array -> each(array, BYTES))),
             arrayOf(array -> each(array, listOf(STRING))),
             arrayOf(array -> each(array, arrayOf(inner -> each(inner, VALUE)))),
+            tupleOf(STRING, listOf(BYTES), (a, b) -> Arrays.<Object>asList(a, b)),
+            tupleOf(VALUE, BYTES, STRING.map(String::length), (a, b, c) -> Arrays.<Object>asList(a, b, c)),
+            listOf(tupleOf(STRING, VALUE, (a, b) -> Arrays.<Object>asList(a, b))),
+            mapOf(STRING, STRING.map(String::length)),
             mapOf(STRING, STRING),
             mapOf(BYTES, VALUE),
             mapOf(VALUE, VALUE),
@@ -200,6 +206,9 @@ final class EntryPoints {
     private static Object comparable(Object result) {
         if (result instanceof byte[] bytes) {
             return RespText.bulk(bytes);
+        }
+        if (result instanceof Object[] tuple) {
+            return comparable(Arrays.asList(tuple));
         }
         if (result instanceof Map<?, ?> map) {
             return comparable(List.of(new ArrayList<>(map.keySet()), new ArrayList<>(map.values())));

@@ -124,6 +124,22 @@ class IdleReaderTest {
         in.release();
     }
 
+    @Test
+    void shouldKeepNoLargeReplyInSmallElements() {
+        ReplyDecoder<List<ReplyDecoder.Elements>> decoder = listOf(arrayOf(array -> array));
+        for (String header : List.of("", "*2\r\n")) {
+            String pairs = (header + ":1\r\n*0\r\n").repeat(9999) + header + "+last\r\n*1\r\n+inner\r\n";
+            byte[] reply = ((header.isEmpty() ? "%" : "*") + "10000\r\n" + pairs).getBytes(ISO_8859_1);
+            for (List<ReplyDecoder.Elements> all :
+                    List.of(decoder.decode(reply), decoder.decode(VALUE.decode(reply)))) {
+                ReplyDecoder.Elements last = all.get(9999);
+                assertThat(kept(last)).isLessThan(1000);
+                assertThat(last.get(0, STRING)).isEqualTo("last");
+                assertThat(last.get(1, arrayOf(array -> array)).get(0, STRING)).isEqualTo("inner");
+            }
+        }
+    }
+
     private static ByteBuf heap(String text) {
         return Unpooled.wrappedBuffer(text.getBytes(ISO_8859_1));
     }

@@ -99,6 +99,16 @@ class RecordDecodersTest {
     }
 
     @Test
+    void shouldReadASetOfPairsAsAnArrayOfPairs() {
+        for (String type : List.of("*", "~")) {
+            byte[] history = wire(type + "2 *2 $1 6 $1 a *2 $1 7 $1 b");
+            assertThat(mapOf(STRING, STRING).decode(history)).isEqualTo(Map.of("6", "a", "7", "b"));
+            assertThat(mapOf(ReplyDecoder.VALUE, STRING).decode(history)).containsEntry(RespText.bulk("7"), "b");
+            assertThat(listOf(STRING).decode(history)).containsExactly("6", "a", "7", "b");
+        }
+    }
+
+    @Test
     void shouldStayInStepAfterEachFailure() {
         ByteBuf in = Unpooled.wrappedBuffer(wire("$1 x *1 +id :1 -OOM *2 -OOM *0 $2 42"));
         RespReader reader = new RespReader();

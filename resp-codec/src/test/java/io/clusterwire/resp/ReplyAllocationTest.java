@@ -5,6 +5,8 @@ import static io.clusterwire.resp.ReplyDecoder.LONG;
 import static io.clusterwire.resp.ReplyDecoder.STRING;
 import static io.clusterwire.resp.ReplyDecoder.VALUE;
 import static io.clusterwire.resp.ReplyDecoder.listOf;
+import static io.clusterwire.resp.ReplyDecoder.mapOf;
+import static io.clusterwire.resp.ReplyDecoder.tupleOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -102,6 +104,35 @@ class ReplyAllocationTest {
         ReplyDecoder<Long> first = ReplyDecoder.arrayOf(array -> array.get(0, LONG));
         first.decode(reply);
         assertThat(Allocation.bytesOf(() -> kept = first.decode(reply))).isLessThan(reply.length * 13L / 10);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"HEAP", "DIRECT"})
+    void shouldCopyNoReplyForFunctionsAndTuples(BufferShape shape) {
+        ReplyDecoder<Integer> length = BYTES.map(bytes -> bytes.length);
+        String pair = bulk(1) + bulk(20_000);
+        for (String reply : List.of(
+                "*20\r\n" + pair.repeat(10), "%10\r\n" + pair.repeat(10), "*10\r\n" + ("*2\r\n" + pair).repeat(10))) {
+            ByteBuf in = shape.of(reply.getBytes(UTF_8));
+            RespReader reader = new RespReader();
+            for (ReplyDecoder<?> decoder : List.of(
+                    listOf(length),
+                    mapOf(STRING, length),
+                    mapOf(length, BYTES),
+                    listOf(tupleOf(STRING, BYTES, (a, b) -> b)))) {
+                Runnable read = () -> kept = reader.read(in.readerIndex(0), decoder);
+                read.run();
+                assertThat(Allocation.bytesOf(read)).as("%s", decoder).isLessThan(reply.length() * 11L / 10);
+            }
+            in.release();
+        }
+    }
+
+    @Test
+    void shouldCreateNoReaderForAnErrorElement() {
+        ReplyDecoder.Elements array = ReplyDecoder.arrayOf(all -> all).decode("*2\r\n-ERR\r\n+ERR\r\n".getBytes(UTF_8));
+        assertThat(Allocation.bytesPerCall(() -> kept = array.get(0, VALUE)))
+                .isEqualTo(Allocation.bytesPerCall(() -> kept = array.get(1, VALUE)));
     }
 
     @Test

@@ -181,10 +181,10 @@ class ReplyBuilderTest {
                 RespReader reader = new RespReader(limits).protocol(protocol);
                 Object read = outcome(() -> reader.readReply(in.readerIndex(0), plain));
                 assertThat(in.readerIndex()).isEqualTo(read == UNREAD ? 0 : reply.length());
-                Object expected = outcome(() -> ValueConverter.REPEATED.convert(value, decoder.base));
                 if (plain == ReplyDecoder.LAYOUT) {
                     assertThat(read).as(reply).isNotEqualTo(UNREAD);
-                } else if (read != UNREAD || plain.elements != ReplyDecoder.VALUE || plain.values == null) {
+                } else if (read != UNREAD || plain.elements != ReplyDecoder.VALUE || plain.form != OpenValue.Form.MAP) {
+                    Object expected = outcome(() -> ValueConverter.REPEATED.convert(value, plain));
                     assertThat(read)
                             .as("%s of %s from %s", decoder, reply, shape)
                             .isEqualTo(expected instanceof EntryPoints.Refusal ? UNREAD : expected);
