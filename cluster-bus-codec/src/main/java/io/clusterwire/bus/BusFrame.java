@@ -1,5 +1,6 @@
 package io.clusterwire.bus;
 
+import io.clusterwire.slot.internal.Escaped;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Objects;
@@ -302,6 +303,19 @@ public final class BusFrame {
     /** Whether the flag is set without which servers do not look at {@link #extensionCount}. */
     boolean announcesExtensions() {
         return layout.hasExtensions() && (messageFlags() & MessageFlags.EXT_DATA) != 0;
+    }
+
+    /** {@return one line for a log, in an unspecified format} It never throws, even if no frame is wrapped. */
+    @Override
+    public String toString() {
+        if (length == 0) {
+            return "no frame";
+        }
+        String name = Objects.requireNonNullElse(BusMessageType.nameOf(messageType()), "type " + messageType());
+        String from = layout.hasSender()
+                ? " from " + Escaped.of(sender().toString()) + " in epoch " + Long.toUnsignedString(currentEpoch())
+                : "";
+        return name + from + ", " + length + " bytes";
     }
 
     private void requireWrapped() {

@@ -9,6 +9,8 @@ import static io.clusterwire.bus.WireField.GOSSIP_PING_SENT;
 import static io.clusterwire.bus.WireField.GOSSIP_PONG_RECEIVED;
 import static io.clusterwire.bus.WireField.GOSSIP_PORT;
 
+import io.clusterwire.slot.internal.Escaped;
+
 /**
  * An entry of the gossip section: what the sender knows of another node. A view of a {@link BusFrame} that its next
  * {@link BusFrame#gossip} moves, valid as long as the frame is. Reading allocates nothing. Not thread-safe.
@@ -106,5 +108,22 @@ public final class GossipEntry {
     /** {@return the node's state in the view of the sender, bits of {@link NodeFlags}} */
     public int flags() {
         return Bytes.u16(frame.bytes, start + (frame.layout == BusLayout.V0 ? FLAGS_AT_IN_V0 : FLAGS_AT));
+    }
+
+    /** {@return one line for a log, in an unspecified format} It never throws, even after the frame has changed. */
+    @Override
+    public String toString() {
+        if (start < frame.bodyStart() || start > frame.end() - LENGTH) {
+            return "no gossip entry";
+        }
+        // The views of node() and ip() may still be in use for another entry.
+        BusBytes view = new BusBytes(frame);
+        StringBuilder out =
+                new StringBuilder(Escaped.of(view.pointId(start + NODE_AT).toString()));
+        out.append(' ' + Escaped.of(view.pointText(start + IP_AT, IP_WIDTH).toString()) + ':' + port());
+        for (int bits = flags(); bits != 0; bits &= bits - 1) {
+            out.append(' ').append(NodeFlags.nameOf(Integer.numberOfTrailingZeros(bits)));
+        }
+        return out.toString();
     }
 }

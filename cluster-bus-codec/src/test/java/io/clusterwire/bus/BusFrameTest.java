@@ -225,4 +225,23 @@ class BusFrameTest {
             buf.release();
         }
     }
+
+    @Test
+    void shouldDescribeItselfInEveryState() {
+        byte[] ping = Frames.ping(BusLayout.V1_7_0, 2);
+        BusFrame frame = Frames.wrapped(ping, BusReceiver.STRICT);
+        GossipEntry entry = frame.gossip(1);
+        assertThat(frame).hasToString("PING from " + Frames.SENDER + " in epoch 7, " + ping.length + " bytes");
+        assertThat(entry).hasToString(Frames.node(1) + " 10.0.0.1:6380 master");
+        for (Vector vector : Vector.ALL) {
+            byte[] bytes = vector.bytes().clone();
+            frame.wrap(Unpooled.wrappedBuffer(bytes), 0, bytes.length, BusReceiver.STRICT.lenient());
+            for (int overwritten : new int[] {'\n', -1, 0}) {
+                Arrays.fill(bytes, (byte) overwritten);
+                assertThat(frame + " " + entry).matches("[ -~]+");
+            }
+        }
+        frame.clear();
+        assertThat(frame + ", " + entry).isEqualTo("no frame, no gossip entry");
+    }
 }
