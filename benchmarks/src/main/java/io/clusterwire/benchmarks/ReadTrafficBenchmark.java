@@ -5,11 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.clusterwire.resp.ReplyDecoder;
 import io.clusterwire.resp.RespReader;
 import io.clusterwire.resp.RespValueReader;
+import io.lettuce.core.KeyScanCursor;
 import io.lettuce.core.codec.ByteArrayCodec;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.output.ArrayOutput;
 import io.lettuce.core.output.CommandOutput;
 import io.lettuce.core.output.IntegerOutput;
+import io.lettuce.core.output.KeyScanOutput;
 import io.lettuce.core.output.MapOutput;
 import io.lettuce.core.output.StatusOutput;
 import io.lettuce.core.output.ValueListOutput;
@@ -31,6 +33,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.NullUnmarked;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -43,11 +46,29 @@ import redis.clients.jedis.util.RedisInputStream;
 /**
  * Reads the replies of {@link Traffic} into Java types. For the kind {@code value}, each library returns its own
  * untyped form. Jedis reads the buffer through its stream, and Vert.x gets a copy, as from its own sockets.
+ *
+ * <p>The kinds {@code skip}, {@code itemLength} and {@code tokens} pass over the replies of {@code value} in place, as
+ * a proxy does. The peers build their untyped form there too.
  */
 @NullUnmarked
 public class ReadTrafficBenchmark extends TrafficTiming {
-    @Param({"status", "integer", "bytes", "string", "list", "map", "large", "value"})
+    @Param({
+        "status",
+        "integer",
+        "bytes",
+        "string",
+        "list",
+        "map",
+        "scan",
+        "large",
+        "value",
+        "skip",
+        "itemLength",
+        "tokens"
+    })
     public String kind;
+
+    private record Page(String cursor, Object keys) {}
 
     private enum Result {
         STATUS,
@@ -56,8 +77,14 @@ public class ReadTrafficBenchmark extends TrafficTiming {
         STRING,
         LIST,
         MAP,
+        SCAN,
         VALUE
     }
+
+    private static final Object[] NO_RESULTS = {};
+
+    /** Passes over one reply; null if the kind has results. */
+    private Consumer<ByteBuf> inPlace;
 
     private Result result;
     private ReplyDecoder<?> decoder;
@@ -99,7 +126,19 @@ public class ReadTrafficBenchmark extends TrafficTiming {
             case "string" -> Result.STRING;
             case "list" -> Result.LIST;
             case "map" -> Result.MAP;
+            case "scan" -> Result.SCAN;
             default -> Result.VALUE;
+        };
+        inPlace = switch (work) {
+            case "skip" -> typed::skip;
+            case "itemLength" -> bytes -> bytes.skipBytes(typed.itemLength(bytes));
+            case "tokens" ->
+                bytes -> {
+                    do {
+                        typed.next(bytes);
+                    } while (!typed.endsItem());
+                };
+            default -> null;
         };
         decoder = switch (result) {
             case STATUS, STRING -> ReplyDecoder.STRING;
@@ -107,6 +146,7 @@ public class ReadTrafficBenchmark extends TrafficTiming {
             case BYTES -> ReplyDecoder.BYTES;
             case LIST -> ReplyDecoder.listOf(ReplyDecoder.STRING);
             case MAP -> ReplyDecoder.mapOf(ReplyDecoder.STRING, ReplyDecoder.STRING);
+            case SCAN -> ReplyDecoder.tupleOf(ReplyDecoder.STRING, ReplyDecoder.listOf(ReplyDecoder.STRING), Page::new);
             case VALUE -> ReplyDecoder.VALUE;
         };
     }
@@ -135,6 +175,12 @@ public class ReadTrafficBenchmark extends TrafficTiming {
     @Benchmark
     public Object[] ours() {
         ByteBuf in = nextBatch();
+        if (inPlace != null) {
+            for (int i = 0; i < BATCH; i++) {
+                inPlace.accept(in);
+            }
+            return NO_RESULTS;
+        }
         Object[] results = new Object[BATCH];
         for (int i = 0; i < BATCH; i++) {
             results[i] = result == Result.VALUE ? values.next(in) : typed.read(in, decoder);
@@ -152,6 +198,10 @@ public class ReadTrafficBenchmark extends TrafficTiming {
                 case STATUS, STRING -> BuilderFactory.STRING.build(reply);
                 case LIST -> BuilderFactory.STRING_LIST.build(reply);
                 case MAP -> BuilderFactory.STRING_MAP.build(reply);
+                case SCAN ->
+                    new Page(
+                            BuilderFactory.STRING.build(((List<?>) reply).get(0)),
+                            BuilderFactory.STRING_LIST.build(((List<?>) reply).get(1)));
                 case LONG, BYTES, VALUE -> reply;
             };
         }
@@ -170,12 +220,15 @@ public class ReadTrafficBenchmark extends TrafficTiming {
                 case STRING -> new ValueOutput<>(StringCodec.UTF8);
                 case LIST -> new ValueListOutput<>(StringCodec.UTF8);
                 case MAP -> new MapOutput<>(StringCodec.UTF8);
+                case SCAN -> new KeyScanOutput<>(StringCodec.UTF8);
                 case VALUE -> new ArrayOutput<>(ByteArrayCodec.INSTANCE);
             };
             if (!lettuce.decode(in, output)) {
                 throw new IllegalStateException("incomplete");
             }
-            results[i] = output.get();
+            results[i] = output.get() instanceof KeyScanCursor<?> page
+                    ? new Page(page.getCursor(), page.getKeys())
+                    : output.get();
         }
         return results;
     }
@@ -195,6 +248,12 @@ public class ReadTrafficBenchmark extends TrafficTiming {
                 case LONG -> reply.toLong();
                 case BYTES -> reply.toBytes();
                 case LIST, MAP -> collect(reply.size(), at -> reply.get(at).toString());
+                case SCAN -> {
+                    Response keys = reply.get(1);
+                    yield new Page(
+                            reply.get(0).toString(),
+                            collect(keys.size(), at -> keys.get(at).toString()));
+                }
                 case VALUE -> reply;
             };
         }
@@ -214,16 +273,21 @@ public class ReadTrafficBenchmark extends TrafficTiming {
                 case LONG -> ((IntegerRedisMessage) reply).value();
                 case BYTES -> ByteBufUtil.getBytes(content(reply));
                 case STRING -> content(reply).toString(UTF_8);
-                case LIST, MAP -> {
-                    List<?> children = ((ArrayRedisMessage) reply).children();
-                    yield collect(
-                            children.size(), at -> content(children.get(at)).toString(UTF_8));
+                case LIST, MAP -> texts(reply);
+                case SCAN -> {
+                    List<?> parts = ((ArrayRedisMessage) reply).children();
+                    yield new Page(content(parts.get(0)).toString(UTF_8), texts(parts.get(1)));
                 }
                 case VALUE -> owned(reply);
             };
             ReferenceCountUtil.release(reply);
         }
         return results;
+    }
+
+    private Object texts(Object array) {
+        List<?> children = ((ArrayRedisMessage) array).children();
+        return collect(children.size(), at -> content(children.get(at)).toString(UTF_8));
     }
 
     private static Object owned(Object reply) {
@@ -240,7 +304,7 @@ public class ReadTrafficBenchmark extends TrafficTiming {
     }
 
     private Object collect(int size, IntFunction<String> element) {
-        if (result == Result.LIST) {
+        if (result != Result.MAP) {
             List<String> list = new ArrayList<>(size);
             for (int i = 0; i < size; i++) {
                 list.add(element.apply(i));

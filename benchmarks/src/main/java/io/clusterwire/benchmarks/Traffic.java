@@ -56,7 +56,9 @@ final class Traffic {
                     writer.bulkString(ascii(3, 12) + i).bulkString(ascii(4, 40));
                 }
             }
-            case "value" -> reply(new String[] {"status", "integer", "bytes", "list"}[random.nextInt(4)], writer);
+            case "scan" -> reply("list", writer.array(2).bulkString("" + random.nextInt(1 << 20)));
+            case "value", "skip", "itemLength", "tokens" ->
+                reply(new String[] {"status", "integer", "bytes", "list"}[random.nextInt(4)], writer);
             default -> throw new IllegalArgumentException("kind of reply: " + kind);
         }
     }

@@ -17,11 +17,14 @@ class TrafficBenchmarksTest {
             benchmark.prepare(kind);
             Object[] ours = benchmark.ours();
             int position = benchmark.position();
+            benchmark.rewind();
+            benchmark.lettuce();
+            assertThat(position).as(kind).isEqualTo(benchmark.position());
             for (Callable<Object[]> peer : List.<Callable<Object[]>>of(
                     benchmark::lettuce, benchmark::vertx, benchmark::nettyCodecRedis, benchmark::jedis)) {
                 benchmark.rewind();
                 Object[] results = peer.call();
-                if (kind.equals("value")) {
+                if (List.of("value", "skip", "itemLength", "tokens").contains(kind)) {
                     // Each library has its own untyped form, and Jedis reads ahead.
                     assertThat(results).doesNotContainNull();
                     assertThat(benchmark.position()).isGreaterThanOrEqualTo(position);

@@ -1,5 +1,6 @@
 package io.clusterwire.benchmarks.clients;
 
+import io.clusterwire.benchmarks.Figures;
 import io.clusterwire.testkit.TestCluster;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -116,16 +117,19 @@ final class CompareClients {
             product *= i < near ? ratios(peer, own)[SAMPLES / 2] : 1;
             System.out.printf(
                     Locale.ROOT,
-                    "| %s | %.1f | %.1f | %s | %.1f | %.1f |%n",
+                    "| %s | %s | %s | %s | %s | %s |%n",
                     kinds.get(i).name(),
-                    sorted(own, Load.Sample::cpuMicros)[SAMPLES / 2],
-                    sorted(peer, Load.Sample::cpuMicros)[SAMPLES / 2],
+                    Figures.of(sorted(own, Load.Sample::cpuMicros)[SAMPLES / 2]),
+                    Figures.of(sorted(peer, Load.Sample::cpuMicros)[SAMPLES / 2]),
                     ratio(peer, own),
-                    sorted(own, Load.Sample::perSecond)[SAMPLES / 2] / 1000,
-                    sorted(peer, Load.Sample::perSecond)[SAMPLES / 2] / 1000);
+                    Figures.of(sorted(own, Load.Sample::perSecond)[SAMPLES / 2] / 1000),
+                    Figures.of(sorted(peer, Load.Sample::perSecond)[SAMPLES / 2] / 1000));
         }
         System.out.printf(
-                Locale.ROOT, "%nGeometric mean of the first %d ratios: %.2f%n", near, Math.pow(product, 1.0 / near));
+                Locale.ROOT,
+                "%nGeometric mean of the first %d ratios: %s%n",
+                near,
+                Figures.of(Math.pow(product, 1.0 / near)));
     }
 
     private static void compare(List<Load> loads, ExecutorService pool, long millis)
@@ -157,9 +161,7 @@ final class CompareClients {
     }
 
     static String ratio(List<Load.Sample> peer, List<Load.Sample> own) {
-        double[] ratios = ratios(peer, own);
-        return String.format(
-                Locale.ROOT, "%.2f (%.2f-%.2f)", ratios[ratios.length / 2], ratios[0], ratios[ratios.length - 1]);
+        return Figures.medianAndRange(ratios(peer, own));
     }
 
     static String row(Load load, List<Load.Sample> samples) {
@@ -167,15 +169,13 @@ final class CompareClients {
         int median = cpu.length / 2;
         return String.format(
                 Locale.ROOT,
-                "| %s | %d | %d | %.2f (%.2f-%.2f) | %,.0f | %,.0f |",
+                "| %s | %d | %d | %s | %s | %s |",
                 load.client(),
                 load.threads(),
                 load.depth(),
-                cpu[median],
-                cpu[0],
-                cpu[cpu.length - 1],
-                sorted(samples, Load.Sample::perSecond)[median],
-                sorted(samples, Load.Sample::p99Micros)[median]);
+                Figures.medianAndRange(cpu),
+                Figures.of(sorted(samples, Load.Sample::perSecond)[median]),
+                Figures.of(sorted(samples, Load.Sample::p99Micros)[median]));
     }
 
     private static double[] sorted(List<Load.Sample> samples, ToDoubleFunction<Load.Sample> figure) {

@@ -2,6 +2,7 @@ package io.clusterwire.benchmarks.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterwire.benchmarks.Figures;
 import io.clusterwire.examples.store.MapStore;
 import io.clusterwire.netty.node.NettyNode;
 import io.clusterwire.resp.ReplyDecoder;
@@ -15,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 
 /** Prints the CPU time of a command at a Java node and at a server. They take turns, so that other load affects them alike. */
 final class CompareNodes {
@@ -125,8 +125,6 @@ final class CompareNodes {
     }
 
     private static String medianAndRange(double[] samples) {
-        double[] sorted = Arrays.stream(samples).sorted().toArray();
-        return String.format(
-                Locale.ROOT, "%.2f (%.2f-%.2f)", sorted[sorted.length / 2], sorted[0], sorted[sorted.length - 1]);
+        return Figures.medianAndRange(Arrays.stream(samples).sorted().toArray());
     }
 }

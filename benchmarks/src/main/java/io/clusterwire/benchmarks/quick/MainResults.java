@@ -1,5 +1,6 @@
 package io.clusterwire.benchmarks.quick;
 
+import io.clusterwire.benchmarks.Figures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,14 +91,14 @@ final class MainResults {
             Score peer = scores.get(1);
             out.append(String.format(
                     Locale.ROOT,
-                    "| %s | %s ± %.0f %% | %s | %s | %,.0f | %,.0f |\n",
+                    "| %s | %s ± %.0f %% | %s | %s | %s | %s |\n",
                     operation.label,
                     time(ours.nanoseconds()),
                     Math.ceil(100 * ours.error() / ours.nanoseconds()),
                     ours.ratioText(peer),
                     peer.peer().orElseThrow(),
-                    ours.bytes(),
-                    peer.bytes()));
+                    Figures.bytes(ours.bytes()),
+                    Figures.bytes(peer.bytes())));
         });
         return out.toString();
     }
@@ -121,9 +122,8 @@ final class MainResults {
                 .toList();
     }
 
-    /** Returns a time with a unit and two or three digits. */
+    /** Returns a time with a unit and two significant digits. */
     static String time(double nanoseconds) {
-        double value = nanoseconds < 1000 ? nanoseconds : nanoseconds / 1000;
-        return String.format(Locale.ROOT, value < 10 ? "%.1f %s" : "%.0f %s", value, nanoseconds < 1000 ? "ns" : "µs");
+        return nanoseconds < 995 ? Figures.of(nanoseconds) + " ns" : Figures.of(nanoseconds / 1000) + " µs";
     }
 }

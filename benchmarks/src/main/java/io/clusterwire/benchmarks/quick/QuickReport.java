@@ -3,13 +3,13 @@ package io.clusterwire.benchmarks.quick;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterwire.benchmarks.Figures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -26,9 +26,9 @@ record QuickReport(List<Score> scores) {
             rows.add(new String[] {
                 name,
                 String.join(" ", score.parameters()),
-                number(score.nanoseconds()),
-                "± " + number(score.error()),
-                String.valueOf(Math.round(score.bytes())),
+                Figures.of(score.nanoseconds()),
+                "± " + Figures.of(score.error()),
+                Figures.bytes(score.bytes()),
                 rival.map(score::ratioText).orElse(""),
                 rival.map(Score::method).orElse("")
             });
@@ -92,10 +92,6 @@ record QuickReport(List<Score> scores) {
             // Not Linux: only the architecture is known.
         }
         return System.getProperty("java.vm.name") + " " + Runtime.version() + ", " + processor;
-    }
-
-    private static String number(double value) {
-        return String.format(Locale.ROOT, value < 100 ? "%.2f" : "%.0f", value);
     }
 
     private static String aligned(List<String[]> rows) {

@@ -2,10 +2,10 @@ package io.clusterwire.benchmarks.quick;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.clusterwire.benchmarks.Figures;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.openjdk.jmh.util.ListStatistics;
 
@@ -105,7 +105,7 @@ record Score(
     }
 
     String ratioText(Score rival) {
-        String text = String.format(Locale.ROOT, "%.2f ± %.2f", ratio(rival), ratioError(rival));
+        String text = Figures.of(ratio(rival)) + " ± " + Figures.of(ratioError(rival));
         return ties(rival) ? "tie (" + text + ")" : text;
     }
 }

@@ -1,5 +1,6 @@
 package io.clusterwire.benchmarks.quick;
 
+import io.clusterwire.benchmarks.Figures;
 import io.clusterwire.benchmarks.quick.MainResults.Time;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,18 +15,22 @@ import org.jspecify.annotations.NullMarked;
 final class TrafficResults {
     private record Kind(boolean isReading, String name, String label) {}
 
-    /** The scores of a kind: ours, then those of all peers, fastest first. */
+    /** The scores of a kind: ours, then those of all peers, fastest first. Heap buffers may not have been measured. */
     private record Row(Kind kind, List<Score> heap, List<Score> direct) {}
 
     private static final List<Kind> KINDS = List.of(
-            new Kind(true, "status", "read statuses as STRING"),
-            new Kind(true, "integer", "read integers of 1 to 7 digits as LONG"),
-            new Kind(true, "bytes", "read 4 to 200 bytes as BYTES"),
-            new Kind(true, "string", "read 4 to 200 bytes as STRING"),
-            new Kind(true, "large", "read 50 to 150 kB as BYTES"),
-            new Kind(true, "list", "read a list of 5 to 15 strings"),
-            new Kind(true, "map", "read a map of 4 to 12 strings"),
+            new Kind(true, "status", "read SET, a status"),
+            new Kind(true, "integer", "read INCR, 1 to 7 digits"),
+            new Kind(true, "bytes", "read GET, 4 to 200 bytes as byte[]"),
+            new Kind(true, "string", "read GET, 4 to 200 bytes as String"),
+            new Kind(true, "large", "read GET, 50 to 150 kB as byte[]"),
+            new Kind(true, "list", "read MGET, 5 to 15 strings"),
+            new Kind(true, "map", "read HGETALL, 4 to 12 fields"),
+            new Kind(true, "scan", "read SCAN, 5 to 15 keys"),
             new Kind(true, "value", "read mixed replies as RespValue"),
+            new Kind(true, "skip", "pass over mixed replies with skip"),
+            new Kind(true, "itemLength", "measure mixed replies with itemLength"),
+            new Kind(true, "tokens", "read mixed replies as tokens"),
             new Kind(false, "get", "write GET"),
             new Kind(false, "set", "write SET EX, 4 to 200 characters"),
             new Kind(false, "ascii", "write SET, 1 to 3 kB of ASCII"),
@@ -40,7 +45,7 @@ final class TrafficResults {
     TrafficResults(QuickReport report) {
         for (Kind kind : KINDS) {
             Row row = new Row(kind, scores(report, kind, "heap"), scores(report, kind, "direct"));
-            if (row.heap.size() > 1 && row.direct.size() > 1) {
+            if (row.direct.size() > 1) {
                 rows.add(row);
             }
         }
@@ -63,30 +68,31 @@ final class TrafficResults {
         StringBuilder out = new StringBuilder(
                         "| work | heap | direct | fastest peer | time | bytes, ours | bytes, peer |\n")
                 .append("|---|---:|---:|---|---:|---:|---:|\n");
+        boolean hasHeap = rows.stream().allMatch(row -> row.heap.size() > 1);
         double heap = 0;
         double direct = 0;
         for (Row row : rows) {
             Score ours = row.direct.get(0);
             Score peer = row.direct.get(1);
-            heap += Math.log(row.heap.get(0).ratio(row.heap.get(1))) / rows.size();
+            heap += hasHeap ? Math.log(row.heap.get(0).ratio(row.heap.get(1))) / rows.size() : 0;
             direct += Math.log(ours.ratio(peer)) / rows.size();
             out.append(String.format(
                     Locale.ROOT,
-                    "| %s | %s | %s | %s | %s | %,.0f | %,.0f |\n",
+                    "| %s | %s | %s | %s | %s | %s | %s |\n",
                     row.kind.label,
-                    row.heap.get(0).ratioText(row.heap.get(1)),
+                    hasHeap ? row.heap.get(0).ratioText(row.heap.get(1)) : "",
                     ours.ratioText(peer),
                     peer.peer().orElseThrow(),
                     MainResults.time(ours.nanoseconds()),
-                    ours.bytes(),
-                    peer.bytes()));
+                    Figures.bytes(ours.bytes()),
+                    Figures.bytes(peer.bytes())));
         }
         return out
                 + String.format(
                         Locale.ROOT,
-                        "| **geometric mean** | **%.2f** | **%.2f** | | | | |\n\n",
-                        Math.exp(heap),
-                        Math.exp(direct));
+                        "| **geometric mean** | %s | **%s** | | | | |\n\n",
+                        hasHeap ? "**" + Figures.of(Math.exp(heap)) + "**" : "",
+                        Figures.of(Math.exp(direct)));
     }
 
     /** Returns the times of each kind for the topics {@code reading} and {@code writing}. */

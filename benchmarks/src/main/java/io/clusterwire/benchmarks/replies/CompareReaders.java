@@ -1,5 +1,6 @@
 package io.clusterwire.benchmarks.replies;
 
+import io.clusterwire.benchmarks.Figures;
 import io.clusterwire.benchmarks.replies.ReadingCell.Arrival;
 import io.netty.util.ResourceLeakDetector;
 import java.io.IOException;
@@ -38,7 +39,8 @@ public final class CompareReaders {
     public static void main(String[] args) throws IOException {
         Pattern rows = Pattern.compile(args.length > 0 ? args[0] : "");
         List<ReplyKind> kinds = ReplyKind.all().stream()
-                .filter(kind -> rows.matcher(kind.toString()).find())
+                .filter(kind -> rows.matcher(kind.toString()).find()
+                        || rows.matcher(kind.shape()).find())
                 .toList();
         String rounds = args.length > 1 ? args[1] : Integer.toString(DEFAULT_ROUNDS);
         if (kinds.isEmpty() || args.length > 2 || !rounds.matches("[1-9][0-9]{0,5}")) {
@@ -60,6 +62,7 @@ public final class CompareReaders {
         cells.forEach(ReadingCell::release);
 
         int columns = Arrival.values().length;
+        long counted = kinds.stream().filter(kind -> !kind.usesArrayOf()).count();
         double[] mean = new double[columns];
         double[] worst = new double[columns];
         Arrays.fill(mean, 1);
@@ -71,11 +74,12 @@ public final class CompareReaders {
         out.append("\n|---|").append("---:|".repeat(columns)).append('\n');
         for (int i = 0; i < kinds.size(); i++) {
             double[] row = Arrays.copyOfRange(ratios, i * columns, (i + 1) * columns);
-            Arrays.setAll(mean, column -> mean[column] * Math.pow(row[column], 1.0 / kinds.size()));
+            double weight = kinds.get(i).usesArrayOf() ? 0 : 1.0 / counted;
+            Arrays.setAll(mean, column -> mean[column] * Math.pow(row[column], weight));
             Arrays.setAll(worst, column -> Math.min(worst[column], row[column]));
             out.append(row(kinds.get(i).toString(), row));
         }
-        return out + row("**geometric mean**", mean) + row("**worst**", worst);
+        return out + (counted == 0 ? "" : row("**geometric mean**, without arrayOf", mean)) + row("**worst**", worst);
     }
 
     private double[] measure(List<ReadingCell> cells, int rounds) throws IOException {
@@ -112,7 +116,7 @@ public final class CompareReaders {
 
     private static String row(String name, double[] ratios) {
         StringBuilder out = new StringBuilder("| " + name + " |");
-        Arrays.stream(ratios).forEach(ratio -> out.append(String.format(Locale.ROOT, " %.2f |", ratio)));
+        Arrays.stream(ratios).forEach(ratio -> out.append(" " + Figures.of(ratio) + " |"));
         return out.append('\n').toString();
     }
 }

@@ -44,6 +44,10 @@ enum Element {
     }
 
     private static ReplyDecoder<Entry> entries() {
+        return ReplyDecoder.tupleOf(STRING, ReplyDecoder.mapOf(STRING, STRING), Entry::new);
+    }
+
+    static ReplyDecoder<Entry> entriesByArrayOf() {
         ReplyDecoder<Map<String, @Nullable String>> fields = ReplyDecoder.mapOf(STRING, STRING);
         return ReplyDecoder.arrayOf(array -> new Entry(array.get(0, STRING), array.get(1, fields)));
     }

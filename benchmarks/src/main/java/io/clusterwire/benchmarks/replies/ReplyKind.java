@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.BuilderFactory;
 
 /** A row of the comparison: replies that have {@code size} elements of one type in one kind of aggregate. */
-record ReplyKind(Element element, Aggregate aggregate, int size) {
+record ReplyKind(Element element, Aggregate aggregate, int size, boolean usesArrayOf) {
     /** The replies of a kind have at least so many bytes, so that the processor cannot learn their branches. */
     private static final int BYTES = 256 << 10;
 
@@ -53,11 +53,14 @@ record ReplyKind(Element element, Aggregate aggregate, int size) {
                 for (int size : aggregate.sizes) {
                     boolean isPaired = element == Element.TEXT || element == Element.SCORE;
                     if ((element != Element.LARGE || size <= 4) && (aggregate != Aggregate.PAIRS || isPaired)) {
-                        kinds.add(new ReplyKind(element, aggregate, size));
+                        kinds.add(new ReplyKind(element, aggregate, size, false));
                     }
                 }
             }
         }
+        kinds.add(new ReplyKind(Element.BYTES, Aggregate.PAGE, 20, true));
+        kinds.add(new ReplyKind(Element.TEXT, Aggregate.PAGE, 20, true));
+        kinds.add(new ReplyKind(Element.ENTRY, Aggregate.LIST, 100, true));
         return kinds;
     }
 
@@ -88,9 +91,12 @@ record ReplyKind(Element element, Aggregate aggregate, int size) {
         ReplyDecoder<?> list = ReplyDecoder.listOf(element.ours);
         return switch (aggregate) {
             case ONE -> element.ours;
-            case LIST -> list;
+            case LIST -> usesArrayOf ? ReplyDecoder.listOf(Element.entriesByArrayOf()) : list;
             case MAP, PAIRS -> ReplyDecoder.mapOf(STRING, element.ours);
-            case PAGE -> ReplyDecoder.arrayOf(array -> new Page(array.get(0, STRING), array.get(1, list)));
+            case PAGE ->
+                usesArrayOf
+                        ? ReplyDecoder.arrayOf(array -> new Page(array.get(0, STRING), array.get(1, list)))
+                        : ReplyDecoder.tupleOf(STRING, list, Page::new);
         };
     }
 
@@ -117,8 +123,38 @@ record ReplyKind(Element element, Aggregate aggregate, int size) {
         return map;
     }
 
+    /** {@return a command that has such replies, or else their shape} */
     @Override
     public String toString() {
+        String name = switch (aggregate + " " + element) {
+            case "ONE BYTES" -> "GET as byte[]";
+            case "ONE LARGE" -> "GET, 10 to 50 kB";
+            case "ONE TEXT" -> "GET as String";
+            case "ONE INTEGER" -> "INCR";
+            case "ONE STATUS" -> "SET";
+            case "ONE SCORE" -> "ZSCORE";
+            case "LIST BYTES" -> "MGET, # values as byte[]";
+            case "LIST LARGE" -> "MGET, # values of 10 to 50 kB";
+            case "LIST TEXT" -> "MGET, # values as String";
+            case "LIST INTEGER" -> "EVAL, # integers";
+            case "LIST STATUS" -> "EXEC, # statuses";
+            case "LIST SCORE" -> "ZMSCORE, # scores";
+            case "LIST ENTRY" -> "XRANGE, # entries";
+            case "MAP BYTES" -> "HGETALL, # fields as byte[]";
+            case "MAP LARGE" -> "HGETALL, # fields of 10 to 50 kB";
+            case "MAP TEXT" -> "HGETALL, # fields as String";
+            case "MAP SCORE" -> "ZRANGE WITHSCORES, # members";
+            case "PAIRS SCORE" -> "ZRANGE WITHSCORES, # members, RESP3";
+            case "PAIRS TEXT" -> "HRANDFIELD WITHVALUES, # fields, RESP3";
+            case "PAGE BYTES" -> "SCAN, # keys as byte[]";
+            case "PAGE TEXT" -> "SCAN, # keys as String";
+            case "PAGE ENTRY" -> "XAUTOCLAIM, # entries";
+            default -> shape();
+        };
+        return name.replace("#", Integer.toString(size)) + (usesArrayOf ? ", with arrayOf" : "");
+    }
+
+    String shape() {
         return (aggregate + (size == 1 ? " " : " of " + size + " ") + element).toLowerCase(Locale.ROOT);
     }
 }

@@ -31,12 +31,12 @@ class CompareClientsTest {
                 .mapToObj(commands -> new Load.Sample(commands, 1_000_000, 500_000_000, latencies))
                 .toList();
         assertThat(CompareClients.row(new Load("any", 1, 16, () -> {}), samples))
-                .isEqualTo("| any | 1 | 16 | 0.50 (0.25-1.00) | 4,000 | 198 |");
+                .isEqualTo("| any | 1 | 16 | 0.50 (0.25-1.0) | 4,000 | 200 |");
     }
 
     @Test
     void shouldDivideSamplesOfTheSamePass() {
-        assertThat(CompareClients.ratio(costing(2, 8, 3), costing(1, 8, 6))).isEqualTo("1.00 (0.50-2.00)");
+        assertThat(CompareClients.ratio(costing(2, 8, 3), costing(1, 8, 6))).isEqualTo("1.0 (0.50-2.0)");
     }
 
     private static List<Load.Sample> costing(long... nanos) {

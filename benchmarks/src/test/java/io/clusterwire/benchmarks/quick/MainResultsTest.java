@@ -34,7 +34,7 @@ class MainResultsTest {
         measured("NodesTextBenchmark.floorSplit", "nodes=1000,runs=8", 5);
 
         assertThat(new MainResults(report).markdown())
-                .endsWith("|\n| parse CLUSTER NODES, 1000 nodes | 13 ns ± 10 % | 2.00 ± 0.40 | Lettuce | 0 | 0 |\n");
+                .endsWith("|\n| parse CLUSTER NODES, 1000 nodes | 13 ns ± 10 % | 2.0 ± 0.40 | Lettuce | 0 | 0 |\n");
     }
 
     @Test
@@ -45,7 +45,15 @@ class MainResultsTest {
         }
 
         assertThat(new MainResults(report).markdown())
-                .contains("| write GET | 2.00 ± 0.40 | 2.00 ± 0.40 | Jedis | 20 ns |", "| **4.00** | **2.00** |");
+                .contains("| write GET | 2.0 ± 0.40 | 2.0 ± 0.40 | Jedis | 20 ns |", "| **4.0** | **2.0** |");
+    }
+
+    @Test
+    void showsTrafficThatWasMeasuredOnlyWithDirectBuffers() {
+        measured("ReadTrafficBenchmark.ours", "buffer=direct,kind=scan", 20);
+        measured("ReadTrafficBenchmark.jedis", "buffer=direct,kind=scan", 40);
+
+        assertThat(new MainResults(report).markdown()).contains("| read SCAN, 5 to 15 keys |  | 2.0 ± 0.40 | Jedis |");
     }
 
     @Test

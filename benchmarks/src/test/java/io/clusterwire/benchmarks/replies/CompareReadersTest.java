@@ -30,10 +30,10 @@ class CompareReadersTest {
 
     @Test
     void shouldPrintARatioForEachWayOfArrival() throws IOException {
-        ReplyKind kind = new ReplyKind(Element.TEXT, ReplyKind.Aggregate.LIST, 4);
+        ReplyKind kind = new ReplyKind(Element.TEXT, ReplyKind.Aggregate.LIST, 4, false);
         assertThat(CompareReaders.table(List.of(kind), 2))
                 .startsWith("| replies | heap, whole |")
-                .containsPattern("\\| list of 4 text( \\| \\d+\\.\\d\\d){5} \\|\n\\| \\*\\*geometric mean");
+                .containsPattern("\\| MGET, 4 values as String( \\| [\\d.]+){5} \\|\n\\| \\*\\*geometric mean");
     }
 
     private static Object comparable(Object result) {
