@@ -15,23 +15,31 @@ import io.clusterwire.bus.PingWriter;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.Socket;
 
 /** The code of <em>The cluster bus</em>. */
 final class BusGuide {
     private BusGuide() {}
 
-    static int gossipEntries(ByteBuf in) {
+    static void printFrames(Socket socket, PrintStream log) throws IOException {
         BusFrameSplitter splitter = new BusFrameSplitter(BusReceiver.STRICT);
         BusFrame frame = new BusFrame(); // used again for each frame
-        int entries = 0;
-        int verdict = splitter.next(in, frame);
-        while (verdict != BusVerdict.NEED_MORE && BusVerdict.action(verdict) != BusVerdict.CLOSE_LINK) {
-            if (verdict == BusVerdict.ACCEPT && BusMessageType.isPing(frame.messageType())) {
-                entries += frame.gossipCount();
+        ByteBuf in = Unpooled.buffer();
+        while (true) {
+            int verdict = splitter.next(in, frame);
+            if (verdict == BusVerdict.ACCEPT) {
+                log.println(frame);
+            } else if (verdict == BusVerdict.NEED_MORE) {
+                if (in.discardReadBytes().writeBytes(socket.getInputStream(), 16_384) < 0) {
+                    return;
+                }
+            } else if (BusVerdict.action(verdict) == BusVerdict.CLOSE_LINK) {
+                throw new IOException(BusVerdict.toString(verdict));
             }
-            verdict = splitter.next(in, frame);
         }
-        return entries;
     }
 
     static void reportFailure(ByteBuf out, NodeId myself, NodeId peer) {

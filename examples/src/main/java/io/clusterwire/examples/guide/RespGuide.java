@@ -1,5 +1,14 @@
 package io.clusterwire.examples.guide;
 
+import static io.clusterwire.resp.ReplyDecoder.LONG;
+import static io.clusterwire.resp.ReplyDecoder.STRING;
+import static io.clusterwire.resp.ReplyDecoder.VALUE;
+import static io.clusterwire.resp.ReplyDecoder.listOf;
+import static io.clusterwire.resp.ReplyDecoder.mapOf;
+import static io.clusterwire.resp.ReplyDecoder.tupleOf;
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
 import io.clusterwire.resp.ErrorReply;
 import io.clusterwire.resp.HelloRequest;
 import io.clusterwire.resp.ReplyDecoder;
@@ -7,6 +16,7 @@ import io.clusterwire.resp.ReplyStream;
 import io.clusterwire.resp.RespLimits;
 import io.clusterwire.resp.RespReader;
 import io.clusterwire.resp.RespRequestReader;
+import io.clusterwire.resp.RespScalar;
 import io.clusterwire.resp.RespType;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespValueReader;
@@ -43,9 +53,19 @@ final class RespGuide {
 
     record Page(@Nullable String cursor, @Nullable List<@Nullable String> keys) {}
 
-    static ReplyDecoder<Page> scan() {
-        ReplyDecoder<List<@Nullable String>> keys = ReplyDecoder.listOf(ReplyDecoder.STRING);
-        return ReplyDecoder.arrayOf(array -> new Page(array.get(0, ReplyDecoder.STRING), array.get(1, keys)));
+    record Entry(@Nullable String id, @Nullable Map<String, @Nullable String> fields) {}
+
+    static final ReplyDecoder<Page> SCAN = tupleOf(STRING, listOf(STRING), Page::new);
+    static final ReplyDecoder<Map<String, @Nullable List<@Nullable Entry>>> XREAD =
+            mapOf(STRING, listOf(tupleOf(STRING, mapOf(STRING, STRING), Entry::new)));
+
+    record StreamInfo(@Nullable Long length, @Nullable Long entriesAdded) {}
+
+    static ReplyDecoder<StreamInfo> streamInfo() {
+        return mapOf(STRING, VALUE)
+                .map(fields -> new StreamInfo(
+                        LONG.decode(requireNonNull(fields.get("length"))),
+                        LONG.decode(requireNonNullElse(fields.get("entries-added"), RespScalar.NULL))));
     }
 
     static int values(RespReader reader, ByteBuf in, List<byte @Nullable []> values) {

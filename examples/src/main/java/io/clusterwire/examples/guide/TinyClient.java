@@ -1,6 +1,7 @@
 package io.clusterwire.examples.guide;
 
 import io.clusterwire.nodes.reply.Redirect;
+import io.clusterwire.resp.ReplyDecoder;
 import io.clusterwire.resp.ReplyStream;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespWriter;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** A cluster client for commands whose first argument is their key. */
 final class TinyClient {
@@ -20,7 +22,7 @@ final class TinyClient {
         this.seed = seed;
     }
 
-    private RespValue call(String... words) throws IOException {
+    private <T> @Nullable T call(ReplyDecoder<T> decoder, String... words) throws IOException {
         int slot = SlotHash.slot(words[1]);
         InetSocketAddress node = Objects.requireNonNullElse(owners.get(slot), seed);
         boolean asking = false;
@@ -28,7 +30,7 @@ final class TinyClient {
             RespValue reply = send(node, asking, words);
             Redirect redirect = Redirect.of(reply).orElse(null);
             if (redirect == null) {
-                return reply;
+                return decoder.decode(reply);
             }
             System.out.println(redirect);
             node = redirect.target().resolve(node.getHostString(), false).orElseThrow();
@@ -55,7 +57,9 @@ final class TinyClient {
     public static void main(String[] arguments) throws IOException {
         TinyClient client =
                 new TinyClient(InetSocketAddress.createUnresolved("127.0.0.1", Integer.parseInt(arguments[0])));
-        System.out.println(client.call("SET", "user:{42}:name", "Ada").text());
-        System.out.println(client.call("GET", "user:{42}:name").text());
+        System.out.println(client.call(ReplyDecoder.STRING, "SET", "user:{42}:name", "Ada"));
+        System.out.println(client.call(ReplyDecoder.STRING, "GET", "user:{42}:name"));
+        System.out.println(client.call(ReplyDecoder.LONG, "DEL", "user:{42}:name"));
+        System.out.println(client.call(ReplyDecoder.STRING, "GET", "user:{42}:name"));
     }
 }

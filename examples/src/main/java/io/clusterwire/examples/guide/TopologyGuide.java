@@ -34,7 +34,7 @@ final class TopologyGuide {
     private TopologyGuide() {}
 
     static String owner(String reply) {
-        ClusterView view = NodesTextReader.NODES.parse(reply); // malformed: a TopologyException names line and field
+        ClusterView view = NodesTextReader.NODES.parse(reply);
         Optional<ClusterNode> owner = view.owner(8000);
         return owner.map(node -> node.host() + ":" + node.port()).orElse("nobody");
     }

@@ -1,18 +1,32 @@
 package io.clusterwire.examples.guide;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.slot.NodeId;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import org.junit.jupiter.api.Test;
 
 class BusGuideTest {
     @Test
-    void shouldReadTheFramesThatItWrites() {
+    void shouldReadTheFramesThatItWrites() throws IOException {
         ByteBuf frames = Unpooled.buffer();
         BusGuide.reportFailure(frames, NodeId.parse("a".repeat(40)), NodeId.parse("b".repeat(40)));
-        assertThat(BusGuide.gossipEntries(frames)).isOne();
-        assertThat(frames.isReadable()).isFalse();
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Socket client = new Socket(server.getInetAddress(), server.getLocalPort());
+                Socket accepted = server.accept()) {
+            frames.readBytes(client.getOutputStream(), frames.readableBytes());
+            client.shutdownOutput();
+            BusGuide.printFrames(accepted, new PrintStream(log, true, UTF_8));
+        }
+        assertThat(log.toString(UTF_8)).matches("PING from a{40} .*\\RFAIL from a{40} .*\\R");
     }
 }

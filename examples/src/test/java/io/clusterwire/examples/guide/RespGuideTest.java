@@ -48,8 +48,24 @@ class RespGuideTest {
     }
 
     @Test
+    void shouldDecodeStreams() {
+        for (String header : List.of("*1 *2", "%1")) {
+            assertThat(RespGuide.XREAD.decode(wire(header + " +s *1 *2 +1-0 *2 +f +v ")))
+                    .isEqualTo(Map.of("s", List.of(new RespGuide.Entry("1-0", Map.of("f", "v")))));
+        }
+        assertThat(RespGuide.streamInfo().decode(wire("%2 +length :2 +entries-added :5 ")))
+                .isEqualTo(new RespGuide.StreamInfo(2L, 5L));
+        assertThat(RespGuide.streamInfo().decode(wire("*4 +length :0 +first-entry $-1 ")))
+                .isEqualTo(new RespGuide.StreamInfo(0L, null));
+    }
+
+    private static byte[] wire(String reply) {
+        return reply.replace(" ", "\r\n").getBytes(UTF_8);
+    }
+
+    @Test
     void shouldDecodeJavaTypes() {
-        assertThat(RespGuide.scan().decode("*2\r\n+17\r\n*1\r\n+a\r\n".getBytes(UTF_8)))
+        assertThat(RespGuide.SCAN.decode("*2\r\n+17\r\n*1\r\n+a\r\n".getBytes(UTF_8)))
                 .isEqualTo(new RespGuide.Page("17", List.of("a")));
         assertThat(RespGuide.scores("*2\r\n+a\r\n+1.5\r\n".getBytes(UTF_8))).isEqualTo(Map.of("a", 1.5));
         List<byte[]> values = new ArrayList<>();
