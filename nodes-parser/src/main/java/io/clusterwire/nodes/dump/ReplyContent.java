@@ -7,6 +7,7 @@ import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.TopologyException;
 import io.clusterwire.nodes.internal.Problems;
+import io.clusterwire.nodes.internal.ReplyFields;
 import io.clusterwire.nodes.reply.ReplyReader;
 import io.clusterwire.nodes.text.NodesTextReader;
 import io.clusterwire.resp.RespAggregate;
@@ -31,6 +32,12 @@ final class ReplyContent {
         String found = command(reply);
         if (command != null && (found.equals("empty") || (found.startsWith("nodes") && command.startsWith("nodes")))) {
             found = command;
+        }
+        if (found.startsWith("nodes")
+                && reply.bare() instanceof RespAggregate all
+                && all.children().isEmpty()) {
+            // CLUSTER REPLICAS may be empty, but that is no dump of a cluster.
+            new ReplyFields(problems).report(Problem.BAD_REPLY, "type", reply, "a string");
         }
         return Dump.ofReadable(content(reply, found, problems), form, problems);
     }

@@ -62,7 +62,7 @@ public final class ReplyReader<T> {
     public static final ReplyReader<ClusterInfo> INFO =
             new ReplyReader<>((reply, problems) -> InfoText.read(payload(reply, problems), problems));
 
-    /** CLUSTER NODES: a bulk string, or in RESP3 a verbatim string; and CLUSTER REPLICAS: an array of such lines. */
+    /** CLUSTER NODES: a bulk string, or in RESP3 a verbatim string; and CLUSTER REPLICAS: an array of such lines, which may be empty. */
     public static final ReplyReader<ClusterView> NODES = new ReplyReader<>((reply, problems) -> {
         byte[] text =
                 reply.bare() instanceof RespAggregate all && isNodeLines(all) ? joined(all) : payload(reply, problems);
@@ -145,14 +145,15 @@ public final class ReplyReader<T> {
         return layout.read(reply, problems);
     }
 
-    /** Whether the reply is an array of texts of which the first looks like the line of a node. */
+    /** Whether the reply is an empty array, or an array of texts of which the first looks like the line of a node. */
     private static boolean isNodeLines(RespAggregate reply) {
         return !reply.isPairs()
-                && !reply.children().isEmpty()
                 && reply.children().stream().allMatch(line -> line.bare() instanceof RespText text && !text.isError())
-                && NODE_LINE
-                        .matcher(new String(((RespText) reply.children().get(0).bare()).toByteArray(), ISO_8859_1))
-                        .lookingAt();
+                && (reply.children().isEmpty()
+                        || NODE_LINE
+                                .matcher(new String(
+                                        ((RespText) reply.children().get(0).bare()).toByteArray(), ISO_8859_1))
+                                .lookingAt());
     }
 
     private static byte[] joined(RespAggregate lines) {

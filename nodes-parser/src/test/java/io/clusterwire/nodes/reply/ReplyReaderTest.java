@@ -342,4 +342,21 @@ class ReplyReaderTest {
                 .isEqualTo("empty");
         assertThatThrownBy(() -> DumpReader.read(twice)).hasMessageContaining("trailing-bytes");
     }
+
+    @Test
+    void shouldNotTakeAnEmptyArrayForADumpOfNodes() {
+        assertThatThrownBy(() -> DumpReader.read(new byte[] {'*', '0', '\r', '\n'}, "nodes"))
+                .hasMessageContaining("expected: a string");
+    }
+
+    @Test
+    void shouldAcceptAnEmptyAnswer() {
+        var empty = Captures.value(new byte[] {'*', '0', '\r', '\n'});
+        assertThat(ReplyReader.NODES.read(empty).nodes()).isEmpty();
+        assertThat(ReplyReader.NODES.readLenient(empty).problems()).isEmpty();
+        assertThat(ReplyReader.SLOTS.read(empty)).isEmpty();
+        assertThat(ReplyReader.LINKS.read(empty)).isEmpty();
+        assertThat(ReplyReader.SLOT_STATS.read(empty)).isEmpty();
+        assertThat(ReplyReader.MIGRATIONS.read(empty)).isEmpty();
+    }
 }
