@@ -278,9 +278,12 @@ public final class TestNode {
      * serves stale reads. WAIT does not count it, and the kit's waits leave it out. If it is elected, the writes that
      * it lacks are lost. A promotion or a restart ends the pause.
      *
-     * <p>The link to a reachable primary of this cluster stays up. If it breaks, it returns only after the pause. To
-     * hold back the writes of a real server, the kit takes over the primary's port for a few milliseconds during this
-     * call. A client that opens a new connection just then can be refused.
+     * <p>The link to a reachable primary of this cluster stays up, and delivers the writes after the pause. If it
+     * breaks, it returns only after the pause. A Java node that is more than 32 MiB behind reconnects to catch up.
+     *
+     * <p>At the first pause of its link, a real server reconnects through this JVM. For that, the kit takes over the
+     * primary's port for a few milliseconds. Connected clients get no error, but a new connection can be refused just
+     * then. From then on, a breakpoint also delays this replica.
      */
     public void pauseReplication() {
         fault(control -> {

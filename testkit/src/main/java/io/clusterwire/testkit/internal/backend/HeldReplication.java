@@ -2,17 +2,17 @@ package io.clusterwire.testkit.internal.backend;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Keeps the data of a running replica as it is: its link stays up, but delivers nothing. CLIENT PAUSE WRITE would be
- * simpler, but also holds back PUBLISH, PFCOUNT and scripts of the replica's clients.
+ * Keeps the data of a running replica as it is: its link stays up, but delivers nothing until the end. CLIENT PAUSE
+ * WRITE would be simpler, but also holds back PUBLISH, PFCOUNT and scripts of the replica's clients.
  */
 final class HeldReplication {
     /**
@@ -27,45 +27,39 @@ final class HeldReplication {
     private static final Duration WATCH_PERIOD = Duration.ofMillis(50);
 
     private final ServerProcess server;
-    private final Map<String, String> formerSettings = new HashMap<>();
+    private final Map<String, String> formerSettings;
 
-    private HeldReplication(ServerProcess server) {
+    private HeldReplication(ServerProcess server, Map<String, String> formerSettings) {
         this.server = server;
+        this.formerSettings = formerSettings;
     }
 
     /** The caller holds the lock of the server. After a failure, the server is as before. */
     static HeldReplication start(ServerProcess server) throws IOException {
-        HeldReplication held = new HeldReplication(server);
+        HeldReplication held;
         try (KitConnection connection = server.connect()) {
+            Optional<ServerProcess> primary = server.backend.serverAt(connection.info("master_port"));
+            if (primary.isPresent() && (server.link == null || !server.link.isUsedBy(connection))) {
+                server.await("the replication link", () -> InterceptedLink.install(server, primary.get()));
+            }
+            held = new HeldReplication(server, connection.swapSettings(SETTINGS));
             try {
-                held.begin(connection);
-            } catch (IOException | RuntimeException e) {
-                try {
-                    held.finish();
-                } catch (IOException | RuntimeException again) {
-                    e.addSuppressed(again);
+                if (server.link != null && server.link.isUsedBy(connection)) {
+                    server.link.hold(server.nodesConf().resolveSibling("held-replication"));
+                } else {
+                    server.await("the end of the replication", () -> ServerProcess.leavePrimary(connection));
                 }
-                throw e;
+            } catch (IOException | RuntimeException e) {
+                Closeable undo = held::finish;
+                try (undo) {
+                    throw e;
+                }
             }
         }
         Thread watcher = new Thread(held::endAtPromotion, "clusterwire-kit-paused-replica");
         watcher.setDaemon(true);
         watcher.start();
         return held;
-    }
-
-    private void begin(KitConnection connection) throws IOException {
-        Optional<ServerProcess> primary = server.backend.serverAt(connection.info("master_port"));
-        if (primary.isPresent()) {
-            server.await("the replication link", () -> InterceptedLink.mute(server, primary.get()));
-        }
-        for (Map.Entry<String, String> setting : SETTINGS.entrySet()) {
-            formerSettings.put(setting.getKey(), connection.setting(setting.getKey()));
-            connection.ask("CONFIG", "SET", setting.getKey(), setting.getValue());
-        }
-        if (primary.isEmpty()) {
-            server.await("the end of the replication", () -> ServerProcess.leavePrimary(connection));
-        }
     }
 
     /**
@@ -102,10 +96,10 @@ final class HeldReplication {
 
     void finish() throws IOException {
         try (KitConnection connection = server.connect()) {
-            for (Map.Entry<String, String> setting : formerSettings.entrySet()) {
-                connection.ask("CONFIG", "SET", setting.getKey(), setting.getValue());
+            if (server.link != null) {
+                server.link.release(); // First, because the former repl-timeout would end a silent link.
             }
-            connection.ask("CLIENT", "KILL", "TYPE", "master"); // The replica requests what it has missed.
+            connection.swapSettings(formerSettings);
         }
     }
 }

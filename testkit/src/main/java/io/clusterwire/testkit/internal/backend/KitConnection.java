@@ -14,6 +14,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -123,6 +124,18 @@ public final class KitConnection implements AutoCloseable {
             throw new PermanentException(node + " has no setting " + name);
         }
         return words.get(1).text();
+    }
+
+    /** Changes settings, all or none, and returns their former values. */
+    Map<String, String> swapSettings(Map<String, String> settings) throws IOException {
+        Map<String, String> former = new HashMap<>();
+        List<String> words = new ArrayList<>(List.of("CONFIG", "SET"));
+        for (Map.Entry<String, String> entry : settings.entrySet()) {
+            former.put(entry.getKey(), setting(entry.getKey()));
+            words.addAll(List.of(entry.getKey(), entry.getValue()));
+        }
+        ask(words.toArray());
+        return former;
     }
 
     /** Returns a field of INFO, empty if the node has none. */

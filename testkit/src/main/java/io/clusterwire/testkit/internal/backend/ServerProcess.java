@@ -32,6 +32,10 @@ public final class ServerProcess extends Node {
     private volatile @Nullable HeldReplication replication;
     private @Nullable String firstTable;
 
+    /** The last replication link that a pause has intercepted. It may have ended. Guarded by this. */
+    @Nullable
+    InterceptedLink link;
+
     private record Relayed(RelayProcess relay, ReservedPort port) {}
 
     ServerProcess(Backend backend, ReservedPort port, Path program) throws IOException {

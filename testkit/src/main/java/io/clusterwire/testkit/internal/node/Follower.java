@@ -29,6 +29,8 @@ final class Follower {
     private static final long RETRY_PERIOD = 1000;
     /** Each attempt to replace an unusable copy costs the primary a snapshot, so the pause doubles up to this. */
     private static final long MAX_BACK_OFF = 60_000;
+    /** A paused replica that is further behind drops the stream, and reconnects after the pause. */
+    private static final int MAX_HELD_BYTES = 32 << 20;
 
     private final NettyNode node;
     private final ReplicationStream stream;
@@ -80,14 +82,11 @@ final class Follower {
         tick();
     }
 
-    /**
-     * While paused, the node keeps its connection but drops the stream, and opens no other. Afterwards it requests what
-     * it has missed.
-     */
+    /** While paused, the node keeps its connection but applies nothing from it, and opens no other. */
     void pause(boolean paused) {
         boolean resumes = isPaused && !paused;
         isPaused = paused && primary != null;
-        if (resumes) {
+        if (resumes && (connection == null || !connection.catchUp())) {
             follow(primary);
         }
     }
@@ -198,6 +197,7 @@ final class Follower {
         private final long since = millis();
         private long receivedAt = since;
         private @Nullable Channel channel;
+        private boolean hasGap;
 
         @Override
         public void handlerAdded(ChannelHandlerContext context) {
@@ -212,6 +212,14 @@ final class Follower {
             link.identify(node.id(), out);
             context.writeAndFlush(out);
             context.channel().closeFuture().addListener(done -> lost("it was closed"));
+        }
+
+        /** Applies the bytes that arrived during a pause. Returns false if some were dropped. */
+        boolean catchUp() {
+            if (!hasGap && channel != null && channel.isActive()) {
+                decode(channel.pipeline().context(this), internalBuffer(), List.of());
+            }
+            return !hasGap;
         }
 
         void tick() {
@@ -233,7 +241,8 @@ final class Follower {
             }
             receivedAt = millis();
             if (isPaused) {
-                in.skipBytes(in.readableBytes());
+                hasGap |= in.readableBytes() > MAX_HELD_BYTES;
+                in.skipBytes(hasGap ? in.readableBytes() : 0);
                 return;
             }
             ByteBuf reply = context.alloc().buffer();
