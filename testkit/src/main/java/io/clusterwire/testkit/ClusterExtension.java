@@ -43,7 +43,9 @@ import org.opentest4j.TestAbortedException;
  * {@link ClusterBuilder#keepData}.
  *
  * <p>An {@code @AfterAll} method finds the data, roles and slots that the last test of its class has left, and may
- * close the cluster. Faults that are still in effect are ended first. The method gets a cluster that has been reset if:
+ * close the cluster. The kit first ends its faults that are still in effect, and finishes held moves. The test's own
+ * settings and ACL users stay, except that kept ones get their kept values. The method gets a cluster that has been
+ * reset if:
  *
  * <ul>
  *   <li>it asks for the cluster after a fault, with a parameter or {@link #cluster}, and does not use an earlier

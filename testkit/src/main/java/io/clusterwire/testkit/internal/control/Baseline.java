@@ -40,6 +40,9 @@ public final class Baseline {
     private final Map<Node, Configuration> leftByTest = new HashMap<>();
 
     private List<Object> topology = List.of();
+    /** The topology after the last start or repair. */
+    private List<Object> repaired = List.of();
+
     private volatile boolean isSeeding;
     private boolean isSeeded;
     private volatile boolean isDisturbed;
@@ -74,6 +77,7 @@ public final class Baseline {
                 formation.keepTables(control);
             }
             topology = topology(control);
+            repaired = topology;
             isDisturbed = false;
             prepare(control, true);
         });
@@ -96,7 +100,7 @@ public final class Baseline {
 
     /**
      * Makes the cluster usable for code that follows a test and needs its data. Ends the faults that are in effect, and
-     * restores the kept settings, so that the code can change them.
+     * restores the kept settings, so that the code can change them. Other settings of the test stay.
      *
      * @return false if only a reset helps
      */
@@ -105,11 +109,18 @@ public final class Baseline {
             return false;
         }
         try (Control control = new Control(cluster, QUICK_LIMIT)) {
+            Map<Node, Configuration> ofTest = Map.of();
             if (!healthyNodes().equals(cluster.nodes())
+                    || !cluster.heldMoves.isEmpty()
+                    || !FaultRecovery.strays(cluster).isEmpty()
                     || !control.survey().reachable.stream().allMatch(Status::isServing)) {
-                cluster.run(this::recover);
+                ofTest = cluster.call(this::recover);
+                cluster.run(FaultRecovery::finishMoves); // The recovery skips a cluster that the test has formed.
             }
             for (Node node : cluster.nodes()) {
+                if (ofTest.containsKey(node)) {
+                    control.askAll(node, ofTest.get(node).commandsFrom(Configuration.read(control, node)));
+                }
                 Configuration now = Configuration.read(control, node);
                 List<List<String>> undone =
                         configurations.getOrDefault(node, now).commandsFrom(now);
@@ -168,32 +179,48 @@ public final class Baseline {
         }
     }
 
-    private void recover(Control control) throws IOException {
+    /** Ends all faults. Returns the test's configurations, which it undoes first because they could prevent that. */
+    private Map<Node, Configuration> recover(Control control) throws IOException {
+        Map<Node, Configuration> ofTest = new HashMap<>();
         boolean hadFault = isDisturbed || !healthyNodes().equals(cluster.nodes());
         for (Node node : cluster.nodes()) {
             node.skipBaseline(false);
             try (Control quick = new Control(cluster, QUICK_LIMIT)) {
                 FaultRecovery.revive(node);
-                restoreSettings(quick, node);
+                ofTest.put(node, restoreSettings(quick, node));
             } catch (IOException | IllegalStateException e) {
                 node.kill(); // The test has blocked it, or has changed its password.
                 FaultRecovery.revive(node);
             }
         }
         if (formation.primaries > 0) {
-            FaultRecovery.complete(control, hadFault);
+            boolean wasChanged = wasChanged(control);
+            FaultRecovery.complete(control, hadFault, wasChanged);
+            repaired = wasChanged ? topology(control) : repaired;
         }
         for (Node node : cluster.nodes()) {
             configurations.put(node, Configuration.read(control, node));
             control.sendOptional(node, CLEAR_STATISTICS);
         }
+        return ofTest;
     }
 
-    private void restoreSettings(Control control, Node node) throws IOException {
+    /** A slot that was opened and closed again shows only in the statistics, but its keys can be at two nodes. */
+    private boolean wasChanged(Control control) throws IOException {
+        for (Node node : cluster.nodes()) {
+            if (control.ask(node, "INFO", "commandstats").text().contains("|setslot:")) {
+                return true;
+            }
+        }
+        return !topology(control).equals(repaired);
+    }
+
+    private Configuration restoreSettings(Control control, Node node) throws IOException {
         control.ask(node, "INFO", "server"); // Throws if the kit has been locked out.
         control.send(node, List.of(UNPAUSE));
         Configuration now = Configuration.read(control, node);
         control.askAll(node, configurations.getOrDefault(node, now).commandsFrom(now));
+        return now;
     }
 
     private void prepare(Control control, boolean hasStarted) throws IOException {
@@ -260,12 +287,12 @@ public final class Baseline {
         }
     }
 
-    /** Returns the members, roles and slots as each node reports them. */
+    /** Returns the run of each node, and the members, roles and slots that it reports. */
     private List<Object> topology(Control control) throws IOException {
         List<Object> state = new ArrayList<>();
-        for (Node node : formation.founders) {
+        for (Node node : cluster.nodes()) {
             Status status = control.status(node);
-            state.add(status.isServing());
+            state.add(List.of(status.isServing(), status.field("run_id")));
             state.add(status.view().nodes().stream()
                     .map(line -> List.of(line.id(), line.flags(), Goals.role(line), line.migrating(), line.importing()))
                     .collect(Collectors.toSet()));

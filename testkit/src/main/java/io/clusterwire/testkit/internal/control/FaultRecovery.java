@@ -30,14 +30,21 @@ final class FaultRecovery {
         }
     }
 
-    /** Repairs the cluster, gives a role to each node that has lost it, and ends all moves. All nodes are reachable. */
-    static void complete(Control control, boolean hadFault) throws IOException {
+    /**
+     * Repairs the cluster, gives a role to each node that has lost it, and ends all moves. All nodes are reachable. The
+     * search for misplaced keys takes a command for each slot, so it runs only if the topology was changed.
+     */
+    static void complete(Control control, boolean hadFault, boolean wasChanged) throws IOException {
         Cluster cluster = control.cluster;
         if (cluster.nodes().isEmpty()) {
             throw new IllegalStateException("all nodes were removed");
         }
         ClusterRepair repair = new ClusterRepair(control);
         control.checkInAllWaits(repair::replaceSilentOwners);
+        if (!hadFault && !wasChanged) {
+            control.settle("the replication");
+            return;
+        }
         repair.run(hadFault);
         for (Node node : strays(cluster)) {
             Survey survey = control.survey();
@@ -62,13 +69,19 @@ final class FaultRecovery {
             Membership.join(control, node, neediest.node());
         }
         control.settle("the end of all faults");
-        for (int slot : List.copyOf(cluster.heldMoves.keySet())) {
-            SlotMover.continuing(control, slot).move(SlotSet.of(slot));
+        finishMoves(control);
+        if (wasChanged) {
+            repair.closeSlots();
         }
-        repair.closeSlots();
     }
 
-    private static List<Node> strays(Cluster cluster) {
+    static void finishMoves(Control control) throws IOException {
+        for (int slot : List.copyOf(control.cluster.heldMoves.keySet())) {
+            SlotMover.continuing(control, slot).move(SlotSet.of(slot));
+        }
+    }
+
+    static List<Node> strays(Cluster cluster) {
         return cluster.nodes().stream()
                 .filter(node -> cluster.strays.contains(node.id()))
                 .toList();

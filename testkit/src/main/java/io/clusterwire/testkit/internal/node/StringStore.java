@@ -273,6 +273,7 @@ final class StringStore implements MigratingStore, ReplicatingStore, Transaction
 
     @Override
     public CompletionStage<Boolean> sendToReplicas(byte[][] command, long timeoutMillis) {
+        statistics.executed("cluster|setslot", 0); // Makes a reset look for keys that have moved.
         return replicas.sendSetSlot(command, timeoutMillis);
     }
 
