@@ -46,6 +46,11 @@ class AfterAllTest {
         }
     }
 
+    @Test
+    void theMethodFindsNoHeldMoveAsIn34a38a9AndTheTestsSettingsAsIn07ac7af() {
+        pass(1, AfterHeldMove.class);
+    }
+
     private static String setting(TestCluster cluster, String name) {
         return cluster.node(0).call("CONFIG", "GET", name).toString();
     }
@@ -126,6 +131,26 @@ class AfterAllTest {
         @AfterAll
         static void check() {
             assertThat(used.nodes()).allMatch(node -> node.text("DBSIZE").equals("1"));
+        }
+    }
+
+    @Disabled("run by the enclosing class")
+    static class AfterHeldMove {
+        @RegisterExtension
+        static final ClusterExtension REDIS =
+                new ClusterExtension(TestCluster.builder().primaries(2).replicas(0));
+
+        @Test
+        void test(TestCluster cluster) {
+            cluster.primaryOf("a").text("MSET", "{a}1", "moved", "{a}2", "left");
+            cluster.node(0).text("CONFIG", "SET", "masterauth", "of the test");
+            cluster.holdMove("{a}1");
+        }
+
+        @AfterAll
+        static void check(TestCluster cluster) {
+            assertThat(cluster.primaryOf("a").text("DEL", "{a}1", "{a}2")).isEqualTo("2");
+            assertThat(setting(cluster, "masterauth")).contains("of the test");
         }
     }
 

@@ -2,6 +2,7 @@ package io.clusterwire.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
@@ -52,6 +53,14 @@ abstract class RepairContract {
             send(cluster, 1, "SETSLOT " + SLOT + " IMPORTING " + id(cluster, 0));
             send(cluster, 0, "SETSLOT " + SLOT + " MIGRATING " + id(cluster, 1));
             cluster.node(0).text("MIGRATE", "127.0.0.1", "" + cluster.node(1).port(), "b", "0", "5000");
+        }),
+        HALF_MOVED_AND_CLOSED(cluster -> {
+            HALF_MOVED.action.accept(cluster);
+            List.of(0, 1).forEach(i -> send(cluster, i, "SETSLOT " + SLOT + " STABLE"));
+            assumeTrue(
+                    cluster.node(1).text("CLUSTER", "COUNTKEYSINSLOT", SLOT).equals("1"),
+                    "Redis 8 hides the keys of a closed slot, also from the kit");
+            cluster.awaitReplication();
         }),
         REPLICATE(cluster -> send(cluster, 3, "REPLICATE " + id(cluster, 1))),
         FAILOVER(cluster -> send(cluster, 3, "FAILOVER")),

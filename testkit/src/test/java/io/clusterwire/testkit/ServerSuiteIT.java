@@ -76,6 +76,70 @@ class ServerSuiteIT extends SuiteContract {
     }
 
     @Test
+    void connectedClientsGetNoErrorWhileAPauseBeginsAndEnds() throws Exception {
+        try (TestCluster cluster = builder()
+                        .primaries(1)
+                        .setting("min-replicas-to-write", "1")
+                        .setting("replica-serve-stale-data", "no")
+                        .start();
+                PlainClient writer = new PlainClient(cluster.node(0).address());
+                PlainClient reader = new PlainClient(cluster.node(1).address())) {
+            cluster.await("the first write", () -> write(cluster) != null);
+            reader.call("READONLY");
+            String backlog = writer.call("CONFIG GET repl-backlog-size");
+            FutureTask<Boolean> lag = new FutureTask<>(() -> {
+                for (int i = 0; i < 5; i++) {
+                    cluster.node(1).pauseReplication();
+                    cluster.node(1).resumeReplication();
+                }
+                return true;
+            });
+            new Thread(lag).start();
+            while (!lag.isDone()) {
+                assertThat(writer.call("INCR counter")).startsWith(":");
+                assertThat(reader.call("GET " + KEY)).isEqualTo("kept");
+            }
+            lag.get();
+            assertThat(writer.call("CONFIG GET repl-backlog-size")).isEqualTo(backlog);
+            cluster.node(1).isolate();
+            cluster.await("NOREPLICAS", () -> writer.call("INCR counter").startsWith("-NOREPLICAS"));
+            assertThat(reader.call("GET " + KEY)).startsWith("-MASTERDOWN");
+        }
+    }
+
+    @Test
+    void aResetThatKeepsDataSendsFewCommandsUnlessTheTestChangedTheTopology() throws IOException {
+        try (TestCluster cluster = builder().primaries(2).replicas(0).keepData().start()) {
+            for (int round = 0; round < 2; round++) {
+                TestNode node = write(cluster);
+                try (PlainClient monitor = new PlainClient(node.address())) {
+                    monitor.call("MONITOR");
+                    cluster.reset();
+                    node.text("ECHO", "the-end");
+                    for (int count = 0; !monitor.read().contains("the-end"); count++) {
+                        assertThat(count).isLessThan(1000);
+                    }
+                }
+                cluster.holdMove(KEY);
+                cluster.reset();
+            }
+        }
+    }
+
+    @Test
+    void theRecipeForAnErrorReplyWorksUntilTheReset() {
+        try (TestCluster cluster = builder().primaries(1).replicas(0).start()) {
+            TestNode node = cluster.primaryOf("name");
+            node.text("CONFIG", "SET", "maxmemory", "1", "maxmemory-policy", "noeviction");
+            assertThat(node.call("SET", "name", "Ada").text()).startsWith("OOM");
+            node.text("ACL", "SETUSER", "default", "-get");
+            assertThat(node.call("GET", "name").text()).startsWith("NOPERM");
+            cluster.reset();
+            assertThat(write(cluster).text("GET", KEY)).isEqualTo("kept");
+        }
+    }
+
+    @Test
     void asIn34a38a9AReplicaThatWasPausedForLongReplacesAFrozenPrimary() {
         try (TestCluster cluster =
                 builder().setting("cluster-replica-validity-factor", "1").start()) {

@@ -252,6 +252,46 @@ abstract class SuiteContract {
     }
 
     @Test
+    void aPausedReplicaCatchesUpOnTheSameLinkAlsoBeyondTheBacklog() throws IOException {
+        try (TestCluster cluster = builder().primaries(1).start()) {
+            TestNode primary = write(cluster);
+            TestNode replica = cluster.node(1);
+            replica.pauseReplication();
+            String link = replicationLink(primary);
+            for (int megabytes : List.of(0, 12, 1, 36)) {
+                replica.pauseReplication();
+                assertThat(replicationLink(primary)).startsWith("id=").isEqualTo(link);
+                for (int i = 0; i < megabytes; i++) {
+                    primary.text("SET", "large", "x".repeat(1 << 20));
+                }
+                primary.text("SET", KEY, "after " + megabytes);
+                assertThat(readAt(replica)).isNotEqualTo("after " + megabytes);
+                replica.resumeReplication(); // A Java node may reconnect in the last round.
+                assertThat(readAt(replica)).isEqualTo("after " + megabytes);
+            }
+        }
+    }
+
+    private static String replicationLink(TestNode primary) {
+        return primary.text("CLIENT", "LIST", "TYPE", "replica").split(" ", 2)[0];
+    }
+
+    @Test
+    void theRecipesForASlowNodeAndAnExpiredKeyWork() {
+        try (TestCluster cluster = builder().primaries(1).replicas(0).start()) {
+            TestNode node = cluster.primaryOf("name");
+            node.text("SET", "name", "Ada", "EX", "3600");
+            long start = System.currentTimeMillis();
+            node.text("CLIENT", "PAUSE", "500");
+            assertThat(node.text("GET", "name")).isEqualTo("Ada"); // after 500 ms
+            assertThat(System.currentTimeMillis() - start).isGreaterThan(450);
+
+            node.text("PEXPIRE", "name", "1");
+            cluster.await("the expiry", () -> node.text("GET", "name") == null);
+        }
+    }
+
+    @Test
     @Tag("long")
     void aPausedReplicaThatIsElectedLacksWritesAndAcceptsNewOnes() throws Exception {
         try (TestCluster cluster = builder().start()) {
