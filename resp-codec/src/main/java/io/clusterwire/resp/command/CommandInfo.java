@@ -129,6 +129,27 @@ public final class CommandInfo {
         return keys;
     }
 
+    /** {@return the line of {@link CommandTable#declarations}} */
+    String declaration() {
+        int last = 0;
+        int joined = 0;
+        for (KeySpec spec : keys) {
+            if (spec.isUnknown()
+                    || spec.counted()
+                    || spec.word() != null
+                    || spec.limit() > 1
+                    || (joined > 0 && (spec.begin() != last + 1 || spec.step() != 1 || keys[0].step() != 1))) {
+                break;
+            }
+            last = spec.last() < 0 ? spec.last() : spec.begin() + spec.last();
+            joined++;
+        }
+        String words = (String.join(" ", flags) + (joined < keys.length ? " movablekeys" : "")).strip();
+        // The notation needs a flag before keys. Servers mark WATCH and SPUBLISH as fast.
+        String start = name + " -1 " + (words.isEmpty() && joined > 0 ? "fast" : words.replace(' ', ','));
+        return joined == 0 ? start.strip() : start + " " + keys[0].begin() + " " + last + " " + keys[0].step();
+    }
+
     /** {@return all but the name, as {@link BuiltInCommands} has it} */
     String facts() {
         String specs = Arrays.stream(keys).map(KeySpec::toString).collect(Collectors.joining(" "));

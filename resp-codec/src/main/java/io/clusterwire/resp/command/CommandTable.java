@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,6 +122,17 @@ public final class CommandTable {
             }
         }
         return new CommandTable(all.values());
+    }
+
+    /**
+     * Returns all commands in the notation of {@link #declaring}, for a server or proxy that replies to COMMAND. The
+     * text is lossy: it has no policies, and the arity is always -1. A command whose keys are not one range has the flag
+     * {@code movablekeys}, and a command with keys but without flags has {@code fast}.
+     *
+     * @return one line for each command and subcommand
+     */
+    public String declarations() {
+        return byName.values().stream().map(CommandInfo::declaration).collect(Collectors.joining("\n"));
     }
 
     /** {@return all commands} */

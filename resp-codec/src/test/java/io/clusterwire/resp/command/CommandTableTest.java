@@ -67,6 +67,23 @@ class CommandTableTest {
     }
 
     @Test
+    void shouldDeclareKeysAsOneRangeOrAsMovable() {
+        assertThat(CommandTable.builtIn().declarations().lines())
+                .contains(
+                        "ping -1",
+                        "watch -1 fast 1 -1 1",
+                        "mset -1 write 1 -1 2",
+                        "bitop -1 write 2 -1 1",
+                        "lcs -1 readonly 1 2 1",
+                        "get -1 readonly 1 1 1",
+                        "blpop -1 write,blocking 1 -2 1",
+                        "sort -1 write,movablekeys 1 1 1",
+                        "xread -1 readonly,blocking,movablekeys",
+                        "zunion -1 readonly,movablekeys",
+                        "xinfo|stream -1 readonly 2 2 1");
+    }
+
+    @Test
     void theBuiltInTableIsWhatTheNewestServersReport() {
         assertThat(BuiltInCommands.TABLE).isEqualTo(generate());
     }
