@@ -122,8 +122,8 @@ public final class NodeCommands {
         KnownNode member = primary == null ? null : table.find(primary);
         if (member == null && table.self().isReplica()) {
             role.leaveShard(settings.rules.newShard(random));
-        } else if (member != null && member != table.self().primary()) {
-            role.replicate(member);
+        } else if (member != null) {
+            role.replicateByCommand(member);
         }
         return done();
     }

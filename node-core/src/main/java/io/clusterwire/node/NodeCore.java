@@ -17,6 +17,7 @@ import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import io.netty.buffer.ByteBuf;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -367,6 +368,15 @@ public final class NodeCore {
                 parts.cycle.finish();
             }
         }
+    }
+
+    /**
+     * Excludes primaries from replica migration. Unlike {@link #copiedBy}, this does not affect CLUSTER REPLICATE.
+     *
+     * @param primaries usually some of {@link NodeState#migrationCandidates}; a copy replaces the former set
+     */
+    public void avoidMigrationTo(Set<NodeId> primaries) {
+        parts.role.migration().avoid(primaries);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.clusterwire.node;
 
 import io.clusterwire.node.internal.Assembly;
 import io.clusterwire.node.internal.ViewBuilder;
+import io.clusterwire.node.internal.failover.OwnRole;
 import io.clusterwire.node.internal.membership.FailureDetector;
 import io.clusterwire.node.internal.state.Epochs;
 import io.clusterwire.node.internal.state.KnownNode;
@@ -19,6 +20,7 @@ import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The current state of a {@link NodeCore}. Epochs are unsigned. Not thread-safe; {@link #view} is. */
@@ -33,6 +35,7 @@ public final class NodeState {
     private final ServingState serving;
     private final FailureDetector failures;
     private final ViewBuilder views;
+    private final OwnRole role;
     private final ClientView[] clients = new ClientView[4];
 
     NodeState(Assembly parts) {
@@ -45,6 +48,7 @@ public final class NodeState {
         serving = parts.serving;
         failures = parts.failures;
         views = parts.views;
+        role = parts.role;
         Arrays.setAll(clients, kind -> new ClientView(parts, kind >= 2, kind % 2 == 1));
     }
 
@@ -56,6 +60,19 @@ public final class NodeState {
     /** {@return the id of the node that this one replicates, null if it is a primary} */
     public @Nullable NodeId primary() {
         return table.self().primary() == null ? null : table.self().primary().id();
+    }
+
+    /** {@return whether {@link NodeCommands#replicate} has named the present primary; false after a restart} */
+    public boolean isReplicaByCommand() {
+        return role.isCommanded();
+    }
+
+    /**
+     * {@return the primaries that had lost their replicas when this node was last a spare replica} It migrates to a
+     * primary no sooner than five seconds after that primary has entered the set. The set is an immutable copy.
+     */
+    public Set<NodeId> migrationCandidates() {
+        return role.migration().orphans();
     }
 
     /** {@return whether the state of the cluster is ok: clients may be served} */

@@ -7,6 +7,7 @@ import io.clusterwire.slot.SlotSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,7 @@ class ReplicaMigrationTest extends TestNode {
             case "orphan without slots" -> core.slotCommands().delete(at(1).slots(), now);
             case "cluster is down" -> core.slotCommands().delete(SlotSet.of(5), now);
             case "orphan cannot be copied" -> core.copiedBy(id(1), false);
+            case "orphan is avoided" -> core.avoidMigrationTo(Set.of(id(1)));
             case "other replica cannot copy" -> core.copiedBy(id(other), false);
             case "replica was removed" -> forget(4);
             default -> {}
@@ -46,6 +48,20 @@ class ReplicaMigrationTest extends TestNode {
         advanceTo(16_000);
         advanceTo(16_000 + wait);
         return id(1).equals(core.state().primary());
+    }
+
+    @Test
+    void shouldFollowAnAvoidedOrphanByCommand() {
+        moves(3, "orphan is avoided", 5001);
+        assertThat(core.state().migrationCandidates()).contains(id(1));
+        assertThat(core.state().isReplicaByCommand()).isFalse();
+
+        core.commands().replicate(id(1), now);
+        assertThat(core.state().primary()).isEqualTo(id(1));
+        assertThat(core.state().isReplicaByCommand()).isTrue();
+
+        core.commands().replicate(null, now);
+        assertThat(core.state().isReplicaByCommand()).isFalse();
     }
 
     /** Of ten nodes, node 0 has the replicas 5, 7 and 8. The only replicas of the nodes 1 and 4 fail. */
@@ -79,6 +95,7 @@ class ReplicaMigrationTest extends TestNode {
         "orphan without slots, 5001, false",
         "cluster is down, 5001, false",
         "orphan cannot be copied, 5001, false",
+        "orphan is avoided, 5001, false",
         "other replica cannot copy, 5001, false",
         "replica was removed, 5001, false"
     })

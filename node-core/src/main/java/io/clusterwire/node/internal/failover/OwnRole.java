@@ -28,6 +28,7 @@ public final class OwnRole {
     private final Election election;
     private final ManualFailover manualFailover;
     private final ReplicaMigration migration;
+    private boolean isCommanded;
 
     public OwnRole(
             Settings settings,
@@ -147,6 +148,22 @@ public final class OwnRole {
         changed();
     }
 
+    /** Executes CLUSTER REPLICATE, which can also confirm the present primary. */
+    public void replicateByCommand(KnownNode primary) {
+        if (primary != table.self().primary()) {
+            replicate(primary);
+        }
+        isCommanded = primary == table.self().primary();
+    }
+
+    public boolean isCommanded() {
+        return isCommanded;
+    }
+
+    public ReplicaMigration migration() {
+        return migration;
+    }
+
     /** Called when another node has been reported as able or unable to copy the data. */
     public void copiesChanged() {
         migration.searchAgain();
@@ -203,6 +220,7 @@ public final class OwnRole {
     }
 
     private void changed() {
+        isCommanded = false;
         manualFailover.reset();
         election.reset();
         saves.saveDurably();

@@ -6,8 +6,11 @@ import io.clusterwire.node.internal.state.KnownNode;
 import io.clusterwire.node.internal.state.NodeTable;
 import io.clusterwire.node.internal.state.ServingState;
 import io.clusterwire.node.internal.state.Settings;
+import io.clusterwire.slot.NodeId;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Moves this core, as a replica, from a primary that has several healthy replicas to one that has none left. */
@@ -27,6 +30,8 @@ public final class ReplicaMigration {
     /** Since when each primary has been without healthy replicas. */
     private final Map<KnownNode, Long> orphanedSince = new HashMap<>();
 
+    private Set<NodeId> avoided = Set.of();
+
     public ReplicaMigration(Settings settings, Clock clock, NodeTable table, ServingState serving) {
         this.settings = settings;
         this.clock = clock;
@@ -36,6 +41,15 @@ public final class ReplicaMigration {
 
     public boolean isWaiting() {
         return target != null;
+    }
+
+    public Set<NodeId> orphans() {
+        return orphanedSince.keySet().stream().map(KnownNode::id).collect(Collectors.toUnmodifiableSet());
+    }
+
+    public void avoid(Set<NodeId> primaries) {
+        avoided = Set.copyOf(primaries);
+        searchAgain();
     }
 
     void searchAgain() {
@@ -82,7 +96,7 @@ public final class ReplicaMigration {
                 orphanedSince.remove(member);
             } else {
                 orphanedSince.putIfAbsent(member, clock.now());
-                orphan = orphan == null ? member : orphan;
+                orphan = orphan == null && !avoided.contains(member.id()) ? member : orphan;
             }
         }
         return orphan != null && isCandidate(own, most) ? orphan : null;
