@@ -3,32 +3,36 @@ package io.clusterwire.netty.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.netty.node.internal.collection.BufferMap;
+import io.clusterwire.testing.PlainClient;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Cost does not depend on names. With quadratic cost, each of these requests takes the event loop half a minute or
- * more.
- */
+/** Cost does not depend on names. Each request is compared with one that has as many ordinary names. */
 class CollidingNamesTest extends ShardFixture {
-    private static final long LIMIT_SECONDS = 8;
+    /** Quadratic cost is far above this factor, and noise is far below it. */
+    private static final long MAX_FACTOR = 15;
 
-    /** 65,536 keys of slot 3300 that have one hash code as ByteBuffers. */
-    private static final List<String> NAMES = IntStream.range(0, 1 << 16)
-            .mapToObj(bits -> IntStream.range(0, 16)
-                    .mapToObj(bit -> (bits >> bit & 1) == 0 ? "aA" : "BB")
-                    .collect(Collectors.joining("", "{b}", "")))
-            .toList();
+    private static final List<String> ORDINARY = names("Bc");
+    /** These have one hash code as ByteBuffers. */
+    private static final List<String> COLLIDING = names("BB");
+
+    /** Returns 32,768 keys of slot 3300. */
+    private static List<String> names(String pair) {
+        return IntStream.range(0, 1 << 15)
+                .mapToObj(bits -> IntStream.range(0, 15)
+                        .mapToObj(bit -> (bits >> bit & 1) == 0 ? "aA" : pair)
+                        .collect(Collectors.joining("", "{b}", "")))
+                .toList();
+    }
 
     private static long cpuTime(NettyNode node) {
         return node.call(core -> ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
@@ -37,27 +41,42 @@ class CollidingNamesTest extends ShardFixture {
     @ParameterizedTest
     @ValueSource(strings = {"WATCH", "SUBSCRIBE", "MIGRATE 127.0.0.1 1  0 1 KEYS"})
     void aRequestWithManySuchNamesIsQuick(String command) throws Exception {
+        long ordinary = costOfRequest(command, ORDINARY);
+        assertThat(costOfRequest(command, COLLIDING) - ordinary).isLessThan(MAX_FACTOR * ordinary);
+    }
+
+    /** Returns the CPU time of the source since its start, which is not 0 even with a coarse clock. */
+    private long costOfRequest(String command, List<String> names) throws Exception {
         openSlot();
-        assertThat(operator.call(command + " " + String.join(" ", NAMES))).matches("-ASK.*|.subscribe.*|.NOKEY");
-        assertThat(ask(source, "PING")).isEqualTo("+PONG");
+        PlainClient client = connect(source);
+        assertThat(client.call(command + " " + String.join(" ", names))).matches("-ASK.*|.subscribe.*|.NOKEY");
         if (command.equals("WATCH")) {
             operator.call("CLUSTER SETSLOT 3300 STABLE");
-            assertThat(operator.call(command + " " + String.join(" ", NAMES))).isEqualTo("+OK");
+            assertThat(client.call(command + " " + String.join(" ", names))).isEqualTo("+OK");
         }
-        assertThat(cpuTime(source)).isLessThan(TimeUnit.SECONDS.toNanos(LIMIT_SECONDS));
+        return cpuTime(source);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"SET", "HASH", "SORTED_SET"})
     void aValueWithManySuchMembersMovesQuicklyAndKeepsItsOrder(StoredValue.Type type) throws Exception {
+        assertThat(COLLIDING.stream()
+                        .map(name -> StandardCharsets.UTF_8.encode(name).hashCode())
+                        .distinct())
+                .hasSize(1);
+        long ordinary = costOfMove(type, ORDINARY);
+        assertThat(costOfMove(type, COLLIDING) - ordinary).isLessThan(MAX_FACTOR * ordinary);
+    }
+
+    /** Returns the CPU time of the target since its start. */
+    private long costOfMove(StoredValue.Type type, List<String> names) throws Exception {
+        to.values.clear();
         Map<ByteBuffer, byte[]> fields = new BufferMap<>();
         Map<ByteBuffer, Double> scores = new BufferMap<>();
-        for (String name : NAMES) {
+        for (String name : names) {
             fields.put(ByteBuffer.wrap(name.getBytes(StandardCharsets.UTF_8)), new byte[0]);
             scores.put(ByteBuffer.wrap(name.getBytes(StandardCharsets.UTF_8)), 1.0);
         }
-        assertThat(fields.keySet().stream().map(ByteBuffer::hashCode).distinct())
-                .hasSize(1);
         from.values.put(
                 "b",
                 switch (type) {
@@ -69,12 +88,12 @@ class CollidingNamesTest extends ShardFixture {
 
         assertThat(operator.call(migrate("b"))).isEqualTo("+OK");
 
-        assertThat(cpuTime(target)).isLessThan(TimeUnit.SECONDS.toNanos(LIMIT_SECONDS));
         Set<ByteBuffer> members = switch (type) {
             case SET -> to.values.get("b").asSet();
             case HASH -> to.values.get("b").asHash().keySet();
             default -> to.values.get("b").asSortedSet().keySet();
         };
         assertThat(List.copyOf(members).equals(List.copyOf(fields.keySet()))).isTrue();
+        return cpuTime(target);
     }
 }

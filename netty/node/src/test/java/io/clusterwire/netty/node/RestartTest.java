@@ -2,13 +2,15 @@ package io.clusterwire.netty.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.text.NodesTextReader;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A primary that returns may have been replaced meanwhile. */
 class RestartTest extends NodeFixture {
@@ -21,13 +23,31 @@ class RestartTest extends NodeFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"folder", "folder and a new cluster", "saved view"})
-    void aPrimaryThatReturnsServesNoClientInItsFirstTwoSeconds(String origin) throws Exception {
+    @CsvSource({"folder, false", "folder and a new cluster, false", "saved view, false", "new cluster, true"})
+    void onlyThePrimaryOfANewClusterServesFromItsFirstMoment(String origin, boolean expected) throws Exception {
         if (origin.startsWith("folder")) {
             serving(builder().folder(folder)).kill();
         }
-        NettyNode node = closing(builder().folder(folder).bind());
-        long start = System.currentTimeMillis();
+        CompletableFuture<Boolean> servesAtFirst = new CompletableFuture<>();
+        NettyNode node = closing(builder(new ScriptedStore() {
+                    private NettyNode host;
+
+                    @Override
+                    public void start(NettyNode started) {
+                        host = started;
+                    }
+
+                    /** Called during the start, before the first save and the first timer. */
+                    @Override
+                    public void follow(ClusterNode next) {
+                        servesAtFirst.complete(host.call(core -> {
+                            core.advance(System.currentTimeMillis());
+                            return core.state().isServing();
+                        }));
+                    }
+                })
+                .folder(folder)
+                .bind());
 
         switch (origin) {
             case "folder" -> node.start(null);
@@ -35,8 +55,7 @@ class RestartTest extends NodeFixture {
             default -> node.start(owning("0-16383"));
         }
 
-        assertThat(node.isServing() && System.currentTimeMillis() - start < 2000)
-                .isFalse();
+        assertThat(servesAtFirst).isCompletedWithValue(expected);
     }
 
     @Test

@@ -33,8 +33,6 @@ class StoreSearchTest extends NodeFixture {
     private static final int SLOT = 3300;
     private static final int KEYS = 12;
     private static final int MOVES = 4;
-    /** A node does not vote in its first two seconds. */
-    private static final long VOTE_DELAY = 2200;
 
     private final SearchStore.Disk[] disks = {new SearchStore.Disk(), new SearchStore.Disk()};
     /** The nodes 0 and 1 are one shard, and 2 and 3 the other. */
@@ -45,7 +43,6 @@ class StoreSearchTest extends NodeFixture {
     private final AtomicLongArray confirmed = new AtomicLongArray(KEYS);
     private final List<String> history = new ArrayList<>();
     private Random random;
-    private long lastRestore;
     private volatile boolean isOver;
 
     static LongStream seeds() {
@@ -169,17 +166,16 @@ class StoreSearchTest extends NodeFixture {
         int shard = random.nextInt(2);
         int primary = primaries[shard];
         int kind = random.nextInt(6);
-        if (kind == 0 && System.currentTimeMillis() - lastRestore > VOTE_DELAY) {
+        if (kind == 0) {
             history.add("FAILOVER of " + primary);
             primaries[shard] ^= 1;
             failOver(primary ^ 1);
-        } else if (kind <= 1) {
+        } else if (kind == 1) {
             history.add("CRASH of " + primary + " with a takeover");
             ClusterView saved = crash(primary);
             primaries[shard] ^= 1;
             assertThat(ask(primary ^ 1, "CLUSTER FAILOVER TAKEOVER")).isEqualTo("+OK");
             nodes[primary].restore(saved);
-            lastRestore = System.currentTimeMillis();
         } else {
             history.add("CRASH of " + primary);
             ClusterView saved = crash(primary);

@@ -84,6 +84,7 @@ class ThrowingCodeTest extends NodeFixture {
             assertThat(client.call(request)).endsWith("failed: see the log of the node");
             assertThat(log).anyMatch(line -> line.endsWith(failure.toString()));
             assertThat(client.call("SET c 1")).isEqualTo("+OK");
+            node.id(); // Counts the written slot now. Otherwise a timer could do so, and take the next failure.
         }
         trap.set(new Trap(method, node::view));
         assertThat(client.call(request)).doesNotContain("failed");
