@@ -55,6 +55,7 @@ final class OperatorSequence {
         CANCEL_BETWEEN_FAILOVERS,
         DRAINED_SERVERS,
         DRAINED_SERVERS_THAT_REFUSE_READS,
+        DRAINED_SERVERS_THAT_REFUSE_QUESTIONS,
         DRAINED_STORE
     }
 
@@ -104,6 +105,13 @@ final class OperatorSequence {
                     assertThat(server.ask("CONFIG SET replica-serve-stale-data no"))
                             .isEqualTo("+OK");
                 }
+                play(Script.DRAINED_SERVERS, nodes);
+            }
+            case DRAINED_SERVERS_THAT_REFUSE_QUESTIONS -> {
+                assertThat(nodes.get(4).ask("ACL SETUSER default -command -cluster|myid"))
+                        .isEqualTo("+OK");
+                assertThat(nodes.get(5).ask("CONFIG SET requirepass other replica-announce-port 1"))
+                        .isEqualTo("+OK");
                 play(Script.DRAINED_SERVERS, nodes);
             }
             case DRAINED_STORE -> drain(nodes.get(0), nodes.get(4));

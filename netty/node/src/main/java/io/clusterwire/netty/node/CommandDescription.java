@@ -12,7 +12,7 @@ import java.util.Locale;
  * @param arity number of arguments, the name included; negative for at least so many
  * @param flags the node acts on {@code write}, {@code readonly}, {@code blocking}, {@code denyoom}, {@code loading},
  *     {@code no_auth}, {@code no_multi} and {@code numkeys=}. The flag {@code numkeys=2} says that argument 2 is a
- *     count of keys, which follow it, as in EVAL. A store's own subcommand cannot have that flag
+ *     count of keys, which follow it, as in EVAL. A store's own subcommand cannot have keys or the flag {@code write}
  * @param firstKey the first argument that is a key; 0 for none
  * @param lastKey the last one; negative counts from the end
  * @param step distance between keys

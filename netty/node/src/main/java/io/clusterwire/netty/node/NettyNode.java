@@ -93,6 +93,7 @@ public final class NettyNode implements AutoCloseable {
     private final Lifetime lifetime;
     private @Nullable Member member;
     private @Nullable ClientRegistry clients;
+    private @Nullable Drain lastDrain;
 
     NettyNode(Store store, Setup setup, @Nullable Path path, String password, Logger logger) throws IOException {
         this.store = store;
@@ -337,15 +338,19 @@ public final class NettyNode implements AutoCloseable {
 
     /**
      * Pauses writes, and waits for at most ten seconds until the replicas of this primary have all changes. It does not
-     * wait for a replica that is down or cannot copy the store. {@link #close} calls this method.
+     * wait for a replica that is down or cannot copy the store. {@link #close} calls this method, but does not wait a
+     * second time for the same writes.
      *
      * @param until ends the pause when it completes, normally or not, in any thread
      * @return completes with true when no replica lags, and with false if the time runs out or the node ends first
      */
     public CompletableFuture<Boolean> drain(CompletionStage<?> until) {
-        return lifetime.call(() -> new Drain(
-                        started(member), backend, started(clients)::countReplicas, network.loop(), lifetime, log)
-                .start(until));
+        return lifetime.call(() -> startDrain(until, null));
+    }
+
+    private CompletableFuture<Boolean> startDrain(CompletionStage<?> until, @Nullable Drain earlier) {
+        lastDrain = new Drain(started(member), backend, started(clients)::countReplicas, network.loop(), lifetime, log);
+        return lastDrain.start(until, earlier);
     }
 
     /**
@@ -369,7 +374,8 @@ public final class NettyNode implements AutoCloseable {
     public void close() {
         try {
             if (backend.replicates() && !network.loop().inEventLoop()) {
-                drain(new CompletableFuture<>()).join();
+                lifetime.call(() -> startDrain(new CompletableFuture<>(), lastDrain))
+                        .join();
             }
         } catch (IllegalStateException e) {
             log.line(Level.DEBUG, "waits for no replica: " + e.getMessage());

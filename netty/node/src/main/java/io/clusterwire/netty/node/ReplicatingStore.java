@@ -13,22 +13,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A server can copy only a store that executes PSYNC, and calls {@link Request#markReplica} for it. With any other
  * store, the node treats a server in its shard as a replica that {@link io.clusterwire.node.NodeCore#copiedBy cannot
- * copy} the data, and a primary logs a warning. To find such servers, the node asks the other nodes of its shard for
- * CLUSTER MYID, COMMAND INFO, INFO and PING at their client ports, as the default user with {@link
- * NettyNode#primaryPassword}. A replica also asks the primaries to which it could migrate. Only nodes that reply on the
- * cluster bus are asked, except that a replica asks its primary once when it starts to follow it. If a node of the
- * shard fails three checks in a row, the node logs a warning. Only the primary then notices such a server, from its
- * attempt to synchronise.
+ * copy} the data, and a primary logs a warning. A primary recognises such a server by its refused
+ * handshake, and lists it as {@code empty_replicas} in INFO. Each node also sends CLUSTER MYID, COMMAND INFO, INFO and
+ * PING to the client ports of its shard, and PSYNC without arguments if COMMAND INFO is refused. A replica asks an
+ * orphaned primary in the same way, and migrates to it only if it is a store. The interval doubles from one second to
+ * 32. Only the node's own primary gets {@link NettyNode#primaryPassword}. The node logs a warning if another node
+ * fails to reply three times.
  *
- * <p>A store shows that it can copy a server by reporting {@link Progress} with that source, or by being listed as its
- * replica, as it is from PSYNC on. If it has shown neither after three seconds, and does not declare PSYNC, the node
- * becomes a primary without slots in two cases:
- *
- * <ul>
- *   <li>It follows the server only because the server has taken the last slot of its shard. CLUSTER REPLICATE attaches
- *       it again.
- *   <li>The server has another replica, which could migrate away because some primary has none.
- * </ul>
+ * <p>A store that CLUSTER REPLICATE has attached to a server stays there, however long its copy takes. A store also
+ * follows a server that has taken the last slot of its shard. Unless it declares PSYNC, it then has three seconds to
+ * report {@link Progress} with that source, or to be listed under its own address in the server's INFO, as it is from
+ * PSYNC on. Otherwise the node becomes a primary without slots, so that the server's real replica does not migrate away.
  *
  * <p>The node then keeps its keys, unless they are the copy of another shard that it has left. Those are dropped.
  */
@@ -79,7 +74,8 @@ public interface ReplicatingStore extends Store {
 
     /**
      * Tells {@link NettyNode#drain} when the replicas have all changes so far. Writes are paused. Override it if the
-     * store has acknowledgements of its own, or replicas outside the cluster.
+     * store has acknowledgements of its own, or replicas outside the cluster. The store then decides which replicas
+     * are down.
      *
      * @return completes, in any thread, when the connected replicas have confirmed these changes. Null (the default) to
      *     let the node compare the offsets that replicas announce on the cluster bus

@@ -139,6 +139,7 @@ public final class Request {
     /**
      * Marks the client as a replica of this node. Its requests then need no reply, later tasks of the event loop may write to its {@link #channel}, and it is
      * closed by {@link NettyNode#isolate} instead of {@link NettyNode#closeClients}. The store must observe the channel's writability itself.
+     * No pause stops its further requests, except for those that write keys or change slots.
      */
     public void markReplica() {
         node.markReplica(call);

@@ -36,8 +36,9 @@ public interface Store extends SlotKeys {
     void drop(int slot);
 
     /**
-     * Declares the commands of this store. The node then refuses other commands and wrong numbers of arguments, lists the commands in its reply to COMMAND, and
+     * Declares the commands of this store. The node then refuses other commands and wrong numbers of arguments, adds the commands to its reply to COMMAND, and
      * finds the keys of those that servers do not have. A declared command replaces one of the node with the same name. Called once, by the builder.
+     * Another command of servers gets MOVED if its keys belong to another node, unless {@link #explainUnknown} has a text for it.
      *
      * @return the commands; empty (the default) to receive every command that the node does not execute itself
      */

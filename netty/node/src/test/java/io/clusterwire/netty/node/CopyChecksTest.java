@@ -11,7 +11,9 @@ import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,30 +42,107 @@ class CopyChecksTest extends ShardFixture {
 
     @Test
     void aServerIsFoundWithoutItsHandshake() throws Exception {
-        source.password("secret");
-        target.password("secret");
         assertThat(target.<String>call(core -> core.commands().replicate(source.id(), System.currentTimeMillis())))
                 .isNull();
         awaitLog("node " + TARGET + " at " + address(target) + " is now a replica of this node");
         assertThat(isOnRecord(REPLICA)).isFalse();
     }
 
-    @Test
-    void aNodeThatRefusesTheCheckIsReportedAndFoundOnceTheAdviceIsFollowed() throws Exception {
+    /** The address in the handshake is translated. The server is known by its id, or by an offset that no copy has. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aServerThatAnswersNoQuestionIsFoundByItsHandshakeAndTheReplicaHearsOfIt(boolean sendsId) throws Exception {
+        NettyNode sibling = joining(builder(new ScriptedStore()).folder(folder.resolve("sibling")), source);
+        to.hasCopy = !sendsId;
+        to.offset = 1000;
         target.password("secret");
-        assertThat(target.<String>call(core -> core.commands().replicate(source.id(), System.currentTimeMillis())))
-                .isNull();
-        awaitLog("cannot check whether node " + TARGET);
-        assertThat(log).anyMatch(line -> line.contains("masterauth") && line.contains("replies NOAUTH"));
-        assertThat(operator.call("CONFIG SET masterauth secret")).isEqualTo("+OK");
+        target.call(core -> core.commands().replicate(source.id(), System.currentTimeMillis()));
+        PlainClient.await(() -> source.view().replicasOf(source.id()).size() == 2);
+        try (PlainClient server = connect(source)) {
+            server.call("REPLCONF listening-port 1");
+            server.call(sendsId ? "REPLCONF set-cluster-node-id " + TARGET : "REPLCONF capa eof");
+        }
         PlainClient.await(() -> isOnRecord(TARGET));
+
+        assertThat(ask(sibling, "CLUSTER REPLICATE " + SOURCE)).isEqualTo("+OK");
+
+        Path file = folder.resolve("sibling/empty-replicas");
+        PlainClient.await(
+                () -> Files.exists(file) && Files.readString(file).strip().equals(TARGET));
+    }
+
+    @Test
+    void aReplicaTrustsTheListOfAPrimaryThatReportsNoRecord() throws Exception {
+        AtomicInteger port = new AtomicInteger();
+        NettyNode primary = serving(builder(new ScriptedStore() {
+            @Override
+            public List<CommandDescription> commands() {
+                return CommandDescription.parse("info -1 loading");
+            }
+
+            @Override
+            public void execute(Request request) {
+                request.reply().bulkString("slave0:ip=127.0.0.1,port=" + port + ",state=online");
+            }
+        }));
+        ScriptedStore empty = new ScriptedStore();
+        empty.declaresPsync = true;
+        empty.hasCopy = false;
+        NettyNode server = joining(builder(empty).password("secret"), primary);
+        NettyNode sibling = joining(builder(new ScriptedStore()).folder(folder.resolve("sibling")), primary);
+        port.set(sibling.address().getPort());
+
+        for (NettyNode node : List.of(server, sibling)) {
+            node.call(core -> core.commands().replicate(primary.id(), System.currentTimeMillis()));
+        }
+
+        Path file = folder.resolve("sibling/empty-replicas");
+        PlainClient.await(() -> Files.exists(file)
+                && Files.readString(file).contains(server.id().toString()));
+    }
+
+    @Test
+    void aNodeThatJoinsTheShardGetsNoPassword() throws Exception {
+        AtomicInteger logins = new AtomicInteger();
+        ScriptedStore newcomer = new ScriptedStore() {
+            @Override
+            public List<CommandDescription> commands() {
+                return CommandDescription.parse("auth -2 no_auth");
+            }
+
+            @Override
+            public void execute(Request request) {
+                request.reply().integer(logins.incrementAndGet());
+            }
+        };
+        source.password("secret");
+        replica.password("secret");
+
+        assertThat(ask(joining(builder(newcomer), source), "CLUSTER REPLICATE " + SOURCE))
+                .isEqualTo("+OK");
+
+        PlainClient.await(() -> newcomer.infoCalls.get() >= 2);
+        assertThat(logins).hasValue(0);
+    }
+
+    @Test
+    void anOldRecordOfANodeOutsideTheShardGoesAway() throws Exception {
+        source.kill();
+        Files.writeString(folder.resolve("empty-replicas"), TARGET + "\n");
+        source = closing(builder(from).folder(folder).start());
+        PlainClient.await(() -> !isOnRecord(TARGET));
+        assertThat(to.infoCalls).hasValue(0);
     }
 
     @Test
     void aNodeThatClosesTheConnectionIsReported() throws Exception {
         NettyNode full = joining(builder(new ScriptedStore()).maxClients(1), source);
+        long start = System.nanoTime();
         assertThat(connect(full).call("CLUSTER REPLICATE " + SOURCE)).isEqualTo("+OK");
         awaitLog("cannot check whether node " + full.id());
+        assertThat(System.nanoTime() - start)
+                .as("a backoff of one and two seconds")
+                .isGreaterThan(2_990_000_000L);
     }
 
     @Test
@@ -102,7 +181,7 @@ class CopyChecksTest extends ShardFixture {
         ask(target, "CLUSTER REPLICATE " + SOURCE);
         PlainClient.await(() -> replica.view().replicasOf(source.id()).size() == 2);
         source.kill();
-        PlainClient.await(() -> to.infoCalls.get() > 4);
+        PlainClient.await(() -> to.infoCalls.get() > 2);
         ask(target, "CLUSTER FAILOVER TAKEOVER");
         PlainClient.await(() -> copy.primary == null);
         assertThat(replica.<String>call(core -> core.state().keptSlots().toString()))
@@ -118,7 +197,7 @@ class CopyChecksTest extends ShardFixture {
             core.slotCommands().delete(SlotSet.ALL, now);
             return core.slotCommands().add(SlotSet.ALL, now);
         });
-        PlainClient.await(() -> follows(from) && follows(copy));
+        PlainClient.await(() -> follows(from) && (follows(copy) || !replica.isRunning()));
     }
 
     private static boolean follows(ScriptedStore store) {
@@ -131,38 +210,82 @@ class CopyChecksTest extends ShardFixture {
     void drainedStoresLeaveAServerThatTheyDoNotCopyAndCanBeAttachedAgain() throws Exception {
         from.hasCopy = false;
         copy.hasCopy = false;
+        to.replicationInfo = Map.of("connected_slaves", 1, "slave0", "ip=announced,port=1,state=online,offset=1,lag=0");
         drainToTheServer();
         awaitLog("becomes a primary without slots: it does not replicate " + TARGET);
         PlainClient.await(() -> from.primary == null && copy.primary == null);
-        assertThat(isOnRecord(TARGET)).isFalse();
+        PlainClient.await(() -> !isOnRecord(TARGET));
         assertThat(ask(source, "CLUSTER REPLICATE " + TARGET)).isEqualTo("+OK");
     }
 
-    /** A store can be a client of PSYNC without serving it. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag("long")
-    void aDrainedStoreStaysWithAServerThatItCopiesOrHasBegunToCopy(boolean isComplete) throws Exception {
-        from.hasCopy = isComplete;
-        to.replicationInfo = isComplete
-                ? Map.of()
-                : Map.of("connected_slaves", 1, "slave0", "ip=127.0.0.1,port=0,state=wait_bgsave,offset=0,lag=0");
+    void aCopyOrACommandEndsTheTrialOfADrainedStore(boolean isCommand) throws Exception {
+        from.hasCopy = false;
+        to.isLoading = true; // No trial fails while the server loads.
         drainToTheServer();
-        Thread.sleep(5000); // Longer than the trial.
+        PlainClient.await(() -> isOnRecord(TARGET));
+
+        if (isCommand) {
+            assertThat(operator.call("CLUSTER REPLICATE " + TARGET)).isEqualTo("+OK");
+        } else {
+            from.hasCopy = true;
+        }
+
+        PlainClient.await(() -> !isOnRecord(TARGET));
         assertThat(follows(from)).isTrue();
     }
 
     @Test
     @Tag("long")
-    void anAttachedStoreMayCopySlowlyUntilAnotherReplicaCouldMigrateAway() throws Exception {
-        copy.hasCopy = false;
-        assertThat(ask(replica, "CLUSTER REPLICATE " + TARGET)).isEqualTo("+OK");
-        Thread.sleep(5000); // Longer than the trial.
-        assertThat(follows(copy)).isTrue();
+    void theTrialOfADrainedStoreOutlastsARestart() throws Exception {
+        from.hasCopy = false;
+        to.isLoading = true;
+        drainToTheServer();
+        PlainClient.await(() -> isOnRecord(TARGET));
+        source.kill();
+        to.isLoading = false;
 
-        NettyNode other = joining(builder(new ScriptedStore()), target); // The source is an orphan already.
+        source = closing(builder(from).folder(folder).start());
+
+        PlainClient.await(() -> from.primary == null);
+    }
+
+    /** The third check comes after the trial, and the fourth after its verdict. */
+    private void assertOutlastsTheTrial(ScriptedStore store) throws Exception {
+        PlainClient.await(() -> to.infoCalls.get() >= 4 || !follows(store));
+        assertThat(follows(store)).isTrue();
+    }
+
+    /** A store can be a client of PSYNC without serving it. */
+    @Test
+    @Tag("long")
+    void aDrainedStoreStaysWithAServerThatItHasBegunToCopy() throws Exception {
+        replica.kill();
+        from.hasCopy = false;
+        to.replicationInfo =
+                Map.of("connected_slaves", 1, "slave0", "ip=127.0.0.1,port=0,state=wait_bgsave,offset=0,lag=0");
+        drainToTheServer();
+        assertOutlastsTheTrial(from);
+    }
+
+    @Test
+    @Tag("long")
+    void anAttachedStoreMayCopySlowlyBesideAnotherReplicaAndAnOrphan() throws Exception {
+        ScriptedStore server = new ScriptedStore();
+        server.declaresPsync = true;
+        NettyNode other = joining(builder(server), target);
         assertThat(ask(other, "CLUSTER REPLICATE " + TARGET)).isEqualTo("+OK");
-        PlainClient.await(() -> copy.primary == null);
+        PlainClient.await(() -> replica.view().replicasOf(target.id()).size() == 1);
+        replica.call(core -> {
+            core.reconfigure(core.options().migration(false, 1), System.currentTimeMillis());
+            return true;
+        });
+        copy.hasCopy = false;
+
+        assertThat(ask(replica, "CLUSTER REPLICATE " + TARGET)).isEqualTo("+OK");
+
+        assertOutlastsTheTrial(copy);
     }
 
     @Test
@@ -177,6 +300,17 @@ class CopyChecksTest extends ShardFixture {
             stranger.setSoTimeout(2000);
             assertThatThrownBy(stranger::accept).isInstanceOf(SocketTimeoutException.class);
         }
+    }
+
+    @Test
+    void infoShowsNoLagForACurrentReplicaWhoseLastPongIsOld() throws Exception {
+        from.offset = 7;
+        copy.offset = 7;
+        PlainClient.await(() -> {
+            String info = operator.call("INFO replication");
+            long pong = source.view().replicasOf(source.id()).get(0).pongReceived();
+            return System.currentTimeMillis() - pong > 1200 && info.contains("offset=7,lag=0");
+        });
     }
 
     @Test

@@ -9,6 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** An orderly end loses no confirmed write. */
 class DrainTest extends ShardFixture {
@@ -53,6 +55,7 @@ class DrainTest extends ShardFixture {
     void aFailedReplicaWithAnOpenLinkIsNotAwaited() throws Exception {
         from.offset = 2;
         int port = replica.busPort();
+        assertThat(connect(source).call("PULL")).isEqualTo(":2");
         replica.kill();
         try (ServerSocket silent = new ServerSocket(port, 1000, source.address().getAddress())) {
             operator.call("CONFIG SET cluster-node-timeout 300");
@@ -69,6 +72,33 @@ class DrainTest extends ShardFixture {
         from.offset = 2;
         copy.hasCopy = false;
         assertThat(drain()).isTrue();
+    }
+
+    @Test
+    void aPauseDoesNotStopTheCommandsOfAReplica() throws Exception {
+        PlainClient link = connect(source);
+        link.call("PULL");
+        assertThat(drain()).isTrue();
+        assertThat(link.call("PULL")).isEqualTo(":1");
+        operator.call("CLIENT PAUSE 600000 ALL");
+        assertThat(link.call("PULL")).isEqualTo(":1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 1", "true, 2"})
+    void closeRepeatsAFailedWaitOnlyAfterFurtherWrites(boolean writes, int expected) throws Exception {
+        AtomicInteger waits = new AtomicInteger();
+        ScriptedStore data = new ScriptedStore() {
+            @Override
+            public CompletableFuture<?> whenReplicasCaughtUp() {
+                return CompletableFuture.failedFuture(new IllegalStateException("wait " + waits.incrementAndGet()));
+            }
+        };
+        NettyNode node = serving(builder(data));
+        assertThat(node.drain(CompletableFuture.completedFuture(true)).join()).isFalse();
+        data.offset = writes ? 2 : 1;
+        node.close();
+        assertThat(waits).hasValue(expected);
     }
 
     @Test

@@ -40,7 +40,7 @@ class ForeignReplicaTest extends ShardFixture {
         (port == replica.address().getPort() ? copy : to).replicationInfo = NO_LINK;
         try (PlainClient server = connect(source)) {
             assertThat(server.call("REPLCONF listening-port " + port)).startsWith("-");
-            assertThat(server.call("PSYNC ? -1")).startsWith("-");
+            assertThat(server.call("PSYNC ? -1")).startsWith("-NOMASTERLINK ");
         }
         PlainClient.await(() -> operator.call("INFO clients").contains("connected_clients:1"));
     }
@@ -217,7 +217,9 @@ class ForeignReplicaTest extends ShardFixture {
 
     @Test
     void aForgottenNodeLeavesTheListOfEmptyReplicas() throws Exception {
-        failToSynchronize(target.address().getPort());
+        to.replicationInfo = NO_LINK;
+        ask(target, "CLUSTER REPLICATE " + SOURCE);
+        awaitLog("gets no keys");
         operator.call("CLUSTER FORGET " + TARGET);
 
         failToSynchronize(replica.address().getPort());

@@ -16,6 +16,42 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RequestsTest extends NodeFixture {
     @Test
+    void aCommandThatTheStoreLacksIsRedirectedToTheOwnerOfItsKey() throws Exception {
+        NettyNode owner = serving(builder(new ScriptedStore()));
+        NettyNode other = joining(builder(new ScriptedStore()), owner);
+        PlainClient.await(other::isServing);
+        assertThat(connect(other).call("INCR b")).startsWith("-MOVED 3300 ");
+        assertThat(connect(owner).call("INCR b")).startsWith("-ERR unknown command");
+    }
+
+    @Test
+    void commandListsTheDataCommandsOfServersWithoutPsync() throws Exception {
+        for (Store data : List.of(store, new ScriptedStore())) {
+            PlainClient client = connect(serving(builder(data)));
+            assertThat(client.call("COMMAND"))
+                    .contains(
+                            "[hget, :-1, [+readonly], :1, :1, :1, []]",
+                            "[mset, :-1, [+write], :1, :-1, :2, []]",
+                            "[rename, :-1, [+write], :1, :2, :1, []]",
+                            "[zunionstore, :-1, [+write, +movablekeys], :1, :1, :1, []]",
+                            "[xgroup, :-2, [+movablekeys], :0, :0, :0, []]")
+                    .doesNotContain("sync,", "|");
+            assertThat(client.call("COMMAND INFO psync hget")).startsWith("[nil, [hget, ");
+            assertThat(client.call("COMMAND GETKEYS XGROUP CREATE s g 0")).isEqualTo("[s]");
+        }
+    }
+
+    @Test
+    void aServerIsToldToRetryPsyncLaterWithOrWithoutThePassword() throws Exception {
+        for (Store data : List.of(store, new ScriptedStore())) {
+            PlainClient server = connect(serving(builder(data).password("secret")));
+            assertThat(server.call("PSYNC ? -1")).startsWith("-NOMASTERLINK ");
+            server.call("AUTH secret");
+            assertThat(server.call("PSYNC ? -1")).startsWith("-NOMASTERLINK ");
+        }
+    }
+
+    @Test
     void shouldKeepRepliesInOrderWhateverTheStoreDoes() throws Exception {
         NettyNode node = serving(builder());
         PlainClient client = connect(node);

@@ -68,6 +68,7 @@ class ScriptedStore implements MigratingStore, ReplicatingStore, TransactionalSt
         return CommandDescription.parse("""
             get 2 readonly 1 1 1
             set 3 write 1 1 1
+            pull 1 write
             slowget 2 readonly 1 1 1
             slowset 3 write 1 1 1
             slowwait 2 readonly,blocking 1 1 1
@@ -86,6 +87,10 @@ class ScriptedStore implements MigratingStore, ReplicatingStore, TransactionalSt
                 } else {
                     request.reply().bulkString(value.asString());
                 }
+            }
+            case "pull" -> {
+                request.markReplica();
+                request.reply().integer(offset);
             }
             case "set" -> {
                 write(request.bytes(1), StoredValue.ofString(request.bytes(2)));

@@ -69,6 +69,7 @@ public final class CommandCatalog {
                     .split(" ", -1));
 
     private final Map<String, Entry> entries = new LinkedHashMap<>();
+    private final Map<String, CommandDescription> listed = new LinkedHashMap<>();
     private final Set<String> containers = new HashSet<>();
     private final boolean isComplete;
     private final boolean declaresMemory;
@@ -93,7 +94,7 @@ public final class CommandCatalog {
                 .extendedBy(RespAggregate.of(
                         RespType.ARRAY,
                         false,
-                        list().stream().map(CommandCatalog::toReply).toList()));
+                        executed().stream().map(CommandCatalog::toReply).toList()));
         declared.forEach(this::requireRoutable);
     }
 
@@ -191,8 +192,35 @@ public final class CommandCatalog {
         return entries.get(name);
     }
 
-    /** Returns all commands without the subcommands. */
-    List<CommandDescription> list() {
+    /**
+     * Returns the commands for COMMAND, by name. They include the data commands of servers, because redis-py reads the
+     * list of one node, and refuses other commands for all nodes. PSYNC is not among them: it marks a server.
+     */
+    Map<String, CommandDescription> list() {
+        if (listed.isEmpty()) {
+            for (CommandDescription command :
+                    CommandDescription.parse(CommandTable.builtIn().declarations())) {
+                String name = command.name().split("\\|", -1)[0];
+                if (name.equals(command.name())
+                        && (hasKeys(command) || !command.flags().isEmpty())) {
+                    listed.put(name, command);
+                } else if (hasKeys(command)) {
+                    listed.put(name, new CommandDescription(name, -2, List.of("movablekeys"), 0, 0, 0));
+                }
+            }
+            executed()
+                    .forEach(own -> listed.merge(
+                            own.name(), own, (known, same) -> hasKeys(known) && !hasKeys(own) ? known : own));
+        }
+        return listed;
+    }
+
+    private static boolean hasKeys(CommandDescription command) {
+        return command.firstKey() > 0 || command.flags().contains("movablekeys");
+    }
+
+    /** Returns the commands of the node and the declared ones, without the subcommands. */
+    private List<CommandDescription> executed() {
         return entries.values().stream()
                 .map(Entry::description)
                 .filter(command -> !command.name().contains("|"))

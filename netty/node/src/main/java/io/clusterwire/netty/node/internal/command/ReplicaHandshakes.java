@@ -3,6 +3,7 @@ package io.clusterwire.netty.node.internal.command;
 import io.clusterwire.netty.node.internal.client.Call;
 import io.clusterwire.netty.node.internal.client.ClientConnection;
 import io.clusterwire.netty.node.internal.member.CopyChecks;
+import io.clusterwire.nodes.ClusterNode;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
@@ -13,8 +14,22 @@ import java.util.Map;
  * if that fails.
  */
 final class ReplicaHandshakes {
-    /** The address and client port of a node that wants to be a replica. */
-    private record Handshake(String ip, int port, boolean isRefused) {}
+    /** What a node that wants to be a replica has said about itself. Valkey 9 sends its id. */
+    private static final class Handshake {
+        String ip = "";
+        int port;
+        String id = "";
+        boolean isRefused;
+
+        boolean isFrom(ClusterNode node) {
+            return id.isEmpty()
+                    ? ip.equals(node.host()) && (node.port() == port || node.tlsPort() == port)
+                    : id.equals(node.id().toString());
+        }
+    }
+
+    /** A server tries again a second after this error. After others, Redis tries SYNC, and reconnects at once. */
+    static final String RETRY_LATER = "NOMASTERLINK The store of this node does not serve PSYNC";
 
     private final CopyChecks checks;
     private final CommandCatalog catalog;
@@ -28,24 +43,31 @@ final class ReplicaHandshakes {
     /** Called for each request, also before AUTH: a server without the password cannot copy the store either. */
     void observe(Call request) {
         ClientConnection client = request.client();
-        if (request.name().equals("psync")) {
-            open.computeIfPresent(client, (same, known) -> new Handshake(known.ip, known.port, true));
-        } else if (request.name().equals("replconf")
-                && request.size() > 2
-                && request.word(1).equals("listening-port")
-                && request.word(2).matches("[0-9]{1,5}")) {
-            String ip = NetUtil.toAddressString(
+        String option = request.name().equals("replconf") && request.size() > 2 ? request.word(1) : "";
+        if (option.equals("listening-port") && request.word(2).matches("[1-9][0-9]{0,4}")) {
+            Handshake handshake = new Handshake();
+            handshake.ip = NetUtil.toAddressString(
                     ((InetSocketAddress) client.channel().remoteAddress()).getAddress());
-            boolean isUnknown = catalog.isComplete() && catalog.find("replconf") == null;
-            open.put(client, new Handshake(ip, Integer.parseInt(request.word(2)), isUnknown));
+            handshake.port = Integer.parseInt(request.word(2));
+            handshake.isRefused = catalog.isComplete() && catalog.find("replconf") == null;
+            open.put(client, handshake);
+        } else if (option.equals("set-cluster-node-id") && open.containsKey(client)) {
+            open.get(client).id = request.quoted(2);
+        } else if (request.name().equals("psync") && open.containsKey(client)) {
+            open.get(client).isRefused = true;
         }
+    }
+
+    /** Whether a refusal of this request has to start with {@link #RETRY_LATER}. */
+    boolean isUndeclaredPsync(Call request) {
+        return request.name().equals("psync") && catalog.find("psync") == null && catalog.find("sync") == null;
     }
 
     /** The store has accepted a client as a replica. */
     void accepted(Call request) {
         Handshake handshake = request.name().equals("psync") ? open.remove(request.client()) : null;
         if (handshake != null) {
-            checks.handshakeEnded(handshake.ip, handshake.port, true);
+            checks.handshakeEnded(handshake::isFrom, true);
         }
     }
 
@@ -53,7 +75,7 @@ final class ReplicaHandshakes {
     void closed(ClientConnection client) {
         Handshake handshake = open.remove(client);
         if (handshake != null && handshake.isRefused && catalog.find("psync") == null) {
-            checks.handshakeEnded(handshake.ip, handshake.port, false);
+            checks.handshakeEnded(handshake::isFrom, false);
         }
     }
 }

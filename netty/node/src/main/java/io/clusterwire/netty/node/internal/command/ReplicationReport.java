@@ -73,7 +73,7 @@ final class ReplicationReport {
                         "slave" + i,
                         "ip=" + host(node) + ",port=" + node.portOrTlsPort() + ",state=online,offset="
                                 + Long.toUnsignedString(node.replicationOffset()) + ",lag="
-                                + Math.max(0, Member.now() - node.pongReceived()) / 1000);
+                                + (node.pingSent() == 0 ? 0 : Math.max(0, Member.now() - node.pingSent()) / 1000));
             }
         }
         fields.putIfAbsent("master_repl_offset", offset);

@@ -83,7 +83,7 @@ public final class RequestDispatcher implements RequestHandler {
         handshakes = new ReplicaHandshakes(checks, catalog);
         storeCommands = new StoreCommands(store, member, keys, handshakes, clients, version);
         cluster = new ClusterRequests(member, store);
-        ServerInfo info = new ServerInfo(member, store, settings, clients.connections());
+        ServerInfo info = new ServerInfo(member, store, settings, checks, clients.connections());
         handlers.put(Group.STORE, storeCommands::execute);
         handlers.put(
                 Group.CONNECTION,
@@ -208,7 +208,9 @@ public final class RequestDispatcher implements RequestHandler {
             int slot = ClusterRequests.slotOf(request);
             return pauses.stopsChange(slot) || (mayWrite(request) && pauses.stopsWrite(slot));
         }
-        return mayWrite(request) && pauses.stopsWrite(request.slot());
+        // A pause often waits for the replicas, so it must not stop the commands by which they copy.
+        boolean isReplication = request.client().isReplica() && request.slot() == Call.NO_SLOT;
+        return !isReplication && mayWrite(request) && pauses.stopsWrite(request.slot());
     }
 
     /** Makes the client wait. Only a request that is known to write makes later writes wait too. */
@@ -265,11 +267,20 @@ public final class RequestDispatcher implements RequestHandler {
         String name = request.name();
         List<String> flags = entry == null ? List.of() : entry.description().flags();
         boolean isLockedOut = client.needsPassword() && !flags.contains("no_auth");
-        if (isLockedOut && version.isValkey(9, 0)) {
+        if ((isLockedOut || catalog.isComplete()) && handshakes.isUndeclaredPsync(request)) {
+            return ReplicaHandshakes.RETRY_LATER + (catalog.isComplete() ? "" : " before AUTH");
+        }
+        // By an error about the arguments of PSYNC, other nodes would take this one for a server.
+        if (isLockedOut && (version.isValkey(9, 0) || name.equals("psync"))) {
             return NO_AUTH; // Other releases report an unknown command before NOAUTH.
         }
         if (entry == null && (catalog.isComplete() || name.contains("|"))) {
-            return storeCommands.unknown(request);
+            // The owner of the keys may know the command. redis-py sends its first command to any node.
+            boolean isRouted = !isLockedOut
+                    && cursor.keyCount() > 0
+                    && store.explainUnknown(name).isEmpty();
+            String moved = isRouted ? redirection(request, false) : null;
+            return moved != null && moved.startsWith("MOVED ") ? moved : storeCommands.unknown(request);
         }
         // Without a declaration, the store might execute a command whose keys were not found.
         if (entry == null ? cursor.keyCount() == CommandCursor.BAD_ARGUMENTS : !entry.allows(request.size())) {

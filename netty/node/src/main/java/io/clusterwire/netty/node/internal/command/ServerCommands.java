@@ -2,6 +2,7 @@ package io.clusterwire.netty.node.internal.command;
 
 import static io.clusterwire.netty.node.internal.client.Checks.require;
 
+import io.clusterwire.netty.node.CommandDescription;
 import io.clusterwire.netty.node.CommandException;
 import io.clusterwire.netty.node.internal.client.Call;
 import io.clusterwire.netty.node.internal.member.Member;
@@ -83,16 +84,17 @@ final class ServerCommands {
     private void describe(Call request, RespWriter reply) {
         if (request.size() <= 2) {
             reply.array(catalog.list().size());
-            catalog.list().forEach(command -> reply.value(CommandCatalog.toReply(command)));
+            catalog.list().values().forEach(command -> reply.value(CommandCatalog.toReply(command)));
             return;
         }
         reply.array(request.size() - 2);
         for (int i = 2; i < request.size(); i++) {
             CommandCatalog.Entry entry = catalog.find(request.word(i));
-            if (entry == null) {
+            CommandDescription command = entry == null ? catalog.list().get(request.word(i)) : entry.description();
+            if (command == null) {
                 reply.nullValue();
             } else {
-                reply.value(CommandCatalog.toReply(entry.description()));
+                reply.value(CommandCatalog.toReply(command));
             }
         }
     }

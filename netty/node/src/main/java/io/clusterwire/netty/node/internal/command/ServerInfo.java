@@ -2,6 +2,7 @@ package io.clusterwire.netty.node.internal.command;
 
 import io.clusterwire.netty.node.internal.client.ClientConnection;
 import io.clusterwire.netty.node.internal.io.NodeLog;
+import io.clusterwire.netty.node.internal.member.CopyChecks;
 import io.clusterwire.netty.node.internal.member.Member;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.slot.SlotHash;
@@ -20,10 +21,12 @@ final class ServerInfo {
     private final Member member;
     private final Backend store;
     private final Settings settings;
+    private final CopyChecks checks;
     private final Set<ClientConnection> clients;
     private final long started = Member.now();
 
-    ServerInfo(Member member, Backend store, Settings settings, Set<ClientConnection> clients) {
+    ServerInfo(Member member, Backend store, Settings settings, CopyChecks checks, Set<ClientConnection> clients) {
+        this.checks = checks;
         this.member = member;
         this.store = store;
         this.settings = settings;
@@ -73,6 +76,7 @@ final class ServerInfo {
         sections.computeIfPresent("Replication", (name, ofStore) -> {
             Map<String, Object> fields = new LinkedHashMap<>(ofStore);
             ReplicationReport.addInfo(member, store, fields);
+            checks.addInfo(fields);
             return fields;
         });
         return sections;

@@ -39,24 +39,39 @@ final class StoreCommands implements Backend.Services {
     }
 
     void execute(Call request) {
+        if (!handshakes.isUndeclaredPsync(request)) {
+            pass(request);
+        } else if (isRefused(request)) {
+            request.reply().error(ReplicaHandshakes.RETRY_LATER);
+        }
+    }
+
+    /** For a store without declarations, which may execute ROLE itself. */
+    void executeRole(Call request) {
+        if (isRefused(request)) {
+            ReplicationReport.writeRole(member, store, request.reply());
+        }
+    }
+
+    private void pass(Call request) {
         ValueCommands.requireDatabase(request);
         store.execute(request, this);
         request.client().requireOneReply(request);
     }
 
-    /** For a store without declarations, which may execute ROLE itself. */
-    void executeRole(Call request) {
-        boolean isUnknown;
+    /** Executes a request, and removes its reply if that is an error. */
+    private boolean isRefused(Call request) {
+        boolean isRefused;
         try {
-            execute(request);
-            isUnknown = request.client().hasRepliedError();
+            pass(request);
+            isRefused = request.client().hasRepliedError();
         } catch (CommandException e) {
-            isUnknown = true;
+            isRefused = true;
         }
-        if (isUnknown) {
+        if (isRefused) {
             request.client().retractReply();
-            ReplicationReport.writeRole(member, store, request.reply());
         }
+        return isRefused;
     }
 
     void closed(ClientConnection client) {

@@ -3,34 +3,33 @@ package io.clusterwire.netty.node.internal.member;
 import io.clusterwire.netty.node.internal.io.Lifetime;
 import io.clusterwire.netty.node.internal.io.Network;
 import io.clusterwire.netty.node.internal.io.NodeLog;
+import io.clusterwire.netty.node.internal.member.Probe.Kind;
+import io.clusterwire.node.NodeCore;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.NodeId;
 import io.netty.util.concurrent.Future;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which nodes do not replicate with a {@code ReplicatingStore}, from what they say about themselves. It asks
- * the nodes of the shard, the primaries to which this replica could migrate, and the nodes on record.
+ * Applies one rule: a node that uses PSYNC and a store that lacks it do not replicate with each other, unless a copy
+ * shows otherwise. So such a replica is put on record, and a store follows such a primary only by CLUSTER REPLICATE.
  *
- * <ul>
- *   <li>A node with a working link to the primary of the shard replicates with the store.
- *   <li>A node that executes PSYNC does not, if the primary of the shard lacks PSYNC. Each replica finds that out by
- *       itself, because it needs the result when the primary is dead.
- * </ul>
- *
- * <p>A store can copy a server by means that the node does not see. So a store that shows no copy of such a primary
- * after three seconds is not put on record. It leaves that primary only if it has come there by the drain of its
- * shard, or if another replica could migrate away because of it.
+ * <p>A primary sees the handshakes that it refuses, and its replicas read its record. Each node also asks the others of
+ * its shard itself, because the primary can die first. Only the node's own primary gets the password.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // A probe does not fail.
+@SuppressWarnings("FutureReturnValueIgnored") // The callbacks handle failures.
 public final class CopyChecks {
     /** What is known about PSYNC at the store of this node. */
     public enum Psync {
@@ -44,18 +43,21 @@ public final class CopyChecks {
     private static final long TRIAL_MILLIS = 3000;
 
     private static final long TICK_MILLIS = 250;
-    private static final long DOUBT_MILLIS = 1000;
-    private static final long SETTLED_MILLIS = 10_000;
-    /** Fewer are normal while a node stops, or while the password changes. */
+    private static final long FIRST_BACKOFF_MILLIS = 1000;
+    private static final long MAX_BACKOFF_MILLIS = 32_000;
+    /** Fewer are normal while a node stops. */
     private static final int FAILURES_BEFORE_WARNING = 3;
 
     private static final class Peer {
-        long askAt;
-        Probe.@Nullable Answer answer;
-        /** Whether its link has worked, or this node's link to it. */
-        boolean isProven;
-        /** The probes that have failed since the last answer. */
+        long askAt = Long.MIN_VALUE;
+        long backoff = FIRST_BACKOFF_MILLIS;
         int failures;
+        long offset;
+        Kind kind = Kind.UNKNOWN;
+        List<String> info = List.of();
+        /** Whether its replication link has worked, or its handshake was refused; null if neither was seen. */
+        @Nullable
+        Boolean isLinked;
     }
 
     private final Member member;
@@ -68,11 +70,15 @@ public final class CopyChecks {
     /** Those that are asked. Cleared when the shard gets another primary. */
     private final Map<NodeId, Peer> peers = new HashMap<>();
 
-    private boolean hasRefusedPsync;
+    private final EmptyReplicas record;
+    /** How the last handshake has ended; null before the first. */
+    private @Nullable Boolean acceptsPsync;
+    /** Whether this primary has refused a handshake that matches none of its replicas. */
+    private boolean hasUnmatchedRefusal;
+
     private NodeId primary;
-    private long primarySince = millis();
-    /** Whether this node has come to its primary because a shard of stores has lost its last slot. */
-    private boolean isDrained;
+    private long trialEnd = millis() + TRIAL_MILLIS;
+    private Set<NodeId> avoided = Set.of();
 
     public CopyChecks(
             Member member,
@@ -89,6 +95,7 @@ public final class CopyChecks {
         this.lifetime = lifetime;
         this.password = password;
         this.log = log;
+        record = member.emptyReplicas();
         primary = shardPrimary();
         if (store.replicates()) {
             Future<?> ticks = network.loop()
@@ -99,13 +106,29 @@ public final class CopyChecks {
         }
     }
 
-    /** The store has accepted or refused the PSYNC of a client, which has given this as its address. */
-    public void handshakeEnded(String ip, int port, boolean isAccepted) {
-        hasRefusedPsync = !isAccepted;
-        member.state().view().nodes().stream()
-                .filter(node -> !node.isMyself() && ip.equals(node.host()))
-                .filter(node -> node.port() == port || node.tlsPort() == port)
-                .forEach(node -> member.copiedBy(node.id(), isAccepted));
+    /** The store has accepted or refused the PSYNC of a client. */
+    public void handshakeEnded(Predicate<ClusterNode> isSender, boolean isAccepted) {
+        acceptsPsync = isAccepted;
+        List<ClusterNode> senders = member
+                .state()
+                .view()
+                .replicasOf(member.state().id())
+                .stream()
+                .filter(isSender)
+                .toList();
+        senders.forEach(sender -> peer(sender.id()).isLinked = isAccepted);
+        hasUnmatchedRefusal = !isAccepted && senders.isEmpty() && member.isPrimary();
+        lifetime.guarded(this::tick);
+    }
+
+    /** Adds what the replicas of this node read to the fields of INFO replication. */
+    public void addInfo(Map<String, Object> fields) {
+        if (store.replicates() && declared != Psync.DECLARED && member.isPrimary()) {
+            fields.put("accepts_psync", Objects.equals(acceptsPsync, true) ? 1 : 0);
+            fields.put(
+                    "empty_replicas",
+                    record.ids().stream().map(NodeId::toString).collect(Collectors.joining(",")));
+        }
     }
 
     private static long millis() {
@@ -117,135 +140,169 @@ public final class CopyChecks {
                 member.state().primary(), member.state().id());
     }
 
+    private Peer peer(NodeId id) {
+        return peers.computeIfAbsent(id, same -> new Peer());
+    }
+
     private void tick() {
-        if (declared == Psync.DECLARED && !member.hasEmptyReplicas()) {
-            return;
+        if (declared != Psync.DECLARED) {
+            member.call(this::check);
+        } else {
+            record.ids().forEach(id -> record.report(id, true));
+            record.trial(null);
         }
-        ClusterView view = member.state().view();
-        if (!Objects.equals(shardPrimary(), primary)) {
-            isDrained = hasStoreLostSlots(view);
-            primary = shardPrimary();
-            primarySince = millis();
-            peers.clear();
-        }
-        boolean mayMigrate = hasSibling(view);
+    }
+
+    private boolean check(NodeCore core) {
+        followPrimary();
+        ClusterView view = core.state().view();
+        Set<NodeId> orphans =
+                new HashSet<>(primaryKind() == Kind.STORE ? core.state().migrationCandidates() : Set.of());
         for (ClusterNode node : view.nodes()) {
-            boolean matters = isInShard(node) || (mayMigrate && isOrphan(node, view));
-            if (node.isMyself()
-                    || node.host() == null
-                    || node.port() == 0
-                    || (!matters && member.isCopiedBy(node.id()))) {
+            boolean isReplica = Objects.equals(node.primaryId(), primary);
+            if (node.isMyself() || !(isReplica || primary.equals(node.id()) || orphans.contains(node.id()))) {
                 peers.remove(node.id());
-            } else if (isAtItsAddress(node) || isNewPrimary(node)) {
-                askIfDue(node, matters);
+                continue;
+            }
+            Peer known = peers.get(node.id());
+            boolean hasNews = known == null || (!record.canCopy(node.id()) && known.offset != node.replicationOffset());
+            peer(node.id()).offset = node.replicationOffset();
+            if (isReplica && hasNews) {
+                peer(primary).askAt = millis();
+                peer(primary).backoff = FIRST_BACKOFF_MILLIS;
+            }
+            askIfDue(node, peer(node.id()));
+            if (isReplica) {
+                record.report(node.id(), canCopy(node, peer(node.id()), view));
+                if (member.isPrimary() && record.canCopy(node.id()) && node.replicationOffset() != store.offset()) {
+                    core.pingReplicas(Member.now()); // INFO and ROLE report the offsets of the replies.
+                }
             }
         }
-        peers.keySet().removeIf(id -> view.node(id).isEmpty());
-    }
-
-    /** Whether the former primary, which {@link #primary} still names, is a store and has lost its slots. */
-    private boolean hasStoreLostSlots(ClusterView view) {
-        if (primary.equals(member.state().id())) {
-            return member.hadSlots();
+        orphans.removeIf(id -> peer(id).kind == Kind.STORE);
+        if (!orphans.equals(avoided)) {
+            avoided = orphans;
+            core.avoidMigrationTo(orphans);
         }
-        Peer peer = peers.get(primary);
-        boolean isServer = peer != null && peer.answer != null && peer.answer.hasPsync();
-        return !isServer
-                && view.node(primary).filter(node -> node.slotCount() == 0).isPresent();
+        peers.keySet().removeIf(id -> view.node(id).isEmpty());
+        for (NodeId id : record.ids()) {
+            if (view.node(id).filter(node -> staysOnRecord(node, view)).isEmpty()) {
+                record.report(id, true);
+            }
+        }
+        return true;
     }
 
-    private boolean hasSibling(ClusterView view) {
-        return !member.isPrimary() && view.replicasOf(shardPrimary()).size() > 1;
+    /** An empty replica that was elected has left the shard, but still explains why this node keeps keys. */
+    private boolean staysOnRecord(ClusterNode node, ClusterView view) {
+        String shard = view.myself().orElseThrow().aux().get("shard-id");
+        return Objects.equals(node.primaryId(), primary)
+                || (shard != null && shard.equals(node.aux().get("shard-id")))
+                || !member.state().keptSlots().isEmpty();
     }
 
-    /** A probe sends the password, and another program may have the address of a node that is down. */
-    private static boolean isAtItsAddress(ClusterNode node) {
-        return node.linkState().equals(ClusterNode.CONNECTED) && node.pingSent() == 0;
+    /** A store that was with a server by a command or with a copy follows the next server without a trial. */
+    private void followPrimary() {
+        boolean isOnTrial = record.hasTrial();
+        if (!primary.equals(shardPrimary())) {
+            isOnTrial |= peer(primary).kind != Kind.SERVER;
+            primary = shardPrimary();
+            trialEnd = millis() + TRIAL_MILLIS;
+            peers.clear();
+            hasUnmatchedRefusal = false;
+        }
+        Data.Progress progress = store.progress();
+        boolean isSettled = member.isPrimary()
+                || member.state().isReplicaByCommand()
+                || peer(primary).kind == Kind.STORE
+                || (progress != null && Objects.equals(primary, progress.source()));
+        record.trial(isOnTrial && !isSettled ? primary : null);
     }
 
-    /** It is asked while the store begins to copy it, because it can die at any time after that. */
-    private boolean isNewPrimary(ClusterNode node) {
-        return Objects.equals(node.id(), primary) && !peers.containsKey(primary);
+    private Kind primaryKind() {
+        if (!member.isPrimary()) {
+            return peer(primary).info.contains("accepts_psync:1") ? Kind.SERVER : peer(primary).kind;
+        }
+        return declared == Psync.LACKING || Objects.equals(acceptsPsync, false) ? Kind.STORE : Kind.UNKNOWN;
     }
 
-    private boolean isInShard(ClusterNode node) {
-        return Objects.equals(node.id(), primary) || Objects.equals(node.primaryId(), primary);
+    private boolean canCopy(ClusterNode replica, Peer peer, ClusterView view) {
+        if (peer.kind == Kind.STORE || primaryKind() == Kind.SERVER) {
+            return true;
+        } else if (peer.isLinked != null) {
+            return peer.isLinked;
+        } else if (peer.kind == Kind.SERVER && primaryKind() == Kind.STORE) {
+            return false;
+        }
+        for (String line : peer(primary).info) {
+            if (line.startsWith("empty_replicas:")) {
+                return !line.contains(replica.id().toString());
+            }
+        }
+        // Address translation can hide who has sent a refused handshake. But no copy is ahead of its primary.
+        boolean isAnonymous = peer.kind == Kind.UNKNOWN && (peer.failures > 0 || !peer.info.isEmpty());
+        int lead = Long.compareUnsigned(replica.replicationOffset(), store.offset());
+        if (isAnonymous && hasUnmatchedRefusal && lead > 0) {
+            return false;
+        }
+        boolean isCurrent = lead == 0 && store.offset() != 0;
+        if (isAnonymous && isListedByPrimary(view.myself().orElseThrow())) {
+            return isCurrent || isListedByPrimary(replica);
+        }
+        return record.canCopy(replica.id()) || (isAnonymous && isCurrent);
     }
 
-    private static boolean isOrphan(ClusterNode node, ClusterView view) {
-        return node.slotCount() > 0
-                && view.replicasOf(node.id()).stream().allMatch(replica -> replica.hasFlag(ClusterNode.FAIL));
+    /** A primary of an earlier release reports no record, but lists only the replicas that are not on its record. */
+    private boolean isListedByPrimary(ClusterNode replica) {
+        String address = ":ip=" + replica.host() + ",port=" + replica.portOrTlsPort() + ",";
+        return peer(primary).info.stream().anyMatch(line -> line.contains(address));
     }
 
-    private void askIfDue(ClusterNode node, boolean matters) {
-        Peer peer = peers.get(node.id());
-        if (peer != null && millis() < peer.askAt) {
+    private void askIfDue(ClusterNode node, Peer peer) {
+        boolean isPrimary = primary.equals(node.id());
+        // Another program may have the address of a node that is down. A new primary can die before its next pong.
+        boolean isThere = (node.linkState().equals(ClusterNode.CONNECTED) && node.pingSent() == 0)
+                || (isPrimary && peer.info.isEmpty() && peer.failures == 0);
+        if (millis() < peer.askAt || !isThere || node.host() == null || node.port() == 0) {
             return;
         }
-        Peer asked = peers.computeIfAbsent(node.id(), id -> new Peer());
-        asked.askAt = Long.MAX_VALUE;
-        boolean isAfterTrial = millis() - primarySince >= TRIAL_MILLIS;
-        Probe.ask(network, node, password.get(), reason -> countFailure(node, asked, reason))
-                .thenAccept(answer -> lifetime.later(() -> {
-                    if (answer != null && peers.get(node.id()) == asked && Objects.equals(shardPrimary(), primary)) {
-                        asked.answer = answer;
-                        asked.failures = 0;
-                        judge(node, asked, answer, isAfterTrial);
-                    }
-                    boolean isInDoubt = isInShard(node) ? !asked.isProven : matters && member.isCopiedBy(node.id());
-                    asked.askAt = millis() + (isInDoubt ? DOUBT_MILLIS : SETTLED_MILLIS);
-                    if (isInDoubt && !isAfterTrial) {
-                        asked.askAt = Math.min(asked.askAt, primarySince + TRIAL_MILLIS);
+        peer.askAt = Long.MAX_VALUE;
+        boolean isAfterTrial = millis() >= trialEnd;
+        Probe.ask(network, node, isPrimary ? password.get() : new byte[0])
+                .whenComplete((answer, failure) -> lifetime.later(() -> {
+                    peer.askAt =
+                            Math.min(millis() + peer.backoff, isPrimary && !isAfterTrial ? trialEnd : Long.MAX_VALUE);
+                    peer.backoff = Math.min(2 * peer.backoff, MAX_BACKOFF_MILLIS);
+                    if (failure == null) {
+                        answered(peer, answer, isAfterTrial);
+                    } else if (++peer.failures == FAILURES_BEFORE_WARNING && peer.kind == Kind.UNKNOWN) {
+                        log.line(
+                                Level.WARNING,
+                                "cannot check whether node " + node.id() + " at " + node.host() + ":" + node.port()
+                                        + " replicates with this store, so a replica without keys could be elected."
+                                        + " Its client port must be reachable. Cause: " + failure.getMessage());
                     }
                 }));
     }
 
-    private void countFailure(ClusterNode node, Peer peer, String reason) {
-        if (isInShard(node) && ++peer.failures == FAILURES_BEFORE_WARNING) {
-            log.line(
-                    Level.WARNING,
-                    "cannot check whether node " + node.id() + " at " + node.host() + ":" + node.port()
-                            + " replicates with this store, so a replica without keys could be elected."
-                            + " Its client port must accept this node's masterauth for the default user, and permit"
-                            + " CLUSTER MYID, COMMAND INFO, INFO and PING. Cause: " + reason);
+    private void answered(Peer peer, Probe.Answer answer, boolean isAfterTrial) {
+        peer.kind = answer.kind() == Kind.UNKNOWN ? peer.kind : answer.kind();
+        peer.info = answer.info();
+        if (peer.info.contains("master_link_status:up")) {
+            peer.isLinked = true;
         }
-    }
-
-    private void judge(ClusterNode node, Peer peer, Probe.Answer answer, boolean isAfterTrial) {
-        ClusterView view = member.state().view();
-        if (Objects.equals(node.id(), primary)) {
-            Data.Progress progress = store.progress();
-            peer.isProven |= !answer.hasPsync() || (progress != null && Objects.equals(node.id(), progress.source()));
-            List<ClusterNode> others =
-                    view.nodes().stream().filter(other -> !other.isMyself()).toList();
-            if (peer.isProven || answer.hasReplicaBesides(others)) {
-                member.copiedBy(node.id(), true);
-            } else if (isAfterTrial && declared != Psync.DECLARED && !store.isLoading() && mustLeave(view)) {
-                member.call(core -> {
-                    core.copiedBy(node.id(), false); // The core leaves that primary.
-                    core.copiedBy(node.id(), true);
-                    return true;
-                });
-            }
-        } else if (isInShard(node) && answer.follows(view.node(shardPrimary()).orElseThrow())) {
-            peer.isProven = true;
-            member.copiedBy(node.id(), true);
-        } else if (answer.hasPsync() && !peer.isProven && shardLacksPsync()) {
-            member.copiedBy(node.id(), false);
-        } else if (!isInShard(node) && (!answer.hasPsync() || declared == Psync.DECLARED)) {
-            member.copiedBy(node.id(), true); // One of the two nodes runs another program by now.
+        tick();
+        if (isAfterTrial
+                && peer == peers.get(primary)
+                && record.hasTrial()
+                && !answer.isBusy()
+                && !store.isLoading()
+                && !answer.lists(member.state().view().myself().orElseThrow())) {
+            member.call(core -> {
+                core.copiedBy(primary, false); // The core leaves that primary.
+                core.copiedBy(primary, true);
+                return true;
+            });
         }
-    }
-
-    private boolean mustLeave(ClusterView view) {
-        return isDrained || (hasSibling(view) && view.nodes().stream().anyMatch(node -> isOrphan(node, view)));
-    }
-
-    private boolean shardLacksPsync() {
-        if (member.isPrimary()) {
-            return declared == Psync.LACKING || (declared == Psync.UNKNOWN && hasRefusedPsync);
-        }
-        Peer peer = peers.get(primary);
-        return declared != Psync.DECLARED && peer != null && peer.answer != null && !peer.answer.hasPsync();
     }
 }

@@ -27,6 +27,11 @@ public interface Data extends SlotKeys {
     @Nullable
     Progress progress();
 
+    default long offset() {
+        Progress progress = progress();
+        return progress == null ? 0 : progress.offset();
+    }
+
     CompletionStage<Boolean> sendToReplicas(byte[][] command, long timeoutMillis);
 
     @Nullable

@@ -3,14 +3,18 @@ package io.clusterwire.netty.node.internal.member;
 import io.clusterwire.netty.node.internal.io.Lifetime;
 import io.clusterwire.netty.node.internal.io.NodeLog;
 import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.slot.NodeId;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import java.lang.System.Logger.Level;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Waits until the replicas of a primary have all its writes, because one of them will take over. */
 @SuppressWarnings("FutureReturnValueIgnored") // The timer completes the result in any case.
@@ -28,6 +32,11 @@ public final class Drain {
     private final NodeLog log;
     private final CompletableFuture<Boolean> result = new CompletableFuture<>();
     private final long since = Member.now();
+    /** The replicas seen without FAIL during this drain. One that fails only now may just be in a long pause. */
+    private final Set<NodeId> alive = new HashSet<>();
+
+    private volatile boolean isPausing = true;
+    private long offset;
 
     /** @param connections counts the clients that the store has marked as replicas */
     public Drain(Member member, Data store, LongSupplier connections, EventLoop loop, Lifetime lifetime, NodeLog log) {
@@ -39,11 +48,22 @@ public final class Drain {
         this.log = log;
     }
 
-    /** Pauses writes until a stage completes. The result is false if the time has run out, or the node has ended. */
-    public CompletableFuture<Boolean> start(CompletionStage<?> until) {
+    /**
+     * Pauses writes until a stage completes. The result is false if the time has run out, or the node has ended.
+     *
+     * @param earlier a drain whose wait is not repeated, unless clients have written since
+     */
+    public CompletableFuture<Boolean> start(CompletionStage<?> until, @Nullable Drain earlier) {
         member.pauses().hold(Pauses.ALL_SLOTS, until);
+        until.whenComplete((done, failure) -> isPausing = false);
         if (!store.replicates() || !member.isPrimary()) {
-            return CompletableFuture.completedFuture(true);
+            result.complete(true);
+            return result;
+        }
+        lifetime.guarded(() -> offset = store.offset());
+        if (earlier != null && !earlier.result.getNow(false) && (earlier.isPausing || earlier.offset == offset)) {
+            earlier.result.thenAccept(result::complete);
+            return result;
         }
         Future<?> timer = loop.schedule(this::timedOut, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         result.whenComplete((done, failure) -> timer.cancel(false));
@@ -56,7 +76,7 @@ public final class Drain {
                 confirmed.whenComplete((done, failure) -> result.complete(failure == null));
             }
         });
-        return result;
+        return result.copy();
     }
 
     private void timedOut() {
@@ -78,7 +98,6 @@ public final class Drain {
     }
 
     private boolean isAnyLagging() {
-        Data.Progress own = store.progress();
         List<ClusterNode> replicas = member
                 .state()
                 .view()
@@ -87,10 +106,11 @@ public final class Drain {
                 .filter(node -> member.isCopiedBy(node.id()))
                 .toList();
         List<ClusterNode> behind = replicas.stream()
-                .filter(node -> own != null && Long.compareUnsigned(node.replicationOffset(), own.offset()) < 0)
+                .filter(node -> Long.compareUnsigned(node.replicationOffset(), store.offset()) < 0)
                 .toList();
+        replicas.stream().filter(node -> !node.hasFlag(ClusterNode.FAIL)).forEach(node -> alive.add(node.id()));
         boolean hasConnection = connections.getAsLong() > replicas.size() - behind.size();
-        return behind.stream().anyMatch(node -> hasConnection || mayCatchUp(node));
+        return behind.stream().anyMatch(node -> (hasConnection && alive.contains(node.id())) || mayCatchUp(node));
     }
 
     /** Returns false for a replica that is down, or that has reported offset 0 since the start of the drain. */

@@ -4,15 +4,16 @@ import io.clusterwire.netty.node.internal.io.NodeFolder;
 import io.clusterwire.netty.node.internal.io.NodeLog;
 import io.clusterwire.node.NodeCore;
 import io.clusterwire.nodes.ClusterNode;
-import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.NodeId;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Records the nodes that cannot copy the store, and warns when one of them is a replica of this node. */
 final class EmptyReplicas {
@@ -25,6 +26,9 @@ final class EmptyReplicas {
      */
     private final Set<NodeId> unable;
 
+    /** The primary that this node follows without a command and without a copy. It is saved in the same file. */
+    private @Nullable NodeId onTrial;
+
     private Set<NodeId> warned = Set.of();
 
     EmptyReplicas(NodeCore core, boolean replicates, NodeFolder folder, NodeLog log) throws IOException {
@@ -33,10 +37,8 @@ final class EmptyReplicas {
         this.folder = folder;
         this.log = log;
         unable = new TreeSet<>(folder.emptyReplicas());
-        // Forget the record about the primary of this shard: CopyChecks asks that node again.
-        NodeId shardPrimary =
-                Objects.requireNonNullElse(core.state().primary(), core.state().id());
-        unable.remove(shardPrimary);
+        NodeId primary = core.state().primary();
+        onTrial = primary != null && unable.remove(primary) ? primary : null;
         unable.forEach(id -> core.copiedBy(id, false));
     }
 
@@ -44,17 +46,38 @@ final class EmptyReplicas {
         return replicates && !unable.contains(id);
     }
 
-    boolean isEmpty() {
-        return unable.isEmpty();
+    List<NodeId> ids() {
+        return List.copyOf(unable);
     }
 
-    void report(NodeId id, boolean canCopy) throws IOException {
-        core.copiedBy(id, canCopy);
+    void report(NodeId id, boolean canCopy) {
         if (canCopy ? unable.remove(id) : unable.add(id)) {
-            ClusterView view = core.state().view();
-            unable.removeIf(other -> view.node(other).isEmpty());
-            folder.saveEmptyReplicas(unable);
+            core.copiedBy(id, canCopy);
+            save();
             check();
+        }
+    }
+
+    boolean hasTrial() {
+        return onTrial != null;
+    }
+
+    void trial(@Nullable NodeId primary) {
+        if (!Objects.equals(primary, onTrial)) {
+            onTrial = primary;
+            save();
+        }
+    }
+
+    private void save() {
+        Set<NodeId> ids = new TreeSet<>(unable);
+        if (onTrial != null) {
+            ids.add(onTrial);
+        }
+        try {
+            folder.saveEmptyReplicas(ids);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -158,22 +158,9 @@ public final class Member {
         return emptyReplicas.canCopy(node);
     }
 
-    boolean hadSlots() {
-        return role.hadSlots();
-    }
-
-    boolean hasEmptyReplicas() {
-        return !emptyReplicas.isEmpty();
-    }
-
-    void copiedBy(NodeId node, boolean canCopy) {
-        input(() -> {
-            try {
-                emptyReplicas.report(node, canCopy);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
+    /** Changes of the record reach the core, so they are to be made inside {@link #call}. */
+    EmptyReplicas emptyReplicas() {
+        return emptyReplicas;
     }
 
     /** Asks the store, and tells the core of a change. */

@@ -10,43 +10,44 @@ import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespValueReader;
 import io.clusterwire.resp.RespWriter;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.util.NetUtil;
 import io.netty.util.concurrent.Future;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Asks another node at its client port how it replicates. The cluster bus does not show that. */
 @SuppressWarnings("FutureReturnValueIgnored") // A connection that fails is closed, which completes the result.
 final class Probe extends ByteToMessageDecoder {
-    /**
-     * What the node has said about itself.
-     *
-     * @param hasPsync whether it executes PSYNC, as servers do
-     * @param info the lines of INFO replication
-     */
-    record Answer(boolean hasPsync, List<String> info) {
-        /** Whether the node has a working replication link to this primary. */
-        boolean follows(ClusterNode primary) {
-            return info.contains("master_link_status:up") && info.contains("master_port:" + primary.port());
-        }
+    enum Kind {
+        /** Executes PSYNC. */
+        SERVER,
+        STORE,
+        UNKNOWN
+    }
 
-        /** Whether the node lists a replica, even an incomplete one, other than these. */
-        boolean hasReplicaBesides(List<ClusterNode> known) {
+    /**
+     * @param info the lines of INFO replication, or the error
+     * @param isBusy whether the node loads or runs a script, so that it accepts no replica now
+     * @param localIp the address from which the node was asked
+     */
+    record Answer(Kind kind, List<String> info, boolean isBusy, String localIp) {
+        /** Whether the node lists the asking node as a replica. Its port is 0 if the store has announced none. */
+        boolean lists(ClusterNode self) {
             return info.stream()
-                    .filter(line -> line.matches("slave[0-9]+:.*"))
-                    .anyMatch(line -> known.stream()
-                            .noneMatch(node -> line.contains(":ip=" + node.host() + ",port=" + node.port() + ",")));
+                    .anyMatch(
+                            line -> (line.contains(":ip=" + localIp + ",") || line.contains(":ip=" + self.host() + ","))
+                                    && (line.contains(",port=0,") || line.contains(",port=" + self.port() + ",")));
         }
     }
 
-    /** PING fails while a node loads, and it then accepts no replica. */
     private static final List<String> QUESTIONS =
             List.of("CLUSTER MYID", "COMMAND INFO psync", "INFO replication", "PING");
 
@@ -54,26 +55,19 @@ final class Probe extends ByteToMessageDecoder {
 
     private final RespValueReader reader =
             new RespValueReader(RespLimits.DEFAULT.withReply(64 * 1024), push -> {}).protocol(2);
-    private final CompletableFuture<@Nullable Answer> result = new CompletableFuture<>();
+    private final CompletableFuture<Answer> result = new CompletableFuture<>();
     private final List<RespValue> replies = new ArrayList<>();
     private final ClusterNode node;
     private final byte[] password;
-    private final Consumer<String> failed;
 
-    private Probe(ClusterNode node, byte[] password, Consumer<String> failed) {
+    private Probe(ClusterNode node, byte[] password) {
         this.node = node;
         this.password = password;
-        this.failed = failed;
     }
 
-    /**
-     * The result is null if the node does not answer all questions, or another node is at its address.
-     *
-     * @param failed gets the reason for a null result, unless the node is only loading or running a script
-     */
-    static CompletableFuture<@Nullable Answer> ask(
-            Network network, ClusterNode node, byte[] password, Consumer<String> failed) {
-        Probe probe = new Probe(node, password, failed);
+    /** The result fails if the node does not reply, or another node is at its address. An empty password is not sent. */
+    static CompletableFuture<Answer> ask(Network network, ClusterNode node, byte[] password) {
+        Probe probe = new Probe(node, password);
         Channel channel = network.connect(new InetSocketAddress(node.host(), node.port()), probe)
                 .addListener(connected -> {
                     if (!connected.isSuccess()) {
@@ -83,7 +77,7 @@ final class Probe extends ByteToMessageDecoder {
                 .channel();
         Future<?> timer =
                 network.loop().schedule(() -> probe.fail("it does not reply"), TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        probe.result.thenRun(() -> {
+        probe.result.whenComplete((answer, failure) -> {
             timer.cancel(false);
             if (channel.isOpen()) {
                 Network.abort(channel);
@@ -106,37 +100,40 @@ final class Probe extends ByteToMessageDecoder {
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         int first = password.length > 0 ? 1 : 0; // AUTH fails at a node that needs no password.
         RespValue reply = reader.next(in);
-        if (reply != null && replies.add(reply) && replies.size() == first + QUESTIONS.size()) {
-            result.complete(read(replies.subList(first, replies.size())));
+        if (reply == null || !replies.add(reply) || replies.size() < first + QUESTIONS.size()) {
+            return;
+        }
+        List<RespValue> answers = replies.subList(first, replies.size());
+        if (!answers.get(0).isError() && !answers.get(0).text().equals(node.id().toString())) {
+            fail("another node has its address");
+        } else if (answers.get(1).isError() && answers.size() == QUESTIONS.size()) {
+            // Servers check the number of arguments before ACLs and, except for Valkey 9, before the password.
+            context.writeAndFlush(Unpooled.copiedBuffer("PSYNC\r\n", UTF_8));
+        } else {
+            result.complete(new Answer(
+                    kind(answers.get(1).isError() ? reply : answers.get(1)),
+                    answers.get(2).text().lines().toList(),
+                    answers.get(3).text().matches("(LOADING|BUSY) .*"),
+                    NetUtil.toAddressString(
+                            ((InetSocketAddress) context.channel().localAddress()).getAddress())));
         }
     }
 
-    private @Nullable Answer read(List<RespValue> answers) {
-        for (RespValue answer : answers) {
-            // With replica-serve-stale-data no, MASTERDOWN is the reply to PING of a replica that has no copy.
-            if (answer.isError() && !answer.text().startsWith("MASTERDOWN ")) {
-                if (!answer.text().startsWith("LOADING ") && !answer.text().startsWith("BUSY ")) {
-                    failed.accept("it replies " + answer.text());
-                }
-                return null;
-            }
+    private static Kind kind(RespValue reply) {
+        if (reply instanceof RespAggregate commands) {
+            return commands.children().stream().allMatch(RespValue::isNull) ? Kind.STORE : Kind.SERVER;
         }
-        if (!answers.get(0).text().equals(node.id().toString())) {
-            failed.accept("another node has its address");
-            return null;
+        if (reply.text().startsWith("ERR wrong number of arguments")) {
+            return Kind.SERVER;
         }
-        boolean hasPsync = answers.get(1) instanceof RespAggregate commands
-                && commands.children().stream().anyMatch(command -> !command.isNull());
-        return new Answer(hasPsync, answers.get(2).text().lines().toList());
+        return reply.text().matches("(NOMASTERLINK|ERR unknown command) .*") ? Kind.STORE : Kind.UNKNOWN;
     }
 
     /** A node with too many clients, or in protected mode, sends one error and closes the connection. */
     private void fail(String reason) {
-        if (!result.isDone()) {
-            boolean hasSaidWhy = replies.size() == 1 && replies.get(0).isError();
-            failed.accept(hasSaidWhy ? "it replies " + replies.get(0).text() : reason);
-            result.complete(null);
-        }
+        boolean hasSaidWhy = replies.size() == 1 && replies.get(0).isError();
+        result.completeExceptionally(
+                new IOException(hasSaidWhy ? "it replies " + replies.get(0).text() : reason));
     }
 
     @Override

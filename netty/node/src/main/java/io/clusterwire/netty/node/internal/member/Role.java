@@ -15,7 +15,6 @@ final class Role {
     private String told = "";
 
     private boolean hasCopy;
-    private boolean hadSlots;
 
     Role(NodeCore core, Data store, NodeLog log) {
         this.core = core;
@@ -31,16 +30,8 @@ final class Role {
         return hasCopy;
     }
 
-    /** Whether this node owned slots at its last moment as a primary. */
-    boolean hadSlots() {
-        return hadSlots;
-    }
-
     /** Called before the core gets input. */
     void reportProgress() {
-        if (isPrimary()) {
-            hadSlots = !core.state().slots().isEmpty();
-        }
         Data.Progress progress = store.replicates() ? store.progress() : null;
         hasCopy = progress != null;
         if (progress != null) {
