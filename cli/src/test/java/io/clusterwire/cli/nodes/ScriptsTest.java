@@ -301,11 +301,11 @@ class ScriptsTest {
     @Test
     void shouldRetryWhileAReplicaDoesNotAcknowledge() throws Exception {
         String replies =
-                "1*SETSLOT*NODE*) [ -s refused ] && echo OK || echo NOREPLICAS; [ ! -e refused ] || echo >> refused; : >> refused;; 2*SETSLOT*NODE*) echo ERR end;;";
+                "2*SETSLOT*NODE*) [ -s refused ] && echo OK || echo NOREPLICAS; [ ! -e refused ] || echo >> refused; : >> refused;; 1*SETSLOT*NODE*) echo ERR end;;";
 
         run(repair(OPEN), OPEN, replies, "--allow=outage");
 
-        assertThat(changes()).endsWith(ids("2 CLUSTER SETSLOT 0 NODE <b>"));
+        assertThat(changes()).endsWith(ids("1 CLUSTER SETSLOT 0 NODE <b>"));
     }
 
     @Test

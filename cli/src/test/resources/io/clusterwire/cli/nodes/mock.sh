@@ -62,6 +62,6 @@ cli() {
     esac
 }
 
-gone=yes streaming=no
+gone=yes
 eval "$CODE"
 require_no_obstacle

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Stops a move of three slots after one of its commands, in four ways. A second run, or else the repairs of the
  * handbook, must then make every key readable, and no report may call a key lost.
  *
- * <p>By default it stops after the source has given up the first slot. {@code -Dstops.points=all} stops after each
+ * <p>By default it stops after the target has taken the first slot. {@code -Dstops.points=all} stops after each
  * command in turn, and {@code -Dstops.points=80-90} after these. {@code -Dstops.parallel} is the number of clusters.
  */
 @Tag("long")
@@ -161,11 +161,10 @@ class StoppedMoveIT {
             assertThat(relay.commands.stream()
                             .filter(command -> command.matches(HAND_OVER))
                             .map(command -> command.replaceAll(" CLUSTER SETSLOT| NODE .*", "")))
-                    .as("the nodes take turns")
-                    .containsExactlyElementsOf(IntStream.range(0, SLOTS)
-                            .boxed()
-                            .flatMap(slot -> Stream.of(source.port() + " " + slot, target.port() + " " + slot))
-                            .toList());
+                    .as("the target is told first")
+                    .startsWith(IntStream.range(0, SLOTS)
+                            .mapToObj(slot -> target.port() + " " + slot)
+                            .toArray(String[]::new));
             return List.copyOf(relay.commands);
         }
 
@@ -190,10 +189,12 @@ class StoppedMoveIT {
             boolean changed = sent.stream().anyMatch(command -> command.matches(CHANGE));
 
             assertThat(countHandOvers(sent, source) - countHandOvers(sent, target))
-                    .as("the slots between two owners")
-                    .isLessThanOrEqualTo(stop.way == Way.INT ? 0 : 1);
+                    .as("the slots without an owner")
+                    .isNotPositive();
             if (stopped && stop.way == Way.INT) {
                 assertThat(said).contains("Run the script again");
+            }
+            if (victim == null) {
                 assertThat(incidents.unreadable(keys))
                         .as("unreadable after the signal")
                         .isEmpty();

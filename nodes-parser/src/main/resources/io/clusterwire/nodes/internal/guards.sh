@@ -2,16 +2,21 @@
 reply_limit=${REPLY_SECONDS:-15}
 wait_limit=${WAIT_SECONDS:-600}
 place=start allowed=yes can_skip=no quiet=no
-obstacles='' other_way='' obstacle_status=1 input=unknown streaming=unknown
-trap 'say "interrupted. Run the script again to continue" >&2; exit 130' HUP INT TERM
+obstacles='' other_way='' obstacle_status=1 input=unknown importer='' ongoing=''
+trap 'say "interrupted. Run the script again to continue$ongoing" >&2; exit 130' HUP INT TERM
 
 newline='
 '
 
+restart_advice="If a replica has replaced a Valkey primary, delete the IMPORTING states of that primary before you start it.
+  Otherwise it can take its shard back with old data. In its data directory, run:
+      sed -i.bak 's/.[[][0-9]*-<-[0-9a-f]*]//g' nodes.conf"
+
 # stop TEXT: ends a step or a plan, and lists the obstacles that are known by now.
 stop() {
     if [ "$allowed" = yes ]; then
-        say "stopped at $place: $*$obstacles${obstacles:+$other_way}" >&2
+        say "stopped at $place: $*$obstacles${obstacles:+$other_way}$ongoing" >&2
+        [ -z "$importer" ] || call_unless_hung "$importer" PING || say "  $called is down. $restart_advice" >&2
     else
         say "  not possible now: $*$obstacles${obstacles:+$other_way}"
     fi
@@ -179,6 +184,11 @@ owned() {
 
 marked() {
     say "$1" | awk '{ for (i = 9; i <= NF; i++) if ($i ~ /^\[/) printf "%s%d", n++ ? "," : "", substr($i, 2) }'
+}
+
+# migrating_to NODE: the slots that $me has in the MIGRATING state with this target.
+migrating_to() {
+    say "$me" | tr ' ' '\n' | sed -n "s/^.\(.*\)->-${1%%@*}]/\1/p" | tr '\n' ,
 }
 
 # slots_of SLOTS in|outside SLOTS: intersection or difference.

@@ -6,13 +6,16 @@ group_keys=5000
 # The slots that a node is given one more second for: it saves its nodes.conf for each, or waits for its replicas.
 slots_per_second=4
 
-# mark_slots NODE SLOTS STATE: if the node refuses a slot, sends them one by one, which retries or stops.
+# mark_slots NODE SLOTS STATE [EARLIER-STATE]: if the node refuses a slot, sends them one by one, which retries or stops.
 # Sends: CLUSTER SETSLOT
 mark_slots() {
     [ -n "$2" ] || return 0
     permit "send to ${1#*@}: $(for_slots "$2" 'CLUSTER SETSLOT' "$3" | head -n 1)"
-    ask_all "$1" 0 "$(for_slots "$2" 'CLUSTER SETSLOT' "$3")" $((($(count_of "$2") + group_slots) / slots_per_second))
+    lines=$(for_slots "$2" 'CLUSTER SETSLOT' "$3" | awk -v earlier="${4-}" 'earlier { print $1, $2, $3, earlier } 1')
+    ask_all "$1" 0 "$lines" $((($(count_of "$2") + group_slots) / slots_per_second))
     say "$reply" | grep -qvx OK || return 0
+    look "$1"
+    [ "$3" != "NODE $(field 4 "$me")" ] || return 0 # With its last slot, a source becomes a replica of the target.
     for slot in $(each_slot "$2"); do
         place="slot $slot"
         # shellcheck disable=SC2086 # the state and a node
@@ -39,16 +42,19 @@ report_progress() {
 move_each_key() {
     look "$1"
     keyspace "$1"
-    size=$((group_keys * $(count_of "$(owned "$me")") / (keys + 1) + 1))
+    size=$((group_keys * $(count_of "$(owned "$me")") / (keys + 1) + 1)) importer=$2
+    passes_input "$1" || size=$((size < 10 ? size : 10)) # Each slot costs a call, and require_drained must be recent.
     for group in $(groups_of $((size < group_slots ? size : group_slots)) "$3"); do
         name_place "$group"
         mark_slots "$2" "$group" "IMPORTING ${1%%@*}"
         mark_slots "$1" "$group" "MIGRATING ${2%%@*}"
         name_place "$group"
         move_keys "$1" "$2" "$group" "$1"
+        require_drained "$1" "$2" "$group"
         hand_over "$1" "$2" "$group"
         report_progress "$group"
     done
+    importer=''
 }
 
 name_place() {
@@ -96,7 +102,7 @@ find_open() {
     # After a failover of the target, the mark names its former primary.
     for peer in $(say "$me" | tr ' ' '\n' | sed -n 's/.*->-\(.*\)]/\1/p' | sort -u); do
         [ "$peer" = "${2%%@*}" ] || [ "$(field 4 "$(line_of "$peer")")" = "${2%%@*}" ] && continue
-        elsewhere=$(slots_of "$leaving" in "$(say "$me" | tr ' ' '\n' | sed -n "s/^.\(.*\)->-$peer]/\1/p" | tr '\n' ,)")
+        elsewhere=$(slots_of "$leaving" in "$(migrating_to "$peer")")
         [ -z "$elsewhere" ] || stop "${1#*@} moves slots $elsewhere to another node, $peer. Collect and check again"
     done
     if flagged master "$me"; then

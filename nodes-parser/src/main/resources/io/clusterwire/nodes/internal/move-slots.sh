@@ -89,6 +89,13 @@ count_denials() {
     denials=$(say "$reply" | awk -F : '/^acl_access_denied_/ { n += $2 } END { printf "%.0f", n }')
 }
 
+# note_migration: after inspecting the target, sets what the script says if it ends during an atomic migration.
+note_migration() {
+    ongoing="$(cli_text_at "$target") CLUSTER MIGRATION CANCEL ALL"
+    [ "$server" = Redis ] || ongoing="$(cli_text_at "$source") CLUSTER CANCELSLOTMIGRATIONS"
+    ongoing="$newline  The servers continue the atomic migration without this script. To cancel it:$newline      $ongoing"
+}
+
 # move_atomically SLOTS: after inspecting the target, moves whole slots; fails if the source cannot log in for that, or
 # if its user may not write the keys.
 move_atomically() {
@@ -97,6 +104,7 @@ move_atomically() {
     for range in $(say "$moving" | tr , ' '); do
         set -- "$@" "${range%-*}" "${range#*-}"
     done
+    note_migration
     if [ "$server" = Valkey ]; then
         count_denials "$target"
         denials_before=$denials
@@ -105,10 +113,11 @@ move_atomically() {
         offer "$target" CLUSTER MIGRATION IMPORT "$@"
     fi
     case $reply in
-        *\ * | '') stop "$called refused the migration: $reply" ;;
+        *\ * | '') ongoing=''; stop "$called refused the migration: $reply" ;;
     esac
     task=$reply
     await "the migration ends" is_idle "$source" "$target"
+    ongoing=''
     if within 5 owns "$target" "$moving"; then
         report_progress "$moving"
         return 0
@@ -169,10 +178,13 @@ move() {
     place="slots $planned"
     [ "$rehearsing:$allowed" = yes:yes ] || say "${source#*@} -> ${target#*@}: $place"
     look "$source"
-    if [ "$allowed" = yes ]; then
-        await "an earlier migration ends" is_idle "$source" "$target"
-    else
+    if [ "$allowed" = no ]; then
         is_idle "$source" "$target" || not_checked "the result of an atomic migration that is running"
+    elif ! is_idle "$source" "$target"; then
+        inspect "$target"
+        note_migration
+        await "an earlier migration ends" is_idle "$source" "$target"
+        ongoing=''
     fi
     if [ "$rehearsing" = yes ]; then
         rehearse_move

@@ -5,7 +5,7 @@ send_back() {
     for slot in $(each_slot "$(slots_of "$2" in "$(marked "$me")")"); do
         peer=$(line_of "$(say "$me" | sed -n "s/.*\[$slot->-\([^]]*\)].*/\1/p")")
         if flagged 'fail|fail[?]|noaddr' "$peer" && [ -z "$(owned "$peer")" ]; then
-            cancelled=${cancelled:+$cancelled,}$slot
+            cancelled=$(slots_of 0-16383 in "$cancelled,$(migrating_to "${peer%% *}")") # Also those without keys.
         else
             waiting=${waiting:+$waiting,}$slot
         fi

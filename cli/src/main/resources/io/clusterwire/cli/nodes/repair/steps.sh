@@ -66,7 +66,7 @@ step() {
 
 # if_gone FUNCTION WORD...: runs a repair whose condition only the operator knows.
 if_gone() {
-    [ "$gone" = yes ] || postpone "start the missing node, or add --gone if it will never return"
+    [ "$gone" = yes ] || postpone "start the missing node, or add --gone if it will never return.$newline  $restart_advice"
     "$@"
 }
 
@@ -86,6 +86,8 @@ run_steps() {
     require_no_blocked_step
     if [ -z "$allow" ]; then
         say "Nothing was changed. To repair, run this script with --allow $2."
+    elif [ "$skipped" != 0 ] && [ "$skipped" = "$number" ]; then
+        say "0 of $number steps are done. Each skipped step says what it needs."
     else
         say "$((number - skipped)) of $number steps are done. Collect and check again."
     fi
@@ -111,8 +113,11 @@ find_owner() {
     else
         owner=$(members "$owner" 'fail|fail[?]|noaddr')
     fi
-    [ -n "$owner" ] || postpone "slot $2 has no healthy owner. Collect and check again"
+    [ -n "$owner" ] || postpone "slot $2 has no healthy owner. Start its owner, or add --allow data-loss --gone if that will never return"
     look "$owner"
+    ! flagged 'fail|fail[?]|noaddr' "$(say "$view" | awk -v slot="$2" "$owner_line_awk")" \
+        || postpone "${owner#*@} has given slot $2 to a node that is down. Add --allow data-loss --gone, which gives the" \
+            "slot to the primary that has its keys"
     [ -n "$(slots_of "$2" in "$(owned "$me")")" ] || stop "${owner#*@} does not own slot $2 any more. Collect and check again"
     owner_slots=$(slots_of "$3" in "$(owned "$me")")
 }
