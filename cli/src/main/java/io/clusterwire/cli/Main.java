@@ -18,15 +18,18 @@ import io.clusterwire.cli.slot.SlotCommand;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintWriter;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -146,6 +149,11 @@ public final class Main implements Runnable {
         return root;
     }
 
+    private static boolean hasJson(@Nullable OptionSpec format) {
+        return format != null
+                && Arrays.toString(format.type().getEnumConstants()).contains("json");
+    }
+
     private static int explain(ParameterException e, Terminal terminal) {
         CommandSpec called = e.getCommandLine().getCommandSpec();
         List<String> unknown = e.getCommandLine().getUnmatchedArguments();
@@ -154,7 +162,9 @@ public final class Main implements Runnable {
                 ? new UnmatchedArgumentException(e.getCommandLine(), unknown)
                 : e;
         terminal.complain(String.valueOf(first.getMessage()));
-        if (first instanceof UnmatchedArgumentException unmatched
+        if (unknown.contains("--json") && hasJson(called.findOption("--format"))) {
+            terminal.complain("use --format json");
+        } else if (first instanceof UnmatchedArgumentException unmatched
                 && unmatched.isUnknownOption()
                 && !called.positionalParameters().isEmpty()) {
             String operand = called.positionalParameters().get(0).paramLabel();

@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 
 /**
  * Escaped text: bytes between double quotes, {@code \\ \" \xHH} inside them, other bytes 0x20..0x7e as themselves.
@@ -12,7 +13,20 @@ import java.nio.charset.StandardCharsets;
 public final class EscapedText {
     private static final char[] HEX = "0123456789abcdef".toCharArray();
 
+    /** An escaped backslash, or the escaped UTF-8 bytes of one character outside ASCII. */
+    private static final Pattern ESCAPE = Pattern.compile("\\\\\\\\|\\\\x[c-f][0-9a-f](?:\\\\x[89ab][0-9a-f]){1,3}");
+
+    private static final Pattern PRINTABLE = Pattern.compile("[^\\p{C}\\p{Z}\\\\\\ufffd]");
+
     private EscapedText() {}
+
+    /** Returns a message in which the escaped UTF-8 of each printable character is that character again. */
+    public static String readable(String message) {
+        return ESCAPE.matcher(message).replaceAll(found -> {
+            String character = new String(parse('"' + found.group() + '"'), StandardCharsets.UTF_8);
+            return PRINTABLE.matcher(character).matches() ? character : "$0";
+        });
+    }
 
     /** {@code bytes} as escaped text, quotes included. */
     public static String quote(byte[] bytes) {

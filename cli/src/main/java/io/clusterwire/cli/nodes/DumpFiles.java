@@ -4,6 +4,7 @@ import io.clusterwire.cli.console.CliException;
 import io.clusterwire.cli.console.EscapedText;
 import io.clusterwire.cli.console.Input;
 import io.clusterwire.cli.console.Terminal;
+import io.clusterwire.nodes.internal.ShellWords;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,6 +39,10 @@ final class DumpFiles {
      * @throws CliException if a folder cannot be read, or has no files or too many
      */
     static List<String> of(String name) {
+        if (name.matches("[\\w.:\\[\\]-]+:[0-9]{1,5}") && !new File(name).exists()) {
+            throw CliException.unreadable(name + ": no such file, and this command opens no connection"
+                    + DumpViews.WHAT_TO_COLLECT.replace("HOST:PORT", ShellWords.quote(name)));
+        }
         if (name.isEmpty() || name.equals(Input.STANDARD_INPUT) || !new File(name).isDirectory()) {
             return List.of(name);
         }

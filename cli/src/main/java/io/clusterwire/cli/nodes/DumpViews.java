@@ -9,7 +9,10 @@ import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.dump.Dump;
 import io.clusterwire.nodes.dump.Observation;
+import io.clusterwire.nodes.internal.ShellScript;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -86,6 +89,7 @@ public final class DumpViews {
         for (String file : DumpFiles.of(name)) {
             new DumpInputs().read(file, all.largest, terminal).forEach(part -> all.add(file, part));
         }
+        requireAnswer(all.observations.values());
         return all;
     }
 
@@ -109,6 +113,20 @@ public final class DumpViews {
                             + " nodes.conf)" + WHAT_TO_COLLECT);
         }
         return informative;
+    }
+
+    /** Throws a {@link CliException} with the cause if the collect script got no view from any node. */
+    static void requireAnswer(Collection<Observation> parts) {
+        if (parts.stream().allMatch(part -> part.dump().view().isEmpty())) {
+            parts.stream()
+                    .flatMap(part -> part.dump().context().troubles().stream())
+                    .filter(trouble -> trouble.text().startsWith(ShellScript.NO_ANSWER))
+                    .findFirst()
+                    .ifPresent(trouble -> {
+                        throw CliException.unreadable("no node answered: "
+                                + EscapedText.show(trouble.text().getBytes(StandardCharsets.ISO_8859_1)));
+                    });
+        }
     }
 
     /** Returns the name that the listing gets. */
@@ -200,8 +218,8 @@ public final class DumpViews {
 
     /** Prints each problem on standard error. */
     public void complain(Terminal terminal) {
-        flaws.forEach(flaw -> terminal.complain(
-                EscapedText.show(flaw.file()) + ": " + flaw.problem().message()));
+        flaws.forEach(flaw -> terminal.complain(EscapedText.show(flaw.file()) + ": "
+                + EscapedText.readable(flaw.problem().message())));
     }
 
     /** The most severe status of the inputs that could not be read. */

@@ -7,7 +7,9 @@ import io.clusterwire.cli.console.Output;
 import io.clusterwire.cli.console.Terminal;
 import io.clusterwire.cli.console.TextTable;
 import io.clusterwire.cli.console.Version;
+import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.NodeRole;
 import io.clusterwire.nodes.check.CheckReport;
 import io.clusterwire.nodes.check.ClusterCheck;
 import io.clusterwire.nodes.check.Diagnosis;
@@ -96,6 +98,8 @@ final class NodesPlanCommand implements Callable<Integer> {
 
     @Option(names = "--force", description = "Plan even if the cluster has errors.")
     private boolean force;
+
+    private boolean leavesOut;
 
     NodesPlanCommand(Terminal terminal) {
         this.terminal = terminal;
@@ -211,6 +215,13 @@ final class NodesPlanCommand implements Callable<Integer> {
                     "--threshold: expected a number of percent, not below 0, found " + EscapedText.show(text));
         }
         SlotPlan.Rebalance how = SlotPlan.Rebalance.EVEN.threshold(percent);
+        List<NodeId> empty = view.nodes().stream()
+                .filter(node -> node.role() == NodeRole.PRIMARY && node.slotCount() == 0)
+                .filter(node -> Stream.of(
+                                ClusterNode.FAIL, ClusterNode.SUSPECTED, ClusterNode.NOADDR, ClusterNode.HANDSHAKE)
+                        .noneMatch(node::hasFlag))
+                .map(ClusterNode::id)
+                .collect(Collectors.toCollection(ArrayList::new));
         for (String weight : weights) {
             int equals = weight.lastIndexOf('=');
             BigDecimal value = equals < 0 ? null : decimal(weight.substring(equals + 1));
@@ -218,10 +229,15 @@ final class NodesPlanCommand implements Callable<Integer> {
                 throw CliException.usage(
                         "--weight: expected NODE=W with a number W, not below 0, found " + EscapedText.show(weight));
             }
-            how = how.weight(
-                    NodeNames.find(view, "--weight", weight.substring(0, equals))
-                            .id(),
-                    value);
+            NodeId id = NodeNames.find(view, "--weight", weight.substring(0, equals))
+                    .id();
+            how = how.weight(id, value);
+            empty.remove(id);
+        }
+        leavesOut = !useEmpty && !empty.isEmpty();
+        if (leavesOut) {
+            terminal.complain("primaries without slots are left out (add --use-empty to give them a share): "
+                    + empty.stream().map(id -> NodeNames.name(view, id)).collect(Collectors.joining(", ")));
         }
         return SlotPlan.rebalance(view, useEmpty ? how.useEmpty() : how);
     }
@@ -265,7 +281,10 @@ final class NodesPlanCommand implements Callable<Integer> {
             }
             table.print(out);
             if (plan.moves().isEmpty()) {
-                out.line("nothing to move: every primary has its share");
+                out.line(
+                        leavesOut
+                                ? "nothing to move between the primaries that own slots"
+                                : "nothing to move: every primary has its share");
             }
         }
         out.flush();

@@ -96,12 +96,13 @@ final class NodesShowCommand implements Callable<Integer> {
                 parts.add(part);
             }
         }
+        DumpViews.requireAnswer(listings);
     }
 
     private void complain(Part part) {
         terminal.out().flush();
         for (Problem problem : part.dump().problems()) {
-            terminal.complain(EscapedText.show(part.file()) + ": " + problem.message());
+            terminal.complain(EscapedText.show(part.file()) + ": " + EscapedText.readable(problem.message()));
         }
         status = ExitStatus.gravest(status, DumpViews.isFlawed(part.dump()) ? ExitStatus.FINDINGS : ExitStatus.OK);
     }

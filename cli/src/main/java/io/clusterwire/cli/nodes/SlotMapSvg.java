@@ -4,7 +4,9 @@ import io.clusterwire.cli.console.Counted;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.check.Finding;
 import io.clusterwire.nodes.check.Finding.Severity;
+import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -127,10 +129,17 @@ final class SlotMapSvg {
             lines.add(new Line("", "and " + Counted.of(down.size() - 8, "more shard"), false));
         }
         Map<String, Integer> counts = new LinkedHashMap<>();
+        Map<String, SlotSet> open = new HashMap<>();
         for (Finding finding : map.findings()) {
             if (finding.severity() != Severity.INFO) {
-                counts.merge(
-                        finding.severity().name().toLowerCase(Locale.ROOT) + " " + finding.code(), 1, Integer::sum);
+                String name = finding.severity().name().toLowerCase(Locale.ROOT) + " " + finding.code();
+                if (finding.code().startsWith(Finding.OPEN_SLOT)) { // Both ends of a move report its slots.
+                    counts.put(
+                            name,
+                            open.merge(name, finding.slots(), SlotSet::union).size());
+                } else {
+                    counts.merge(name, 1, Integer::sum);
+                }
             }
         }
         if (!counts.isEmpty()) {
@@ -138,6 +147,9 @@ final class SlotMapSvg {
             lines.add(new Line("", "Findings", true));
         }
         counts.forEach((name, count) -> lines.add(new Line("", name + (count > 1 ? " (" + count + ")" : ""), false)));
+        if (!map.open().isEmpty()) {
+            lines.add(new Line("", "◆ an open slot: MIGRATING or IMPORTING", false));
+        }
         lines.add(new Line("", "", false));
         return lines;
     }

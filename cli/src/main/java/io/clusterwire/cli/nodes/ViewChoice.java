@@ -63,6 +63,7 @@ public final class ViewChoice {
 
     /** Throws a {@link CliException} if no observation has a view. */
     ViewChoice(Map<String, Observation> observations) {
+        DumpViews.requireAnswer(observations.values());
         observations.forEach((name, each) -> each.dump().view().ifPresent(view -> {
             candidates.put(view.myself().<Object>map(ClusterNode::id).orElse(name), new Candidate(name, each, view));
             count++;

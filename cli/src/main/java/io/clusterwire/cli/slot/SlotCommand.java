@@ -129,7 +129,9 @@ public final class SlotCommand implements Callable<Integer> {
                 ? dumps.dumps().values().iterator().next()
                 : dumps.choose().dump();
         int gravity = DumpViews.isFlawed(read) ? ExitStatus.FINDINGS : ExitStatus.OK;
-        read.problems().forEach(problem -> complain(EscapedText.show(name) + ": " + problem.message(), gravity));
+        read.problems()
+                .forEach(problem ->
+                        complain(EscapedText.show(name) + ": " + EscapedText.readable(problem.message()), gravity));
         return new SlotOwners(name, read);
     }
 

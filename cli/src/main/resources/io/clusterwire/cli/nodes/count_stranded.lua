@@ -9,4 +9,6 @@ for database, keys in redis.call('INFO', 'keyspace'):gmatch('db(%d+):keys=(%d+)'
     stranded = stranded + keys
     for slot in pairs(own) do stranded = stranded - redis.call('CLUSTER', 'COUNTKEYSINSLOT', slot) end
 end
+local info = stranded > 0 and redis.call('CLUSTER', 'INFO') or ''
+if info:find('migration_active_tasks:[1-9]') or info:find('active_trim_running:1') then return 'an atomic migration is running' end
 return string.format('stranded_keys:%.0f', stranded)

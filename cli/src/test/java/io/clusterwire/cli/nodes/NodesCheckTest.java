@@ -303,4 +303,55 @@ class NodesCheckTest {
         assertThat(CliRun.of(arguments.subList(0, 14).toArray(String[]::new)).err())
                 .isEmpty();
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Connection refused",
+                "NOAUTH Authentication required.",
+                "WRONGPASS invalid",
+                "redis-cli: not found",
+                "no reply within 5 s",
+                "LOADING",
+                "ERR This instance has cluster support disabled"
+            })
+    void shouldFailIfNoNodeAnsweredTheCollectScript(String cause) {
+        byte[] dump = ("# clusterwire nodes collect\nCould not connect to node at 192.0.2.1:6379: " + cause + "\n\n")
+                .getBytes(StandardCharsets.UTF_8);
+
+        CliRun check = CliRun.with(dump, "nodes", "check");
+        assertThat(check.status()).isEqualTo(ExitStatus.FINDINGS);
+        assertThat(check.out()).contains(cause).doesNotStartWith("degraded");
+        for (String command : List.of("nodes show", "nodes plan --rebalance", "simulate -", "slot --nodes - key")) {
+            CliRun run = CliRun.with(dump, command.split(" "));
+            assertThat(run.status()).as(command).isEqualTo(ExitStatus.UNREADABLE);
+            assertThat(run.err()).as(command).contains("no node answered", cause);
+        }
+    }
+
+    @Test
+    void shouldPointToWhatTheUserMeant() {
+        assertThat(CliRun.of("nodes", "check", "192.0.2.1:6379").err()).contains("nodes collect 192.0.2.1:6379 | sh");
+        assertThat(CliRun.of("nodes", "check", "--json").err()).contains("--format json");
+        assertThat(CliRun.of("nodes", "collect", "--json").err()).doesNotContain("--format json");
+    }
+
+    @Test
+    void shouldEchoOnlyPrintableTextAsText() {
+        byte[] text = "a 你好 мир %c%c \\xc3\\xa9\n".formatted(0x202e, 0x9b).getBytes(StandardCharsets.UTF_8);
+
+        assertThat(CliRun.with(text, "nodes", "check").err())
+                .contains("你好 мир \\xe2\\x80\\xae\\xc2\\x9b \\\\xc3\\\\xa9");
+    }
+
+    @Test
+    void shouldReportASplitBrainIfTheOldPrimaryIsCutOff() throws IOException {
+        String text = Files.readString(
+                        Path.of(HEALTHY).resolveSibling("reports/before-and-after-asked-at-two-nodes.txt"))
+                .replace("master - 0 1634000240083", "master,fail? - 0 1634000240083");
+
+        assertThat(CliRun.with(text.getBytes(StandardCharsets.UTF_8), "nodes", "check")
+                        .out())
+                .contains("slot-owner-differs");
+    }
 }

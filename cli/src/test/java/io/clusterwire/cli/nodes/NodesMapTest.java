@@ -210,4 +210,19 @@ class NodesMapTest {
                 .contains("not in the input: 0-5460,10922-16383")
                 .doesNotContain("Not served", "url(#nobody)", ">\u2003\u2003\u2003no replica");
     }
+
+    @Test
+    void shouldCountAnOpenSlotOnceAndExplainItsDiamond() throws IOException {
+        String source =
+                dump(2, false).replace("0-8191", "0-8191 [1->-%1$040x] [7->-%1$040x] [9->-%1$040x]".formatted(2));
+        String target = dump(2, false)
+                .replace("myself,", "")
+                .replace("<n&1> ", "<n&1> myself,")
+                .replace("-16383", "-16383 [1-<-%1$040x] [7-<-%1$040x] [9-<-%1$040x]".formatted(1));
+        Path map = folder.resolve("open.svg");
+
+        CliRun.with((source + "\n" + target).getBytes(StandardCharsets.UTF_8), "nodes", "map", "--output=" + map);
+
+        assertThat(Files.readString(map)).contains("3 open slots", "open-slot (3)", "an open slot: MIGRATING");
+    }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterwire.cli.CliRun;
 import io.clusterwire.cli.console.ExitStatus;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -157,5 +158,23 @@ class NodesPlanTest {
         assertThat(run.status()).isEqualTo(ExitStatus.UNREADABLE);
         assertThat(run.err()).contains("no address for node 54bbde0d");
         assertThat(run.out()).isEmpty();
+    }
+
+    @Test
+    void shouldNameTheEmptyPrimariesThatItLeavesOut() throws IOException {
+        String added = "f".repeat(40) + " 127.0.72.99:7000@17000 master - 0 0 0 connected\n";
+        byte[] dump = (added + Files.readString(Path.of(HEALTHY))).getBytes(StandardCharsets.UTF_8);
+
+        CliRun run = CliRun.with(dump, "nodes", "plan", "--rebalance");
+
+        assertThat(run.status()).isZero();
+        assertThat(run.err()).contains("127.0.72.99:7000", "--use-empty");
+        assertThat(run.out()).doesNotContain("every primary");
+        assertThat(CliRun.with(dump, "nodes", "plan", "--rebalance", "--use-empty")
+                        .err())
+                .doesNotContain("left out");
+        assertThat(CliRun.with(dump, "nodes", "plan", "--rebalance", "--weight=ffff=1")
+                        .err())
+                .doesNotContain("left out");
     }
 }

@@ -37,7 +37,7 @@ class ReportsTest {
 
     @Test
     void shouldFindTheReports() throws IOException {
-        assertThat(reports()).hasSize(51);
+        assertThat(reports()).hasSize(54);
     }
 
     @ParameterizedTest

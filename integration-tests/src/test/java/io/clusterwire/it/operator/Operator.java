@@ -9,6 +9,7 @@ import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
+import io.clusterwire.testing.Programs;
 import io.clusterwire.testkit.ClusterBuilder;
 import io.clusterwire.testkit.TestCluster;
 import io.clusterwire.testkit.TestNode;
@@ -70,6 +71,7 @@ final class Operator implements AutoCloseable {
      * password.
      */
     Operator(Path folder, ClusterBuilder builder, boolean secure) throws IOException {
+        Programs.cli(); // Without it the test is skipped, so no cluster should start.
         this.folder = folder;
         this.secure = secure;
         Files.writeString(folder.resolve("wrapper"), WRAPPER);

@@ -2,6 +2,7 @@ package io.clusterwire.nodes.check;
 
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.TopologyFormat;
+import io.clusterwire.nodes.dump.Dump;
 import io.clusterwire.nodes.dump.Trouble;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
@@ -68,6 +69,16 @@ final class Repairs {
         this.replication = replication;
         this.spreading = spreading;
         SlotSet.Builder own = SlotSet.builder();
+        // A node of which the text has only CLUSTER INFO can know owners that no listing has.
+        long assigned = group.current.stream()
+                .mapToLong(facts -> facts.dump.content() instanceof Dump.Info alone
+                        ? alone.info().number("cluster_slots_assigned").orElse(0)
+                        : 0)
+                .max()
+                .orElse(0);
+        boolean lacksOwners = assigned > 0
+                && group.current.stream()
+                        .allMatch(facts -> facts.missingSlots().complement().size() < assigned);
         for (ViewFacts facts : group.current) {
             if (facts.format() == TopologyFormat.NODES) {
                 facts.view.myself().ifPresent(node -> {
@@ -79,7 +90,7 @@ final class Repairs {
                     }
                 });
             }
-            boolean usable = allowsRepair(facts);
+            boolean usable = allowsRepair(facts) && !lacksOwners;
             if (usable) {
                 views.add(facts);
                 if (facts.format() == TopologyFormat.NODES && !facts.quorum.isLost()) {

@@ -4,6 +4,7 @@ import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.NodeRole;
 import io.clusterwire.nodes.check.Finding.RepairStep;
 import io.clusterwire.nodes.check.Finding.RepairStep.Risk;
+import io.clusterwire.nodes.dump.Trouble;
 import io.clusterwire.nodes.internal.ShellWords;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
@@ -29,8 +30,11 @@ final class SlotRepair {
     /** Gives slots without an owner to the node that has their keys; without keys to {@code named}, their owner in other views. */
     List<Repair> ofUnowned(SlotSet slots, @Nullable NodeId named) {
         // The cluster was never created; or the owner did not reply to the tool, and servers refuse to give its
-        // slots away; or the node has lost its cluster, and would become a second one.
-        if (!facts.hasOwners() || facts.lacksReplies() || facts.isAlone()) {
+        // slots away; or the node has lost its cluster, and would become a second one; or the tool saw that
+        // other nodes have another view, in which the slots can have an owner.
+        boolean disputed =
+                facts.dump.context().troubles().stream().anyMatch(line -> line.kind() == Trouble.Kind.DISAGREEMENT);
+        if (disputed || !facts.hasOwners() || facts.lacksReplies() || facts.isAlone()) {
             return List.of();
         }
         List<NodeCli> nodes = facts.view.nodes().stream()
@@ -101,12 +105,16 @@ final class SlotRepair {
         // After a failover the mark still names the former primary.
         NodeId named = finding.nodes().get(1);
         if (leaving) {
-            return move(
-                    marked,
-                    NodeCli.of(
-                            facts,
-                            facts.view.node(named).map(ViewFacts::primaryId).orElse(named)),
-                    slots);
+            NodeCli target = NodeCli.of(
+                    facts, facts.view.node(named).map(ViewFacts::primaryId).orElse(named));
+            if (target != null || marked == null || marked.node.slots().containsAll(slots)) {
+                return move(marked, target, slots);
+            }
+            // The target took slots and then failed. Its successor owns them.
+            ClusterNode heir = facts.owner(slots.minus(marked.node.slots()).nextSet(0));
+            return heir == null
+                    ? List.of()
+                    : move(marked, NodeCli.of(facts, heir), slots.minus(slots.minus(heir.slots())));
         }
         ClusterNode owner = facts.owner(slots.nextSet(0));
         // Redis does not update the owner of a slot that it imports, even after a failover.

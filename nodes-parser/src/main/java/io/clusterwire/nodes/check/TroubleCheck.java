@@ -4,6 +4,7 @@ import io.clusterwire.nodes.ClusterInfo;
 import io.clusterwire.nodes.Endpoint;
 import io.clusterwire.nodes.check.Finding.Severity;
 import io.clusterwire.nodes.dump.Trouble;
+import io.clusterwire.nodes.internal.ShellScript;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
@@ -22,6 +23,7 @@ final class TroubleCheck {
     private final Set<NodeId> troubled = new HashSet<>();
     private final Set<NodeId> unknownPrimaries = new HashSet<>();
     private final SlotSet open;
+    private final boolean hasNoView;
     private final Set<String> troubledAddresses = new HashSet<>();
 
     /** Knows all other findings of the run. */
@@ -44,6 +46,7 @@ final class TroubleCheck {
             }
         }
         open = slots.build();
+        hasNoView = views.stream().allMatch(facts -> facts.view.nodes().isEmpty());
         views.stream()
                 .flatMap(facts -> facts.view.nodes().stream())
                 .filter(node -> troubled.contains(node.id()))
@@ -81,7 +84,8 @@ final class TroubleCheck {
                 String advice = known.isEmpty() ? advice(trouble.kind()) : explanations.add(known) ? " " + known : "";
                 String message = "The input reports: \"" + KnownErrors.quoted(trouble.text()) + "\"."
                         + (alone ? SlotCheck.ALONE : (down ? counts(info) : "") + advice);
-                Severity severity = severity(trouble.kind());
+                boolean collectedNothing = hasNoView && trouble.text().startsWith(ShellScript.NO_ANSWER);
+                Severity severity = collectedNothing ? Severity.ERROR : severity(trouble.kind());
                 findings.add(severity, Finding.REPORTED_TROUBLE, List.of(), SlotSet.EMPTY, message, line(trouble));
             }
         }

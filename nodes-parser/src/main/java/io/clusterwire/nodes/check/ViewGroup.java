@@ -81,14 +81,38 @@ final class ViewGroup {
     /** Of several views of one node the last, unless the cluster was changed after it. */
     private static Set<ViewFacts> latest(List<ViewFacts> views) {
         Map<Object, ViewFacts> last = new HashMap<>();
+        Map<NodeId, Long> lastPongs = new HashMap<>();
+        views.stream()
+                .flatMap(facts -> facts.impaired.stream())
+                .filter(node -> node.hasFlag(ClusterNode.FAIL))
+                .forEach(node -> lastPongs.merge(node.id(), node.pongReceived(), Math::max));
         for (ViewFacts facts : views) {
-            if (!facts.observation.isOutdated() || views.size() == 1) {
+            if (!(facts.observation.isOutdated() || precedesFailure(facts, lastPongs)) || views.size() == 1) {
                 last.put(facts.view.myself().<Object>map(ClusterNode::id).orElse(facts), facts);
             }
         }
         Set<ViewFacts> latest = new LinkedHashSet<>(views);
         latest.retainAll(new HashSet<>(last.values()));
         return latest;
+    }
+
+    /**
+     * Whether a pasted view was printed before its node failed: all its times precede that node's last pong elsewhere.
+     * A node that is only cut off suspects the others, whatever its clock says.
+     */
+    private static boolean precedesFailure(ViewFacts facts, Map<NodeId, Long> lastPongs) {
+        Long lastPong =
+                facts.view.myself().map(node -> lastPongs.get(node.id())).orElse(null);
+        if (lastPong == null
+                || !facts.impaired.isEmpty()
+                || !facts.observation.replication().isEmpty()) {
+            return false;
+        }
+        long printed = facts.view.nodes().stream()
+                .mapToLong(node -> Math.max(node.pingSent(), node.pongReceived()))
+                .max()
+                .orElse(0);
+        return printed > 0 && printed < lastPong;
     }
 
     /** Beside a view with all slots, those of new or reset nodes: they know no other node, and no view ascribes a slot to them. */

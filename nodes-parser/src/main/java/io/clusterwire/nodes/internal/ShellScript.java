@@ -24,6 +24,9 @@ import java.util.stream.Collectors;
  * the same folder, and likewise for Lua.
  */
 public final class ShellScript {
+    /** The start of the line with which the collect script records a node that gave no view. */
+    public static final String NO_ANSWER = "Could not connect to node at ";
+
     private static final Pattern USER = Pattern.compile(" --user ((?:[^ '\\\\]|'[^']*+'|\\\\.)++)");
     private static final Pattern DEFINITION =
             Pattern.compile("(?:#.*\n)*+(\\w++)(?:\\(\\) \\{\n(?s:.*)|=(?:'[^']*+'|\\S*+))");

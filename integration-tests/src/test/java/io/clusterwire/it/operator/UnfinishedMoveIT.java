@@ -1,0 +1,102 @@
+package io.clusterwire.it.operator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.clusterwire.it.support.LiveServers;
+import io.clusterwire.testing.Programs;
+import io.clusterwire.testkit.TestNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the commands that reports and scripts print about a move that has not ended. */
+@Tag("long")
+class UnfinishedMoveIT {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void aCrashedTargetReturnsAsAReplica() throws Exception {
+        Programs.cli();
+        try (Incidents incidents = new Incidents(true, false)) {
+            TestNode source = incidents.primary(0);
+            TestNode target = incidents.primary(1);
+            TestNode heir = incidents.replica(1);
+            Path data = LiveServers.folder(target);
+            List<String> keys = new ArrayList<>(incidents.write(0, incidents.slot(1, 0), 2, 0));
+            for (int slot = 0; slot < 3; slot++) { // The last slot has no keys.
+                List<String> moved = incidents.write(0, slot, 2 - slot, 0);
+                incidents.interruptMove(0, 1, slot, moved, false);
+                keys.addAll(moved);
+            }
+            target.text("CLUSTER", "SETSLOT", "0", "NODE", target.id().toString());
+            target.text("CLUSTER", "SAVECONFIG");
+            incidents.awaitAgreement();
+            incidents.awaitReplicas();
+            incidents.kill(target);
+            incidents.settle();
+            heir.call("CLUSTER", "FAILOVER", "TAKEOVER");
+            incidents.cluster.await(
+                    "the failover",
+                    () -> heir.isPrimary() && incidents.running().stream().allMatch(TestNode::isServing));
+            Handbook handbook = new Handbook(incidents, folder);
+
+            String report = handbook.check().out().replaceAll("\\s+", " ");
+            Handbook.Result repaired = handbook.repair("--allow", "outage");
+
+            assertThat(incidents.unreadable(keys)).as(repaired.all()).isEmpty();
+            assertThat(source.view().myself().orElseThrow().migrating())
+                    .as(repaired.all())
+                    .isEmpty();
+            String step = find("sed -i.*? nodes.conf", report);
+            assertThat(repaired.all()).contains(step);
+            assertThat(Files.readString(Path.of("../docs/operators.md"))).contains(step);
+            assertThat(handbook.run("cd \"$1\" && " + step, data.toString()).status())
+                    .isZero();
+            assertThat(Files.readString(data.resolve("nodes.conf"))).doesNotContain("-<-");
+            target.start();
+            incidents.cluster.await("the former target to be a replica", () -> !target.isPrimary());
+            assertThat(incidents.unreadable(keys)).isEmpty();
+        }
+    }
+
+    @Test
+    void anAtomicMigrationOutlivesItsScriptAndCanBeCancelled() throws Exception {
+        Programs.cli();
+        try (Incidents incidents = new Incidents(false, false)) {
+            TestNode source = incidents.primary(0);
+            TestNode target = incidents.primary(1);
+            List<String> keys = incidents.write(0, 0, 300, 40_000);
+            source.text("CONFIG", "SET", "rdbcompression", "no");
+            source.text("CONFIG", "SET", "rdb-key-save-delay", "900000");
+            Handbook handbook = new Handbook(incidents, folder);
+            handbook.variables.put("WAIT_SECONDS", "2");
+            handbook.check();
+
+            Handbook.Result stopped = handbook.move(source, target, 1);
+
+            assumeTrue(!stopped.out().contains("has no atomic migration"), "the server has atomic slot migration");
+            assertThat(stopped.err()).contains("The servers continue");
+            assertThat(handbook.check().out()).doesNotContain("stranded-keys");
+            assertThat(handbook.run(find(".*CLUSTER .*CANCEL.*", stopped.err()))
+                            .out()
+                            .strip())
+                    .isIn("OK", "1");
+            assertThat(source.slots().contains(0)).isTrue();
+            assertThat(incidents.unreadable(keys)).isEmpty();
+        }
+    }
+
+    private static String find(String pattern, String text) {
+        Matcher found = Pattern.compile(pattern).matcher(text);
+        assertThat(found.find()).as(text).isTrue();
+        return found.group();
+    }
+}
