@@ -1,6 +1,20 @@
 package io.clusterwire.client;
 
-import io.clusterwire.client.internal.Engine;
+import io.clusterwire.client.ClientException.Reason;
+import io.clusterwire.client.internal.Parts;
+import io.clusterwire.client.internal.link.Connections;
+import io.clusterwire.client.internal.link.Links;
+import io.clusterwire.client.internal.reply.Inbox;
+import io.clusterwire.client.internal.state.Calls;
+import io.clusterwire.client.internal.state.CoreCall;
+import io.clusterwire.client.internal.state.Link;
+import io.clusterwire.client.internal.state.Node;
+import io.clusterwire.client.internal.state.Pending;
+import io.clusterwire.client.internal.state.Session;
+import io.clusterwire.client.internal.state.Timer;
+import io.clusterwire.client.internal.state.Timers;
+import io.clusterwire.client.internal.state.TopologyVersion;
+import io.clusterwire.client.internal.state.Trouble;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespWriter;
 import io.clusterwire.slot.SlotHash;
@@ -136,7 +150,28 @@ public final class ClientCore<C> {
     /** A longer buffer is not kept for the next command. */
     private static final int KEPT_LENGTH = 4096;
 
-    private final Engine engine;
+    private final Parts parts;
+    private final Timers timers;
+    private final Links links;
+    private final Calls calls;
+    private final Inbox inbox;
+    private final int protocol;
+    private final TopologyVersion topologyVersion = new TopologyVersion();
+
+    private enum State {
+        OPEN,
+        DRAINING,
+        CLOSED
+    }
+
+    private State state = State.OPEN;
+    private long drainedAt = Timers.NEVER;
+    /** Submitted commands for which the driver has had neither REPLY nor FAILURE. */
+    private long unfinished;
+
+    /** The last event, if the core has made that reply, failure or push itself; otherwise null. */
+    private Calls.@Nullable End end;
+
     private final RespWriter writer = new RespWriter();
     /** The last command of texts. */
     private ByteBuf text = Unpooled.buffer();
@@ -153,7 +188,13 @@ public final class ClientCore<C> {
         if (seeds.isEmpty()) {
             throw new IllegalArgumentException("seeds: none (expected: at least one)");
         }
-        engine = new Engine(options, seeds, seed, now);
+        parts = new Parts(options, seeds, seed, now);
+        timers = parts.timers;
+        links = parts.links;
+        calls = parts.calls;
+        inbox = parts.inbox;
+        protocol = options.protocol();
+        parts.refresh.due();
     }
 
     /**
@@ -166,7 +207,9 @@ public final class ClientCore<C> {
     public void submit(C call, long now, String... words) {
         for (String word : words) {
             if (word == null) {
-                engine.refuse(Objects.requireNonNull(call, "call"), "command: null among its words");
+                Objects.requireNonNull(call, "call");
+                unfinished++;
+                calls.end(call, new ClientException(Reason.UNSUPPORTED, false, "command: null among its words"));
                 return;
             }
         }
@@ -201,7 +244,26 @@ public final class ClientCore<C> {
      * @param now the time in milliseconds
      */
     public void submit(C call, ByteBuf command, CallOptions options, long now) {
-        engine.submit(Objects.requireNonNull(call, "call"), command, options, now);
+        if (!accept(call, now)) {
+            return;
+        }
+        try {
+            Session session = options.session() == 0 ? null : parts.sessions.get(options.session());
+            parts.requests.submit(call, command, options, session, null);
+        } catch (IllegalArgumentException e) {
+            // Drivers that submit on another thread would lose the exception, and the command would never end.
+            calls.end(call, new ClientException(Reason.UNSUPPORTED, false, String.valueOf(e.getMessage()), e));
+        }
+    }
+
+    private boolean accept(Object call, long now) {
+        Objects.requireNonNull(call, "call");
+        timers.setNow(now);
+        unfinished++;
+        if (state != State.OPEN) {
+            calls.end(call, new ClientException(Reason.CLOSED, false, "the client is closed"));
+        }
+        return state == State.OPEN;
     }
 
     /**
@@ -215,7 +277,7 @@ public final class ClientCore<C> {
      * @return its number, for {@link CallOptions#withSession}
      */
     public int openSession(int slot) {
-        return engine.openSession(Objects.checkIndex(slot, SlotHash.SLOT_COUNT));
+        return parts.sessions.open(Objects.checkIndex(slot, SlotHash.SLOT_COUNT));
     }
 
     /**
@@ -225,7 +287,7 @@ public final class ClientCore<C> {
      * @throws IllegalArgumentException if it is not open
      */
     public void closeSession(int session) {
-        engine.closeSession(session);
+        parts.sessions.close(session);
     }
 
     /**
@@ -241,7 +303,10 @@ public final class ClientCore<C> {
         if (addresses < 1) {
             throw new IllegalArgumentException("addresses: " + addresses + " (expected: 1 or more)");
         }
-        engine.resolved(connection, addresses);
+        Link link = links.get(connection);
+        if (link != null) {
+            link.node().health().resolved(addresses);
+        }
     }
 
     /**
@@ -251,7 +316,11 @@ public final class ClientCore<C> {
      * @param now the time in milliseconds
      */
     public void connected(int connection, long now) {
-        engine.connected(connection, now);
+        timers.setNow(now);
+        Link opened = links.get(connection);
+        if (opened != null) {
+            parts.connections.connected(opened);
+        }
     }
 
     /**
@@ -264,7 +333,13 @@ public final class ClientCore<C> {
      * @throws IllegalStateException if {@link #next()} has not returned {@link Event#NONE} since the last bytes
      */
     public void received(int connection, ByteBuf in, long now) {
-        engine.received(connection, in, now);
+        timers.setNow(now);
+        Link from = links.get(connection);
+        if (from == null) {
+            in.skipBytes(in.readableBytes());
+        } else {
+            inbox.open(from, in);
+        }
     }
 
     /**
@@ -285,7 +360,7 @@ public final class ClientCore<C> {
      * @param now the time in milliseconds
      */
     public void closed(int connection, @Nullable Throwable cause, long now) {
-        engine.closed(connection, cause, false, now);
+        lost(connection, cause, false, now);
     }
 
     /**
@@ -297,7 +372,29 @@ public final class ClientCore<C> {
      * @param now the time in milliseconds
      */
     public void refused(int connection, Throwable cause, long now) {
-        engine.closed(connection, Objects.requireNonNull(cause, "cause"), true, now);
+        lost(connection, Objects.requireNonNull(cause, "cause"), true, now);
+    }
+
+    private void lost(int connection, @Nullable Throwable cause, boolean isRefused, long now) {
+        timers.setNow(now);
+        Link lost = links.get(connection);
+        if (lost != null) {
+            parts.connections.closed(lost, cause, isRefused);
+            recover();
+        }
+    }
+
+    /**
+     * Recovers the calls of lost connections. It must run before later commands are sent, which would overtake them.
+     */
+    private void recover() {
+        Connections connections = parts.connections;
+        for (Connections.Loss loss = connections.takeLoss(); loss != null; loss = connections.takeLoss()) {
+            parts.recovery.lost(loss.link(), loss.trouble());
+        }
+        if (connections.takeSuperseded()) {
+            parts.subscriptions.renewMisplaced();
+        }
     }
 
     /**
@@ -308,7 +405,11 @@ public final class ClientCore<C> {
      * @param now the time in milliseconds
      */
     public void sent(int connection, long now) {
-        engine.sent(connection, now);
+        timers.setNow(now);
+        Link link = links.get(connection);
+        if (link != null) {
+            link.silence().restart(timers.now());
+        }
     }
 
     /**
@@ -325,7 +426,9 @@ public final class ClientCore<C> {
      * @param now the time in milliseconds
      */
     public void authenticate(String user, String password, long now) {
-        engine.authenticate(Objects.requireNonNull(user, "user"), Objects.requireNonNull(password, "password"), now);
+        timers.setNow(now);
+        parts.connections.authenticate(
+                Objects.requireNonNull(user, "user"), Objects.requireNonNull(password, "password"));
     }
 
     /**
@@ -339,7 +442,16 @@ public final class ClientCore<C> {
      * @return false if it has no unfinished command
      */
     public boolean cancel(C call, long now) {
-        return engine.cancel(Objects.requireNonNull(call, "call"), now);
+        Objects.requireNonNull(call, "call");
+        timers.setNow(now);
+        List<Pending> found = calls.pending(call);
+        for (Pending pending : found) {
+            if (pending.owner() == call) {
+                parts.endings.abort(pending, Trouble.CANCELLED);
+                recover();
+            }
+        }
+        return !found.isEmpty();
     }
 
     /**
@@ -349,12 +461,14 @@ public final class ClientCore<C> {
      * @param now the time in milliseconds
      */
     public void awaitReady(C call, long now) {
-        engine.awaitReady(Objects.requireNonNull(call, "call"), now);
+        if (accept(call, now)) {
+            parts.requests.awaitReady(call);
+        }
     }
 
     /** {@return whether a node has accepted a connection and reported the topology, and the client accepts commands} */
     public boolean isReady() {
-        return engine.isReady();
+        return state == State.OPEN && parts.cluster.isKnown();
     }
 
     /**
@@ -366,12 +480,18 @@ public final class ClientCore<C> {
      */
     public void drain(Duration timeout, long now) {
         boolean waits = timeout.compareTo(Duration.ofMillis(1)) >= 0;
-        engine.drain(waits ? ClientOptions.atLeastMillisecond(timeout).toMillis() : 0, now);
+        timers.setNow(now);
+        if (!isClosed()) {
+            state = State.DRAINING;
+            drainedAt = Math.min(
+                    drainedAt,
+                    timers.in(waits ? ClientOptions.atLeastMillisecond(timeout).toMillis() : 0));
+        }
     }
 
     /** {@return whether the client is closed} Its last events are those up to the next {@link Event#NONE}. */
     public boolean isClosed() {
-        return engine.isClosed();
+        return state == State.CLOSED;
     }
 
     /**
@@ -380,27 +500,53 @@ public final class ClientCore<C> {
      * @param now the time in milliseconds
      */
     public void advance(long now) {
-        engine.advance(now);
+        timers.setNow(now);
+        for (Timer timer = isClosed() ? null : timers.takeDue(); timer != null; timer = timers.takeDue()) {
+            if (timer instanceof CoreCall call) {
+                parts.dispatcher.due(call);
+            } else if (timer instanceof Link link) {
+                parts.liveness.check(link);
+                if (link.node().health().isSilent()) {
+                    parts.backlog.checkNow();
+                }
+            } else {
+                ((Timer.Action) timer).due();
+            }
+            recover();
+        }
     }
 
     /** Ends all commands with {@link ClientException.Reason#CLOSED}, and closes all connections: {@link #next()} reports both. */
     public void close() {
-        engine.close();
+        recover();
+        state = State.CLOSED;
+        for (Pending pending : calls.pending()) {
+            calls.fail(pending, Trouble.CLOSED);
+        }
+        parts.connections.closeAll();
     }
 
     /** {@return the addresses of all nodes that serve slots, for {@link CallOptions#withNode}; before the topology is known, the seeds} */
     public List<InetSocketAddress> nodes() {
-        return engine.nodes();
+        return parts.cluster.members().stream().map(node -> node.address()).toList();
     }
 
     /** {@return the nodes that own slots in the last topology; empty before the first one} */
     public List<InetSocketAddress> primaries() {
-        return engine.nodes(true);
+        return members(true);
     }
 
     /** {@return the replicas in the last topology; empty before the first one} */
     public List<InetSocketAddress> replicas() {
-        return engine.nodes(false);
+        return members(false);
+    }
+
+    private List<InetSocketAddress> members(boolean primaries) {
+        return parts.cluster.members().stream()
+                .filter(node ->
+                        parts.cluster.isKnown() && (parts.cluster.slotOf(node) != CoreCall.NO_SLOT) == primaries)
+                .map(node -> node.address())
+                .toList();
     }
 
     /**
@@ -408,32 +554,88 @@ public final class ClientCore<C> {
      * other replicas. It is cheap enough to be read after each event.
      */
     public long topologyVersion() {
-        return engine.topologyVersion();
+        return topologyVersion.get(parts.cluster, parts.counters);
     }
 
     /** {@return a snapshot of the counters} */
     public ClientCounters counters() {
-        return engine.counters();
+        return parts.counters.snapshot();
     }
 
     /** {@return the time at which to call {@link #advance}, in milliseconds; {@link Long#MAX_VALUE} for never. Every other call can change it} */
     public long deadline() {
-        return engine.deadline();
+        return isClosed() ? Timers.NEVER : Math.min(drainedAt, timers.deadline());
     }
 
     /** {@return the next event} The accessors below describe it until the next call of a method that takes the time, or of this one. */
     public Event next() {
-        return engine.next();
+        inbox.consume();
+        links.leaveEvent();
+        end = null;
+        if (!calls.hasEnd()) {
+            Inbox.Item item = inbox.next();
+            recover();
+            if (item == Inbox.Item.REPLY) {
+                unfinished--;
+                return Event.REPLY;
+            }
+            if (item == Inbox.Item.PUSH) {
+                return Event.PUSH;
+            }
+            proceed();
+        }
+        Calls.End next = calls.nextEnd();
+        if (next != null) {
+            return report(next);
+        }
+        Event event = links.nextToClose()
+                ? Event.CLOSE
+                : links.nextToOpen() ? Event.OPEN : links.nextToWrite() ? Event.OUTPUT : Event.NONE;
+        if (event == Event.NONE && !isClosed()) {
+            parts.refresh.plan(unfinished > 0);
+            parts.known.trimParsers();
+        }
+        return event;
+    }
+
+    /**
+     * Sends the waiting commands whose turn has come. Doing that only here avoids reentrant calls between the parts.
+     */
+    private void proceed() {
+        if (state == State.DRAINING && (unfinished == 0 || timers.now() >= drainedAt)) {
+            close();
+        }
+        boolean hasChanged = !isClosed();
+        while (hasChanged) {
+            if (parts.nodeOrder.takeOpened()) {
+                parts.dispatcher.retryWaiting();
+            }
+            hasChanged = parts.order.run(parts.dispatcher) || parts.backlog.run();
+            recover();
+        }
+    }
+
+    private Event report(Calls.End next) {
+        end = next;
+        RespValue reply = next.reply();
+        if (reply != null) {
+            inbox.frame().set(reply, next.length(), protocol);
+        }
+        if (next.owner() == null) {
+            return Event.PUSH;
+        }
+        unfinished--;
+        return reply == null ? Event.FAILURE : Event.REPLY;
     }
 
     /** {@return the number of the connection that {@link Event#OPEN}, {@link Event#CLOSE} or {@link Event#OUTPUT} is about; never used again for another one} */
     public int link() {
-        return engine.link();
+        return links.current().id();
     }
 
     /** {@return where to connect to, after {@link Event#OPEN}} A driver behind a NAT translates the address here. */
     public InetSocketAddress address() {
-        return engine.address();
+        return links.current().node().address();
     }
 
     /**
@@ -443,14 +645,18 @@ public final class ClientCore<C> {
      * @return the same buffer
      */
     public ByteBuf writeTo(ByteBuf out) {
-        engine.writeTo(out);
+        parts.connections.write(out);
         return out;
     }
 
     /** {@return the object of the driver that {@link Event#REPLY} or {@link Event#FAILURE} is about} */
     @SuppressWarnings("unchecked") // Only a C is ever submitted.
     public C call() {
-        return (C) engine.call();
+        Object owner = end == null ? inbox.owner() : end.owner();
+        if (owner == null) {
+            throw new IllegalStateException("the last event is not about a command");
+        }
+        return (C) owner;
     }
 
     /**
@@ -459,31 +665,40 @@ public final class ClientCore<C> {
      * The driver may move the reader index too, but must not change or discard bytes.
      */
     public ByteBuf reply() {
-        return engine.reply();
+        return inbox.frame().buffer();
     }
 
     /** {@return length of the reply or push in bytes, from its type byte to its last line end} */
     public int replyLength() {
-        return engine.replyLength();
+        return inbox.frame().length();
     }
 
     /** {@return a copy of the reply or push} */
     public RespValue replyValue() {
-        return engine.replyValue();
+        if (inbox.frame().length() == 0) {
+            throw new IllegalStateException("the last event is not a reply or push");
+        }
+        return inbox.frame().value();
     }
 
     /** {@return the node that sent the reply or push; null if the core has made it, for example of several replies} */
     public @Nullable InetSocketAddress replyNode() {
-        return engine.replyNode();
+        Node node = inbox.node();
+        return node == null ? null : node.address();
     }
 
     /** {@return why the command of {@link Event#FAILURE} has no reply} */
     public ClientException failure() {
-        return engine.failure();
+        ClientException failure = end == null ? null : end.failure();
+        if (failure == null) {
+            throw new IllegalStateException("the last event is not a failure");
+        }
+        return failure;
     }
 
     /** {@return the node that the command of {@link Event#FAILURE} was sent to or waited for; null if there is none, or there are several} */
     public @Nullable InetSocketAddress failureNode() {
-        return engine.failureNode();
+        Node node = end == null ? null : parts.cluster.nodeOf(end.slot(), end.node());
+        return node == null ? null : node.address();
     }
 }

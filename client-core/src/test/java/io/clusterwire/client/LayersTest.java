@@ -44,6 +44,7 @@ class LayersTest {
                     .results()
                     .map(match -> BOTTOM_UP.indexOf(match.group(1)))
                     .toList();
+            assertThat(Files.readString(file)).doesNotContain("import io.clusterwire.client.ClientCore");
             assertThat(layers).as("%s", file).allMatch(layer -> layer >= 0 && layer <= layers.get(0));
         }
     }
@@ -63,7 +64,7 @@ class LayersTest {
         }
         Map<String, Set<String>> reaches = new HashMap<>();
         uses.keySet().forEach(type -> reaches.put(type, reachable(type, uses)));
-        assertThat(reaches.get("Engine")).contains("CoreCall", "Greeting");
+        assertThat(reaches.get("Parts")).contains("CoreCall", "Greeting");
         reaches.forEach((type, others) -> assertThat(
                         others.stream().filter(other -> reaches.get(other).contains(type)))
                 .as("the cycle of %s", type)

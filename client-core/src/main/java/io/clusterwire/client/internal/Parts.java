@@ -40,29 +40,29 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** Creates the parts of a core, from the lowest package up, and gives each its collaborators. */
-final class Parts {
-    final Timers timers;
-    final Links links = new Links();
-    final Cluster cluster;
-    final KnownCommands known;
-    final Sessions sessions;
-    final Requests requests;
-    final Counters counters = new Counters();
-    final Calls calls;
-    final Connections connections;
-    final SlotOrder order;
-    final NodeOrder nodeOrder;
-    final Endings endings;
-    final Dispatcher dispatcher;
-    final Subscriptions subscriptions;
-    final Liveness liveness;
-    final Recovery recovery;
-    final Inbox inbox;
-    final Refresh refresh;
+public final class Parts {
+    public final Timers timers;
+    public final Links links = new Links();
+    public final Cluster cluster;
+    public final KnownCommands known;
+    public final Sessions sessions;
+    public final Requests requests;
+    public final Counters counters = new Counters();
+    public final Calls calls;
+    public final Connections connections;
+    public final SlotOrder order;
+    public final NodeOrder nodeOrder;
+    public final Endings endings;
+    public final Dispatcher dispatcher;
+    public final Subscriptions subscriptions;
+    public final Liveness liveness;
+    public final Recovery recovery;
+    public final Inbox inbox;
+    public final Refresh refresh;
 
-    final Backlog backlog;
+    public final Backlog backlog;
 
-    Parts(ClientOptions given, List<InetSocketAddress> seeds, long seed, long now) {
+    public Parts(ClientOptions given, List<InetSocketAddress> seeds, long seed, long now) {
         RespLimits limits = given.limits();
         ClientOptions options = given.withLimits(limits.withReply(Math.min(limits.reply(), ReplyFramer.LONGEST_REPLY)));
         timers = new Timers(now);

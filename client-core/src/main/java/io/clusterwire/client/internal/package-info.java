@@ -1,5 +1,5 @@
 /**
- * The parts of {@link io.clusterwire.client.ClientCore}. {@code Parts} creates them, and {@code Engine} passes the inputs on. Each package imports only those below it.
+ * The parts of {@link io.clusterwire.client.ClientCore}. {@code Parts} creates them. Each package imports only those below it.
  *
  * <table>
  * <caption>Packages, from the top</caption>

@@ -1,6 +1,5 @@
 package io.clusterwire.client.internal.link;
 
-import io.clusterwire.client.ClientCore.Event;
 import io.clusterwire.client.internal.state.Link;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -108,38 +107,32 @@ public final class Links {
         return true;
     }
 
-    /** {@return what the host has to do next with {@link #current()}: OPEN, CLOSE, OUTPUT or NONE} */
-    public Event next() {
-        leaveEvent();
-        if (!toClose.isEmpty()) {
-            current = toClose.poll();
-            return Event.CLOSE;
-        }
-        if (!toOpen.isEmpty()) {
-            current = toOpen.poll();
-            return Event.OPEN;
-        }
-        Link next = nextToWrite();
-        if (next != null) {
-            current = next;
-            owesWrite = true;
-            return Event.OUTPUT;
+    /** Returns whether the driver has to close a link, which becomes {@link #current()}. */
+    public boolean nextToClose() {
+        current = toClose.poll();
+        return current != null;
+    }
+
+    /** The same for a link to open. */
+    public boolean nextToOpen() {
+        current = toOpen.poll();
+        return current != null;
+    }
+
+    /** The same for a link with output. Skips links whose calls have been given up: output is never empty. */
+    public boolean nextToWrite() {
+        for (Link link = toWrite.poll(); link != null; link = toWrite.poll()) {
+            link.takeOffer();
+            if (link.hasOutput()) {
+                current = link;
+                owesWrite = true;
+                return true;
+            }
         }
         while (!blocked.isEmpty()) {
             offer(blocked.remove());
         }
-        return Event.NONE;
-    }
-
-    /** Skips links whose calls have been given up since: a host never gets empty output. */
-    private @Nullable Link nextToWrite() {
-        for (Link link = toWrite.poll(); link != null; link = toWrite.poll()) {
-            link.takeOffer();
-            if (link.hasOutput()) {
-                return link;
-            }
-        }
-        return null;
+        return false;
     }
 
     /** {@return the link that the last event is about} */

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.clusterwire.client.ClientCore.Event;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.resp.RespLimits;
@@ -51,17 +50,17 @@ class LinksTest {
     @Test
     void doesNotReportAConnectionThatIsClosedBeforeItIsOpened() {
         links.close(open());
-        assertEquals(Event.NONE, links.next());
+        assertFalse(links.nextToClose() || links.nextToOpen() || links.nextToWrite());
     }
 
     @Test
     void reportsAClosedConnectionOnce() {
         Link link = open();
-        assertEquals(Event.OPEN, links.next());
+        assertTrue(links.nextToOpen());
         links.close(link);
         links.close(link);
-        assertEquals(Event.CLOSE, links.next());
+        assertTrue(links.nextToClose());
         assertSame(link, links.current());
-        assertEquals(Event.NONE, links.next());
+        assertFalse(links.nextToClose() || links.nextToOpen() || links.nextToWrite());
     }
 }
