@@ -645,7 +645,23 @@ public final class ClientCore<C> {
      * @return the same buffer
      */
     public ByteBuf writeTo(ByteBuf out) {
-        parts.connections.write(out);
+        return writeTo(out, Integer.MAX_VALUE);
+    }
+
+    /**
+     * Writes the next piece of the output, so that a backlog needs no large buffer. {@link Event#OUTPUT} comes again for
+     * the rest. A piece may end within a command, which counts as sent from now on.
+     *
+     * @param out the bytes are appended; it grows as needed
+     * @param most the length of a full piece in bytes. Only the core's own short commands, such as HELLO, can exceed it
+     * @return the same buffer
+     * @throws IllegalArgumentException if the length is not positive
+     */
+    public ByteBuf writeTo(ByteBuf out, int most) {
+        if (most < 1) {
+            throw new IllegalArgumentException("most: " + most + " (expected: 1 or more)");
+        }
+        parts.connections.write(out, most);
         return out;
     }
 

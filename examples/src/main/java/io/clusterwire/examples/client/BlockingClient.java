@@ -155,7 +155,7 @@ public final class BlockingClient implements AutoCloseable {
     /** Only the thread that drives writes, so that commands which are sent in a row share one write. An event that is skipped comes again. */
     private void output(Connection connection) {
         if (turns.isMine() && !connection.unsent.isReadable()) {
-            core.writeTo(connection.unsent);
+            core.writeTo(connection.unsent, PIECE);
             write(connection);
         } else if (!turns.isMine() && turns.isTaken()) {
             selector.wakeup();
@@ -168,11 +168,11 @@ public final class BlockingClient implements AutoCloseable {
         try {
             boolean isFull = false;
             while (unsent.isReadable() && !isFull) {
-                isFull = unsent.readBytes(connection.socket, Math.min(unsent.readableBytes(), PIECE)) == 0;
+                isFull = unsent.readBytes(connection.socket, unsent.readableBytes()) == 0;
             }
             connection.socket.keyFor(selector).interestOps(SelectionKey.OP_READ | (isFull ? SelectionKey.OP_WRITE : 0));
             if (!isFull) {
-                unsent.clear().capacity(Math.min(unsent.capacity(), PIECE));
+                unsent.clear();
             }
         } catch (IOException e) {
             lost(connection, e);

@@ -351,10 +351,11 @@ public final class Connections {
     }
 
     /** Writes what waits for the connection of the last event. */
-    public void write(ByteBuf out) {
+    public void write(ByteBuf out, int most) {
         Link link = links.write();
         if (!link.isClosed()) {
-            link.writeTo(out, timers.now(), counters);
+            link.writeTo(out, most, timers.now(), counters);
+            links.offer(link);
             watch(link);
         }
     }

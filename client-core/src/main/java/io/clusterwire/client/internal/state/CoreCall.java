@@ -239,9 +239,9 @@ public final class CoreCall extends Pending {
         return left;
     }
 
-    /** Writes the command, and returns whether it is a retry after a lost reply. */
-    boolean writeTo(ByteBuf out) {
-        out.writeBytes(bytes, 0, length);
+    /** Writes the first bytes of the command, and returns whether it is a retry after a lost reply. */
+    boolean writeTo(ByteBuf out, int count) {
+        out.writeBytes(bytes, 0, count);
         moveTo(CallState.WRITTEN);
         return attempts != null && attempts.takeResend();
     }

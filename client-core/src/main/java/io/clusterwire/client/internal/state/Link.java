@@ -7,8 +7,11 @@ import io.clusterwire.client.internal.wire.Greeting;
 import io.clusterwire.client.internal.wire.ReplyFramer;
 import io.clusterwire.resp.RespLimits;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -69,12 +72,15 @@ public final class Link extends Timer {
     private final Greeting greeting = new Greeting();
     private final ReplyFramer replies;
     private final Silence silence;
-    private final Queue<CoreCall> unanswered = new ArrayDeque<>();
+    private final Deque<CoreCall> unanswered = new ArrayDeque<>();
     private final Queue<CoreCall> unwritten = new ArrayDeque<>();
 
     private Stage stage = Stage.CONNECTING;
     private State state = State.IN_USE;
     private @Nullable Session session;
+
+    /** The end of the last written command, if it did not fit into the output. It shares the array of the call. */
+    private ByteBuf rest = Unpooled.EMPTY_BUFFER;
 
     private boolean offered;
     private boolean readOnly;
@@ -206,6 +212,9 @@ public final class Link extends Timer {
     public List<CoreCall> withdraw(Predicate<CoreCall> property, Trouble trouble, Supplier<CoreCall> standIns) {
         List<CoreCall> taken = calls().filter(property).toList();
         Set<CoreCall> lookup = new HashSet<>(taken);
+        if (lookup.contains(unanswered.peekLast())) {
+            copyRest();
+        }
         for (int left = unanswered.size(); left > 0; left--) {
             CoreCall call = unanswered.remove();
             unanswered.add(lookup.contains(call) ? standIns.get().standIn(call) : call);
@@ -230,7 +239,15 @@ public final class Link extends Timer {
     public CoreCall takeFirst() {
         CoreCall call = unanswered.remove();
         call.dequeue();
+        if (unanswered.isEmpty()) {
+            copyRest();
+        }
         return call;
+    }
+
+    /** The last written call leaves the connection, and another command may reuse its array. */
+    private void copyRest() {
+        rest = rest.isReadable() && !isClosed() ? Unpooled.copiedBuffer(rest) : Unpooled.EMPTY_BUFFER;
     }
 
     public @Nullable CoreCall firstUnwritten() {
@@ -252,7 +269,7 @@ public final class Link extends Timer {
     }
 
     public boolean hasOutput() {
-        return isReady() ? !unwritten.isEmpty() : greeting.hasOutput();
+        return isReady() ? rest.isReadable() || !unwritten.isEmpty() : greeting.hasOutput();
     }
 
     /** Returns whether the driver has to be asked to write. After true, it returns false until {@link #takeOffer}. */
@@ -266,8 +283,8 @@ public final class Link extends Timer {
         offered = false;
     }
 
-    /** Writes the next part of the greeting, or all calls that wait. */
-    public void writeTo(ByteBuf out, long now, Counters counters) {
+    /** Writes the next part of the greeting, or about {@code most} bytes of the calls that wait. */
+    public void writeTo(ByteBuf out, int most, long now, Counters counters) {
         if (!isReady()) {
             greeting.writeTo(out);
             return;
@@ -275,7 +292,14 @@ public final class Link extends Timer {
         if (unanswered.isEmpty()) {
             silence.restart(now);
         }
-        for (CoreCall call = unwritten.poll(); call != null; call = unwritten.poll()) {
+        long end = (long) out.writerIndex() + most;
+        if (rest.isReadable()) {
+            reserve(out, rest.readableBytes(), most);
+            out.writeBytes(rest, Math.min(rest.readableBytes(), most));
+            rest = rest.isReadable() ? rest : Unpooled.EMPTY_BUFFER;
+        }
+        while (out.writerIndex() < end && hasOutput()) {
+            CoreCall call = unwritten.remove();
             Traits traits = call.traits();
             call.skip = traits.earlierReplies();
             Confirmations confirmations = traits.confirmations();
@@ -291,10 +315,15 @@ public final class Link extends Timer {
                 out.writeBytes(ASKING);
                 call.skip++;
             }
-            if (out.writableBytes() < call.length()) {
-                reserve(out, call.length());
+            long room = Math.max(0, end - out.writerIndex());
+            int count = (int) Math.min(call.length(), room);
+            if (out.writableBytes() < count) {
+                reserve(out, count, room);
             }
-            if (call.writeTo(out)) {
+            if (count < call.length()) {
+                rest = call.command().slice(count, call.length() - count);
+            }
+            if (call.writeTo(out, count)) {
                 counters.resent();
             }
             unanswered.add(call);
@@ -310,12 +339,13 @@ public final class Link extends Timer {
         unanswered.element().skip--;
     }
 
-    /** Grows the buffer once for all unwritten calls. A large buffer would grow in fixed steps, with a copy at each. */
-    private void reserve(ByteBuf out, int first) {
+    /** Grows the buffer once for the calls that fit. A large buffer would grow in fixed steps, with a copy at each. */
+    private void reserve(ByteBuf out, int first, long room) {
         long length = first;
-        for (CoreCall call : unwritten) {
+        for (Iterator<CoreCall> next = unwritten.iterator(); length < room && next.hasNext(); ) {
+            CoreCall call = next.next();
             length += call.length() + (call.asked() == null ? 0 : ASKING.length);
         }
-        out.ensureWritable((int) Math.min(length, out.maxWritableBytes()));
+        out.ensureWritable((int) Math.min(Math.min(length, room), out.maxWritableBytes()));
     }
 }
