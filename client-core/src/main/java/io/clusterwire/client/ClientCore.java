@@ -557,6 +557,21 @@ public final class ClientCore<C> {
         return topologyVersion.get(parts.cluster, parts.counters);
     }
 
+    /** {@return about how many bytes of the heap commands take} A command that timed out counts until its node replies or is given up. */
+    public long memory() {
+        return calls.memory();
+    }
+
+    /**
+     * Limits {@link #memory()} for later commands, in addition to {@link ClientOptions#withLoad}. Commands for failing
+     * nodes may fill a quarter of the limit. The shards share a further eighth, which no other shard can take from them.
+     *
+     * @param bytes the limit; initially there is none. At zero or less, all commands fail with {@code OVERLOAD}
+     */
+    public void limitMemory(long bytes) {
+        calls.limitMemory(Math.max(0, bytes));
+    }
+
     /** {@return a snapshot of the counters} */
     public ClientCounters counters() {
         return parts.counters.snapshot();

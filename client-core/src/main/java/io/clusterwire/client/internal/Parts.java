@@ -74,7 +74,7 @@ public final class Parts {
         Scripts scripts = new Scripts(known.newParser());
 
         Identity identity = new Identity(timers, cluster);
-        calls = new Calls(options, timers);
+        calls = new Calls(options, timers, cluster);
         connections = new Connections(options, timers, random, links, calls, counters, identity);
 
         order = new SlotOrder(timers, known.newParser());

@@ -183,7 +183,7 @@ public final class Backlog extends Timer implements Timer.Action {
 
     /** Adds a command. It is the first one again if it has had its turn, and now waits for something else. */
     void add(Object owner, Entry entry, long deadline, boolean hasOrder, boolean wasFirst) {
-        Trouble overload = calls.overload(1, entry.length, null);
+        Trouble overload = calls.overload(1, entry.length, null, null);
         if (overload != null) {
             calls.refuse(owner, overload, entry.session);
             return;

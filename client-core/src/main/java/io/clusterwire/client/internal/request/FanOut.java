@@ -29,8 +29,16 @@ import org.jspecify.annotations.Nullable;
 
 /** A command of the driver that is executed in parts, by several nodes or for several slots, and gets one reply. */
 final class FanOut extends Job {
-    /** One part: for the owner of a slot, for a node, or with both for a primary and then for its successor. */
-    record Part(ByteBuf command, int slot, @Nullable Node node) {}
+    /**
+     * One part: for the owner of a slot, for a node, or with both for a primary and then for its successor.
+     *
+     * @param needed the node whose share of the limits it uses; null for none
+     */
+    record Part(
+            ByteBuf command,
+            int slot,
+            @Nullable Node node,
+            @Nullable Node needed) {}
 
     /** Makes the reply for the caller. */
     interface Merge {
@@ -124,7 +132,7 @@ final class FanOut extends Job {
         long bytes =
                 parts.stream().mapToLong(part -> part.command.readableBytes()).sum();
         for (Part part : parts) {
-            Trouble overload = calls.overload(parts.size(), bytes, cluster.nodeOf(part.slot, part.node));
+            Trouble overload = calls.overload(parts.size(), bytes, cluster.nodeOf(part.slot, part.node), part.needed);
             if (overload != null) {
                 abort(overload);
                 return;
@@ -140,6 +148,7 @@ final class FanOut extends Job {
                     part.command.readerIndex(),
                     part.command.readableBytes(),
                     node != null && nodes.add(node) ? node : null,
+                    part.needed,
                     deadline);
             adopt(call, i);
             call.address(part.slot, part.node);

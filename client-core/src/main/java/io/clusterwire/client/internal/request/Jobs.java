@@ -80,13 +80,15 @@ public final class Jobs {
     }
 
     /** Sends a part of the command for each slot. */
-    public void split(Object owner, CommandRouting routing, long deadline, Consumer<CoreCall> describe) {
+    public void split(
+            Object owner, CommandRouting routing, boolean needsPrimary, long deadline, Consumer<CoreCall> describe) {
         SplitCommand split = new SplitCommand(routing);
         List<FanOut.Part> parts = new ArrayList<>();
         for (int part = 0; part < split.size(); part++) {
             ByteBuf command = Unpooled.buffer();
             split.writeTo(part, command);
-            parts.add(new FanOut.Part(command, split.slot(part), null));
+            int slot = split.slot(part);
+            parts.add(new FanOut.Part(command, slot, null, needsPrimary ? cluster.nodeOf(slot, null) : null));
         }
         ReplyMerge merge = new ReplyMerge(split);
         fanOut(replies -> merge(merge, replies)).start(owner, parts, deadline, describe);
@@ -112,7 +114,7 @@ public final class Jobs {
             Collections.shuffle(nodes, new Random(random.nextLong()));
         }
         List<FanOut.Part> parts = nodes.stream()
-                .map(node -> new FanOut.Part(bytes, primaries ? cluster.slotOf(node) : CoreCall.NO_SLOT, node))
+                .map(node -> new FanOut.Part(bytes, primaries ? cluster.slotOf(node) : CoreCall.NO_SLOT, node, null))
                 .toList();
         CommandInfo info = Objects.requireNonNull(command.info());
         PubSubMerge pubSub = PubSubMerge.of(command);
@@ -142,8 +144,8 @@ public final class Jobs {
         RespValue done = RespAggregate.array(RespText.bulk(kind), RespScalar.NULL, RespScalar.of(0));
         Map<Integer, List<String>> names = subscriptions.names(kind.replace(Push.UNSUBSCRIBE, Push.SUBSCRIBE), named);
         List<FanOut.Part> parts = new ArrayList<>();
-        names.forEach((slot, some) ->
-                parts.add(new FanOut.Part(CommandParser.encode(some, kind.toUpperCase(Locale.ROOT)), slot, named)));
+        names.forEach((slot, some) -> parts.add(
+                new FanOut.Part(CommandParser.encode(some, kind.toUpperCase(Locale.ROOT)), slot, named, null)));
         if (parts.isEmpty()) {
             calls.end(owner, done);
             return;

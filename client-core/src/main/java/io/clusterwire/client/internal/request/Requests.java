@@ -2,6 +2,7 @@ package io.clusterwire.client.internal.request;
 
 import io.clusterwire.client.CallOptions;
 import io.clusterwire.client.ClientException;
+import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.ClientOptions;
 import io.clusterwire.client.CommandRouting;
 import io.clusterwire.client.CommandRouting.Target;
@@ -101,7 +102,7 @@ public final class Requests {
                 && own.node() == null) {
             Scope scope = slotScope(isRead(own));
             if (waited == null && !backlog.hasOrdered() && !calls.excludes(scope)) {
-                CoreCall call = create(owner, in, start, routing.slot(), null, null, timers.in(timeout(own)));
+                CoreCall call = create(owner, in, start, routing.slot(), own, null, timers.in(timeout(own)));
                 if (call != null) {
                     describe(call, own, scope);
                     dispatcher.dispatch(call);
@@ -178,9 +179,9 @@ public final class Requests {
                     deadline,
                     call -> describe(call, own, scope));
         } else if (target == Target.SLOTS) {
-            jobs.split(owner, routing, deadline, call -> describe(call, own, scope));
+            jobs.split(owner, routing, needsPrimary(own), deadline, call -> describe(call, own, scope));
         } else {
-            CoreCall call = create(owner, in, start, slot, nodeOf(own), session, deadline);
+            CoreCall call = create(owner, in, start, slot, own, session, deadline);
             if (call != null) {
                 describe(call, own, scope);
                 specialize(call, transaction, session, since);
@@ -220,6 +221,13 @@ public final class Requests {
         return own.isWithoutWrites() || parser.routing().isReplicaAllowed();
     }
 
+    private boolean needsPrimary(CallOptions own) {
+        // A transaction ends with EXEC, which has no keys and would count as a read.
+        return options.readRule() == ReadRule.PRIMARY
+                || !isRead(own)
+                || parser.routing().use() != Use.SHARED;
+    }
+
     private Scope slotScope(boolean read) {
         return !options.isOrdered() ? Scope.NONE : read ? Scope.SLOT_READ : Scope.SLOT_WRITE;
     }
@@ -250,21 +258,23 @@ public final class Requests {
 
     /** Returns null if there is no room for the call, which has failed then. */
     private @Nullable CoreCall create(
-            Object owner,
-            ByteBuf in,
-            int start,
-            int slot,
-            @Nullable Node named,
-            @Nullable Session session,
-            long deadline) {
+            Object owner, ByteBuf in, int start, int slot, CallOptions own, @Nullable Session session, long deadline) {
         int length = in.readerIndex() - start;
+        Node named = nodeOf(own);
         Node node = cluster.nodeOf(slot, named);
-        Trouble overload = calls.overload(1, length, node);
+        Node needed = slot != CoreCall.NO_SLOT && needsPrimary(own) ? node : null;
+        Trouble overload = calls.overload(1, length, node, needed);
         if (overload != null) {
             calls.refuse(owner, overload, session);
             return null;
         }
-        CoreCall call = calls.create(in, start, length, node, deadline);
+        CoreCall call;
+        try {
+            call = calls.create(in, start, length, node, needed, deadline);
+        } catch (OutOfMemoryError e) {
+            calls.refuse(owner, new Trouble(Reason.OVERLOAD, "no memory for " + length + " bytes").because(e), session);
+            return null;
+        }
         calls.own(call, owner);
         call.address(slot, named);
         return call;

@@ -87,7 +87,7 @@ final class Scan extends Job {
         cursor = current == null ? ScanCursor.before(given.pending(), given.setbacks()) : given;
         node = cluster.nodeOf(cursor.pending().nextSet(0), current);
         Trouble overload =
-                calls.overload(1, arguments.stream().mapToLong(String::length).sum(), node);
+                calls.overload(1, arguments.stream().mapToLong(String::length).sum(), node, null);
         if (overload != null) {
             abort(overload);
         } else if (node == null) {
@@ -115,7 +115,7 @@ final class Scan extends Job {
             case SLOTS -> CommandParser.encode("CLUSTER", "SLOTS");
             case PAGE -> CommandParser.encode(arguments, "SCAN");
         };
-        CoreCall call = calls.create(command, 0, command.readableBytes(), node, deadline);
+        CoreCall call = calls.create(command, 0, command.readableBytes(), node, null, deadline);
         adopt(call, 0);
         call.address(cursor.pending().nextSet(0), node);
         call.traits().describe(true, false, ResendRule.ALWAYS);

@@ -40,7 +40,12 @@ public final class Calls {
     private static final Scope[] SCOPES = Scope.values();
     private final ClientOptions options;
     private final Timers timers;
+    private final Cluster cluster;
     private final CallPool pool;
+    private final Load total = new Load();
+    /** The commands that depend on no single node, or whose node is not known yet. */
+    private final Load unassigned = new Load();
+
     private final Set<Pending> jobs = new LinkedHashSet<>();
     private final ArrayDeque<End> ends = new ArrayDeque<>();
     private final int[] inScope = new int[SCOPES.length];
@@ -52,41 +57,91 @@ public final class Calls {
 
     private int wide;
     private long sequence;
-    private int count;
-    private long bytes;
+    private long mostMemory = Long.MAX_VALUE;
 
-    public Calls(ClientOptions options, Timers timers) {
+    public Calls(ClientOptions options, Timers timers, Cluster cluster) {
         this.options = options;
         this.timers = timers;
+        this.cluster = cluster;
         pool = new CallPool(timers);
     }
 
-    /** {@return why there is no room for more calls and bytes, and for one more command at a node; null if there is} */
-    public @Nullable Trouble overload(int moreCalls, long moreBytes, @Nullable Node node) {
-        if (moreCalls > options.calls() - count) {
-            return new Trouble(Reason.OVERLOAD, "more than " + options.calls() + " unfinished commands");
+    public long memory() {
+        return total.memory();
+    }
+
+    public void limitMemory(long bytes) {
+        mostMemory = bytes;
+    }
+
+    /**
+     * {@return why there is no room for more calls and bytes, and for one more command at a node; null if there is}
+     *
+     * @param needed the only node that can serve the keys of the command; null if there is none
+     */
+    public @Nullable Trouble overload(int moreCalls, long moreBytes, @Nullable Node node, @Nullable Node needed) {
+        if (node != null && node.calls() >= options.callsPerNode()) {
+            return refusal("more than " + options.callsPerNode() + " unfinished commands for " + node, node);
         }
-        if (moreBytes > options.bytes() - bytes) {
-            return new Trouble(Reason.OVERLOAD, "unfinished commands have more than " + options.bytes() + " bytes");
+        boolean fails = needed != null && needed.health().isFailing(timers.now());
+        int shards = cluster.primaries().size();
+        int divisor = fails && shards > 1 ? 2 : 1;
+        long calls = Math.min(options.calls(), Math.max(options.calls() / divisor, options.callsPerNode()));
+        long memory = fails ? mostMemory / 4 : mostMemory;
+        String excess = excess(total, moreCalls, moreBytes, calls, options.bytes() / divisor, memory);
+        if (excess == null) {
+            return null;
         }
-        return node != null && node.calls() >= options.callsPerNode()
-                ? new Trouble(
-                                Reason.OVERLOAD,
-                                "more than " + options.callsPerNode() + " unfinished commands for " + node)
-                        .after(node.health().trouble())
+        // A node can fill a limit before it is known to fail. Each shard therefore has its part of a further eighth.
+        long parts = 8L * shards;
+        Load own = needed == null ? unassigned : needed.load;
+        if (excess(own, moreCalls, moreBytes, options.calls() / parts, options.bytes() / parts, mostMemory / parts)
+                        == null
+                && (options.hasDefaultLoad()
+                        || excess(total, moreCalls, moreBytes, options.calls(), options.bytes(), Long.MAX_VALUE)
+                                == null)) {
+            return null;
+        }
+        return fails ? refusal(excess + " while " + needed + " fails", needed) : refusal(excess, null);
+    }
+
+    private static Trouble refusal(String text, @Nullable Node node) {
+        return new Trouble(Reason.OVERLOAD, text)
+                .after(node == null ? null : node.health().trouble());
+    }
+
+    /** {@return the limit that a load would exceed; null for none} */
+    private static @Nullable String excess(
+            Load load, int moreCalls, long moreBytes, long calls, long bytes, long memory) {
+        if (moreCalls > calls - load.calls) {
+            return "more than " + calls + " unfinished commands";
+        }
+        if (moreBytes > bytes - load.bytes) {
+            return "unfinished commands have more than " + bytes + " bytes";
+        }
+        return moreBytes + (long) Load.OVERHEAD * moreCalls > memory - load.memory()
+                ? "unfinished commands need more than " + memory + " bytes of the heap"
                 : null;
     }
 
-    /** Counts commands and bytes toward the limits; negative numbers give them back. */
+    /** Counts commands that are no calls yet toward the limits; negative numbers give them back. */
     public void reserve(int moreCalls, long moreBytes) {
-        count += moreCalls;
-        bytes += moreBytes;
+        charge(unassigned, moreCalls, moreBytes);
     }
 
-    /** {@return a call for the driver, which counts toward the limits, and toward that of a node if one is given} */
-    public CoreCall create(ByteBuf command, int index, int length, @Nullable Node countedAt, long deadline) {
+    private void charge(@Nullable Load share, int moreCalls, long moreBytes) {
+        if (share != null) {
+            share.add(moreCalls, moreBytes);
+            total.add(moreCalls, moreBytes);
+        }
+    }
+
+    /** {@return a call for the driver, which counts toward the limits} The nodes are those of {@link #overload}. */
+    public CoreCall create(
+            ByteBuf command, int index, int length, @Nullable Node countedAt, @Nullable Node needed, long deadline) {
         CoreCall call = take(command, index, length, deadline);
-        reserve(1, length);
+        call.share = needed == null ? unassigned : needed.load;
+        charge(call.share, 1, length);
         if (countedAt != null) {
             countedAt.countCalls(1);
             call.countedAt = countedAt;
@@ -113,7 +168,12 @@ public final class Calls {
     private CoreCall take(ByteBuf command, int index, int length, long deadline) {
         CoreCall call = pool.take();
         call.start(++sequence, deadline);
-        call.copy(command, index, length);
+        try {
+            call.copy(command, index, length);
+        } catch (OutOfMemoryError e) {
+            pool.release(call);
+            throw e;
+        }
 
         // The timer of an earlier command may still run. When it is due, it is set to the deadline: most commands need
         // no timer of their own.
@@ -125,7 +185,7 @@ public final class Calls {
 
     /** Gives a call of the driver another command. */
     public void replace(CoreCall call, ByteBuf command) {
-        bytes += command.readableBytes() - call.length();
+        charge(call.share, 0, command.readableBytes() - call.length());
         call.copy(command, 0, command.readableBytes());
     }
 
@@ -289,9 +349,7 @@ public final class Calls {
 
     /** Takes back a call that is in no queue any more. */
     public void release(CoreCall call) {
-        if (!call.traits().isInternal()) {
-            reserve(-1, -call.length());
-        }
+        charge(call.share, -1, -call.length());
         leaveScope(call);
         Node node = call.countedAt;
         if (node != null) {

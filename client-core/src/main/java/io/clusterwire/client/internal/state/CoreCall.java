@@ -56,6 +56,9 @@ public final class CoreCall extends Pending {
     /** Belongs to {@link Calls}: the node whose limit includes this call. */
     @Nullable
     Node countedAt;
+    /** Belongs to {@link Calls}: the share that includes this call; null for a call of the core itself. */
+    @Nullable
+    Load share;
     /** Belongs to {@link CallPool}: the bytes that it has counted for this call. */
     long pooledSize;
 
@@ -123,6 +126,7 @@ public final class CoreCall extends Pending {
         ordered = false;
         barrier = false;
         countedAt = null;
+        share = null;
     }
 
     /** Sets the slot, and the only node that the command is for: null for any that serves the slot. */

@@ -21,6 +21,9 @@ public final class Node {
         REPLACED
     }
 
+    /** Belongs to {@link Calls}: the calls that no other node can serve. */
+    final Load load = new Load();
+
     private final InetSocketAddress address;
     /** The host as it was given or reported. The host string of the address changes after a reverse DNS look-up. */
     private final String host;

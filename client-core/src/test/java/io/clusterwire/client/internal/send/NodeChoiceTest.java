@@ -146,7 +146,8 @@ class NodeChoiceTest {
 
     private Supplier<String> reader(Shard shard, ClientOptions options, RandomGenerator random, boolean hasCursor) {
         cluster.owners().reassign(SLOT, shard);
-        CoreCall call = new Calls(options, timers).internal(Unpooled.EMPTY_BUFFER, null, Timers.NEVER);
+        CoreCall call = new Calls(options, timers, new Cluster(List.of(), 1))
+                .internal(Unpooled.EMPTY_BUFFER, null, Timers.NEVER);
         call.address(SLOT, null);
         call.allowReplica(true);
         if (hasCursor) {

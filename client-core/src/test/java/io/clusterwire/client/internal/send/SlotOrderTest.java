@@ -8,6 +8,7 @@ import io.clusterwire.client.ClientOptions;
 import io.clusterwire.client.ResendRule;
 import io.clusterwire.client.internal.command.Parsers;
 import io.clusterwire.client.internal.state.Calls;
+import io.clusterwire.client.internal.state.Cluster;
 import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Timer;
 import io.clusterwire.client.internal.state.Timers;
@@ -47,9 +48,9 @@ class SlotOrderTest {
 
     @BeforeEach
     void create() {
-        Calls source = new Calls(ClientOptions.DEFAULT, timers);
+        Calls source = new Calls(ClientOptions.DEFAULT, timers, new Cluster(List.of(), 1));
         for (int i = 1; i <= 8; i++) {
-            CoreCall call = source.create(Unpooled.EMPTY_BUFFER, 0, 0, null, Timers.NEVER);
+            CoreCall call = source.create(Unpooled.EMPTY_BUFFER, 0, 0, null, null, Timers.NEVER);
             call.address(SLOT, null);
             calls.add(call);
         }

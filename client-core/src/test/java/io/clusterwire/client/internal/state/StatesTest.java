@@ -8,10 +8,11 @@ import io.clusterwire.client.ClientOptions;
 import io.clusterwire.resp.RespLimits;
 import io.netty.buffer.Unpooled;
 import java.net.InetSocketAddress;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class StatesTest {
-    private final Calls calls = new Calls(ClientOptions.DEFAULT, new Timers(0));
+    private final Calls calls = new Calls(ClientOptions.DEFAULT, new Timers(0), new Cluster(List.of(), 1));
     private final CoreCall call = calls.internal(Unpooled.EMPTY_BUFFER, null, Timers.NEVER);
     private final Node node = new Node(InetSocketAddress.createUnresolved("a", 1), 1);
     private final Link link = new Link(1, node, Link.Use.EXCLUSIVE, 0, RespLimits.DEFAULT);

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class CallFuture<T extends @Nullable Object> extends CancellableFuture<T> {
     final CallOptions options;
     final @Nullable Session session;
-    /** The length on the wire, in bytes: a lower bound until it is encoded, and 0 for the wait for a topology. */
-    long length;
+    /** A lower bound of the length on the wire, in bytes; 0 for the wait for a topology. */
+    final long length;
 
     /** Makes the result of the core's current reply. What it throws fails the call. */
     final Function<ClientCore<?>, T> result;

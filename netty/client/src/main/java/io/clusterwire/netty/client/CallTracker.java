@@ -21,6 +21,9 @@ final class CallTracker {
     /** The scratch buffer grows for commands up to this length. Longer ones get a buffer of their own. */
     private static final int LONGEST_SCRATCH = 512 << 10;
 
+    /** The queue learns of changes of the memory in steps of this many bytes, so that its lock is rarely taken. */
+    private static final int STEP = 128 << 10;
+
     private final ClientCore<CallFuture<?>> core;
     private final InputQueue queue;
     private final List<CallFuture<?>> unfinished = new ArrayList<>();
@@ -28,10 +31,10 @@ final class CallTracker {
     private final RespWriter writer = new RespWriter();
     private final ByteBuf scratch = Unpooled.buffer(SCRATCH);
 
-    /** What has ended since the last {@link #releaseEnded}. */
-    private int endedCalls;
+    /** The memory that has left the queue since the last {@link #reportMemory}, and the memory of the core then. */
+    private long taken;
 
-    private long endedBytes;
+    private long reported;
 
     CallTracker(ClientCore<CallFuture<?>> core, InputQueue queue) {
         this.core = core;
@@ -39,8 +42,9 @@ final class CallTracker {
     }
 
     void submit(CallFuture<?> call, long now) {
+        reportLargeChange();
+        taken += call.length + InputQueue.OVERHEAD;
         if (call.isWithdrawn()) {
-            countEnded(call);
             call.refuse(ClientException.cancelled(false));
             return;
         }
@@ -49,25 +53,12 @@ final class CallTracker {
         try {
             options = call.session == null ? call.options : call.session.bind(core, call.options);
             command = encode(call);
-            recount(call, command.readableBytes());
         } catch (ClientException e) {
-            countEnded(call);
             call.refuse(e);
             return;
         }
         add(call);
         core.submit(call, command, options, now);
-    }
-
-    /** A call was admitted with one byte for each character of its texts, but a character may need three. */
-    private void recount(CallFuture<?> call, int length) {
-        long more = length - call.length;
-        if (more > call.length / 8) {
-            queue.grow(call, more);
-        } else {
-            endedBytes -= more;
-        }
-        call.length = length;
     }
 
     private ByteBuf encode(CallFuture<?> call) {
@@ -107,7 +98,6 @@ final class CallTracker {
     /** Executes {@link Event#REPLY}. */
     void replied() {
         CallFuture<?> call = core.call();
-        countEnded(call);
         complete(call);
         remove(call);
     }
@@ -148,7 +138,6 @@ final class CallTracker {
     /** Executes {@link Event#FAILURE}. */
     void failed() {
         CallFuture<?> call = core.call();
-        countEnded(call);
         call.end(core.failure(), call.isObserved() ? core.failureNode() : null);
         remove(call);
     }
@@ -158,22 +147,19 @@ final class CallTracker {
         unfinished.clear();
     }
 
-    /** Comes before the call is completed: its caller may send the next large one at once, which needs the room. */
-    private void countEnded(CallFuture<?> call) {
-        endedCalls += call.length > 0 ? 1 : 0;
-        endedBytes += call.length;
-        if (endedBytes > LONGEST_SCRATCH) {
-            releaseEnded();
+    /** Runs before a call is completed, because its caller may send the next large one at once. */
+    void reportLargeChange() {
+        if (taken + Math.abs(core.memory() - reported) > STEP) {
+            reportMemory();
         }
     }
 
-    /** Reports the calls that have ended together, so that the queue's lock is not taken for each. */
-    void releaseEnded() {
-        if (endedCalls != 0 || endedBytes != 0) {
-            queue.release(endedCalls, endedBytes);
-            endedCalls = 0;
-            endedBytes = 0;
-        }
+    /** Tells the queue what the core holds, and the core what it may hold. */
+    void reportMemory() {
+        reported = core.memory();
+        queue.count(-taken, reported);
+        taken = 0;
+        core.limitMemory(queue.memoryLimit());
     }
 
     private void add(CallFuture<?> call) {

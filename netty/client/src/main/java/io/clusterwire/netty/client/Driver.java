@@ -180,6 +180,7 @@ final class Driver {
         int done = 0;
         try {
             calls.cancelWithdrawn();
+            calls.reportMemory();
             for (long now = now(); done < inputs.size(); done++) {
                 if (inputs.get(done) instanceof CallFuture<?> call) {
                     calls.submit(call, now);
@@ -221,7 +222,6 @@ final class Driver {
             for (Event event = next(); event != Event.NONE; event = next()) {
                 execute(event);
             }
-            calls.releaseEnded();
             if (core.isClosed()) {
                 stop(new ClientException(Reason.CLOSED, false, "the client is closed"));
             } else {
@@ -235,6 +235,7 @@ final class Driver {
     private Event next() {
         calls.cancelWithdrawn();
         Event event = core.next();
+        calls.reportLargeChange();
         if (observer != null) {
             observer.checkTopology(core);
         }

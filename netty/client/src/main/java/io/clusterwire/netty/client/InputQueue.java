@@ -9,11 +9,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Calls and other inputs on their way to the event loop, in order. The calls are bounded. Thread-safe. */
 final class InputQueue {
+    /** About the bytes of a waiting call, without its command. */
+    static final int OVERHEAD = 256;
+
     private final int maxCalls;
     private final long maxBytes;
 
-    /** Null if the user has set the limits, or the queue has ended. */
-    private @Nullable HeapGuard heap;
+    /** Null if the user has set the limits. */
+    private final @Nullable HeapShare heap;
+
+    /** The memory of the calls that have not reached the core, and the memory that the core last reported. */
+    private long waiting;
+
+    private long inCore;
 
     private List<Object> inputs = new ArrayList<>();
     private int calls;
@@ -24,11 +32,16 @@ final class InputQueue {
     InputQueue(ClientOptions options) {
         maxCalls = options.calls();
         maxBytes = options.bytes();
-        heap = options.hasDefaultLoad() ? HeapGuard.ofJvm() : null;
+        heap = options.hasDefaultLoad() ? HeapShare.ofJvm() : null;
     }
 
     /** Adds all calls or none. Returns null, or why they were not added. */
-    synchronized @Nullable ClientException offer(List<? extends CallFuture<?>> more) {
+    @Nullable
+    ClientException offer(List<? extends CallFuture<?>> more) {
+        return offer(more, memoryLimit());
+    }
+
+    private synchronized @Nullable ClientException offer(List<? extends CallFuture<?>> more, long limit) {
         if (refusal != null) {
             return refusal;
         }
@@ -47,38 +60,37 @@ final class InputQueue {
                             + " bytes would wait for the event loop (expected: at most " + maxCalls + " and " + maxBytes
                             + "); wait for replies, or see ClientOptions.withLoad");
         }
-        if (heap != null && !heap.admit(more.size(), total - bytes, longest)) {
-            return fullHeap(name(more), total - bytes);
+        // Some calls pass even if the core is full, because only the core knows which of them are for healthy nodes.
+        // The longest command needs another copy while it is encoded, half of which counts against the limit.
+        long needed = total - bytes + (long) OVERHEAD * more.size();
+        if (waiting + total - bytes > limit / 4 && waiting + needed + longest / 2 > limit - inCore) {
+            return new ClientException(
+                    Reason.OVERLOAD,
+                    false,
+                    name(more) + ": the heap has no room for " + needed + " more bytes of unfinished commands;"
+                            + " wait for replies, enlarge the heap, or see ClientOptions.withLoad");
         }
+        count(needed, inCore);
         calls += more.size();
         bytes = total;
         inputs.addAll(more);
         return null;
     }
 
-    /** Counts the bytes by which an offered call has grown when it was encoded, or throws if they have no room. */
-    synchronized void grow(CallFuture<?> call, long moreBytes) {
-        if (heap != null && !heap.admit(0, moreBytes, 0)) {
-            throw fullHeap(call.name(), moreBytes);
-        }
-    }
-
-    private static ClientException fullHeap(String name, long moreBytes) {
-        return new ClientException(
-                Reason.OVERLOAD,
-                false,
-                name + ": the heap has no room for " + moreBytes + " more bytes of unfinished commands;"
-                        + " wait for replies, enlarge the heap, or see ClientOptions.withLoad");
-    }
-
     private static String name(List<? extends CallFuture<?>> some) {
         return some.size() == 1 ? some.get(0).name() : "pipeline";
     }
 
-    /** Takes back the memory of offered calls that have ended. */
-    synchronized void release(int endedCalls, long endedBytes) {
+    long memoryLimit() {
+        return heap == null ? Long.MAX_VALUE : heap.limit();
+    }
+
+    /** Changes the memory of the waiting calls, and sets that of the core. */
+    synchronized void count(long moreWaiting, long memoryOfCore) {
+        waiting += moreWaiting;
+        inCore = memoryOfCore;
         if (heap != null) {
-            heap.release(endedCalls, endedBytes);
+            heap.setLoad(ended ? 0 : waiting + inCore);
         }
     }
 
@@ -105,10 +117,7 @@ final class InputQueue {
     synchronized List<Object> end(ClientException reason) {
         refuseCalls(reason);
         ended = true;
-        if (heap != null) {
-            heap.releaseAll();
-            heap = null;
-        }
+        count(0, 0);
         return take();
     }
 }
