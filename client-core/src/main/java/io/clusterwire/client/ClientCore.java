@@ -24,6 +24,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -570,6 +571,17 @@ public final class ClientCore<C> {
      */
     public void limitMemory(long bytes) {
         calls.limitMemory(Math.max(0, bytes));
+    }
+
+    /**
+     * Passes on new messages for a log, about what the core retries by itself: connections, subscriptions, changes of
+     * credentials and queries for the topology. Optional; call it after {@link Event#NONE}. At most 1,000 messages wait.
+     *
+     * @param failures gets the cause of a failure once, however often it repeats
+     * @param recoveries gets a message when such a failure has ended
+     */
+    public void reportFaults(Consumer<String> failures, Consumer<String> recoveries) {
+        parts.connections.faults.report(failures, recoveries);
     }
 
     /** {@return a snapshot of the counters} */

@@ -29,6 +29,8 @@ public final class Connections {
     /** A connection that is gone. Its calls are still in its queues. */
     public record Loss(Link link, Trouble trouble) {}
 
+    public final Faults faults = new Faults();
+
     private final Timers timers;
     private final RandomGenerator random;
     private final Links links;
@@ -184,6 +186,7 @@ public final class Connections {
         link.advance();
         link.node().reportZone(link.greeting().zone());
         link.node().health().greeted(true);
+        faults.succeeded(task(link));
         if (link.isSuperseded()) {
             link.node().prefer(link);
             hasSuperseded = true;
@@ -253,6 +256,14 @@ public final class Connections {
         if (end != Link.End.ABANDONED && end != Link.End.UNUSED && wasNeeded) {
             health.connectionFailed(trouble, link.isReady(), timers.now(), random);
         }
+        boolean isFault = switch (end) {
+            case LOST -> !link.isReady(); // Servers close idle connections.
+            case UNREACHABLE, REFUSED, SILENT, REPLACED, UNREADABLE -> !health.hasOtherAddress();
+            case ABANDONED, UNUSED, SHUTDOWN -> false;
+        };
+        if (isFault) {
+            faults.failed(task(link), List.of(end, trouble.reason()), trouble);
+        }
         if (end == Link.End.UNREACHABLE) {
             health.absent(timers.now());
         }
@@ -260,6 +271,11 @@ public final class Connections {
             health.attemptEnded();
         }
         losses.add(new Loss(link, trouble));
+    }
+
+    private static String task(Link link) {
+        return (link.use() == Link.Use.SUBSCRIPTIONS ? "the subscriber's connection to " : "the connection to ")
+                + link.node();
     }
 
     /** Removes and returns the oldest loss; null if there is none. */

@@ -100,7 +100,13 @@ final class Reauthentication extends Timer implements Timer.Action {
             @Override
             public void reply(CoreCall call, ReplyFrame reply) {
                 trying.remove(link);
-                if (!reply.isError()) {
+                String task = "changing the credentials at " + link.node();
+                if (reply.isError()) {
+                    // The error for an unknown command repeats its arguments.
+                    String error = reply.errorText().split(", with args", 2)[0];
+                    connections.faults.failed(task, Link.End.REFUSED, Trouble.temporary(error));
+                } else {
+                    connections.faults.succeeded(task);
                     link.greeting().authenticated(sent);
                 }
             }

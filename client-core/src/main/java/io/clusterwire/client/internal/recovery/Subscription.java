@@ -1,5 +1,6 @@
 package io.clusterwire.client.internal.recovery;
 
+import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
@@ -87,15 +88,16 @@ final class Subscription extends Timer implements Timer.Action, ReplyHandler {
 
     @Override
     public void reply(CoreCall call, ReplyFrame reply) {
-        renewed();
+        renewed(reply.isError() ? new Trouble(Reason.REFUSED_CONNECTION, reply.errorText()) : null);
     }
 
     @Override
     public void failed(CoreCall call, Trouble trouble) {
-        renewed();
+        renewed(trouble);
     }
 
-    private void renewed() {
+    private void renewed(@Nullable Trouble failure) {
+        all.report(this, failure);
         isRenewing = false;
         if (phase == Phase.JOINING) {
             settle();
@@ -105,6 +107,7 @@ final class Subscription extends Timer implements Timer.Action, ReplyHandler {
 
     /** A node has confirmed the subscription. */
     void begun(Link place) {
+        all.report(this, null);
         if (place == link) {
             return;
         }
@@ -141,6 +144,7 @@ final class Subscription extends Timer implements Timer.Action, ReplyHandler {
 
     /** The caller has ended the subscription on a connection. */
     void cancel(Link place) {
+        all.report(this, null);
         Link last = link;
         old = old == place || old == last ? null : old;
         link = null;

@@ -17,6 +17,7 @@ import io.clusterwire.client.internal.state.ReplyHandler;
 import io.clusterwire.client.internal.state.Shard;
 import io.clusterwire.client.internal.state.Timer;
 import io.clusterwire.client.internal.state.Timers;
+import io.clusterwire.client.internal.state.Trouble;
 import io.clusterwire.client.internal.wire.Confirmations;
 import io.clusterwire.client.internal.wire.ReplyFrame;
 import io.clusterwire.resp.ErrorReply;
@@ -51,6 +52,7 @@ public final class Subscriptions extends Timer implements Timer.Action {
     private final Connections connections;
     private final Dispatcher dispatcher;
     private final Map<Channel, List<Subscription>> subscriptions = new LinkedHashMap<>();
+    private final Set<Subscription> failing = new LinkedHashSet<>();
     /** While no subscription moves, messages pass without being read. */
     private int overlaps;
 
@@ -200,6 +202,16 @@ public final class Subscriptions extends Timer implements Timer.Action {
                 && (slot == CoreCall.NO_SLOT
                         ? !link.node().health().isMember()
                         : primary != null && primary != link.node());
+    }
+
+    /** Notes why a subscription was not renewed, or null if it needs no renewal. All of them share one message. */
+    void report(Subscription subscription, @Nullable Trouble failure) {
+        if (failure != null && of(subscription.channel).contains(subscription)) {
+            failing.add(subscription);
+            connections.faults.failed("resubscribing", failure.reason(), failure);
+        } else if (failing.remove(subscription) && failing.isEmpty()) {
+            connections.faults.succeeded("resubscribing");
+        }
     }
 
     void checkLater(Subscription subscription) {

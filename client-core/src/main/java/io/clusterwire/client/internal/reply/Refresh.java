@@ -52,6 +52,7 @@ public final class Refresh extends Timer implements Timer.Action {
         RECENT
     }
 
+    private static final String QUERY = "reading the topology from ";
     private static final long RECENT_AGE = 1_000;
     /** While a command waits for the topology, the next node is asked after this time. */
     private static final long URGENT_TIMEOUT = 250;
@@ -257,11 +258,12 @@ public final class Refresh extends Timer implements Timer.Action {
             if (identity.accepts(entries, link)) {
                 candidate = query;
                 node.health().reportedTopology();
+                connections.faults.succeeded(QUERY + node);
             } else if (entries.isEmpty()) {
                 note(node, endAttempt(link, Trouble.temporary(node + " reports that no slot is assigned")));
             } else {
                 isRead = false;
-                note(node, Trouble.temporary(node + " belongs to another cluster"));
+                note(node, endAttempt(link, Trouble.temporary(node + " belongs to another cluster")));
                 connections.drain(link);
             }
         } catch (TopologyException | RespException e) {
@@ -274,6 +276,7 @@ public final class Refresh extends Timer implements Timer.Action {
     /** Closes the connection to a seed that has given no topology: the next one may lead to another address or server. */
     private Trouble endAttempt(Link link, Trouble trouble) {
         NodeHealth health = link.node().health();
+        connections.faults.failed(QUERY + link.node(), trouble.reason(), trouble);
         Trouble result = health.hasOtherAddress() ? trouble.asTemporary() : trouble;
         if (!health.isMember()) {
             connections.drain(link);

@@ -10,6 +10,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ final class CredentialsSource {
 
     private volatile Consumer<Credentials> listener = credentials -> {};
     private volatile boolean hasCredentials;
+    private final AtomicBoolean isFailing = new AtomicBoolean();
     private @Nullable Future<?> latest;
 
     CredentialsSource(Supplier<Credentials> supplier, Duration interval) {
@@ -48,7 +50,9 @@ final class CredentialsSource {
             }
         } catch (TimeoutException e) {
             String message = "the supplier of credentials has not returned within " + WAIT_SECONDS + " s";
-            Driver.LOG.log(Level.WARNING, message);
+            if (!isFailing.getAndSet(true)) {
+                Driver.LOG.log(Level.WARNING, message);
+            }
             if (!hasCredentials) {
                 throw (TimeoutException) new TimeoutException(message).initCause(e);
             }
@@ -67,8 +71,11 @@ final class CredentialsSource {
         try {
             listener.accept(Objects.requireNonNull(supplier.get(), "the supplier of credentials returned null"));
             hasCredentials = true;
+            if (isFailing.getAndSet(false)) {
+                Driver.LOG.log(Level.INFO, "the supplier of credentials no longer fails");
+            }
         } catch (Throwable e) {
-            if (hasCredentials && !thread.isShutdown()) {
+            if (hasCredentials && !thread.isShutdown() && !isFailing.getAndSet(true)) {
                 Driver.LOG.log(Level.WARNING, "the supplier of credentials failed; the last ones stay in use", e);
             }
             throw e;

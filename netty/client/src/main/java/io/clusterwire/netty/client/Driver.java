@@ -222,6 +222,7 @@ final class Driver {
             for (Event event = next(); event != Event.NONE; event = next()) {
                 execute(event);
             }
+            core.reportFaults(text -> LOG.log(Level.WARNING, text), text -> LOG.log(Level.INFO, text));
             if (core.isClosed()) {
                 stop(new ClientException(Reason.CLOSED, false, "the client is closed"));
             } else {

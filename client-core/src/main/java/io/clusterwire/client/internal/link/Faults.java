@@ -1,0 +1,43 @@
+package io.clusterwire.client.internal.link;
+
+import io.clusterwire.client.internal.state.Trouble;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Messages about tasks that the core retries by itself: one for each kind of failure, and one for the recovery. */
+public final class Faults {
+    private record Message(String text, boolean isFailure) {}
+
+    /** A driver need not take the messages, and a node that has left never recovers. */
+    private static final int MOST = 1_000;
+
+    private final Map<String, Set<Object>> failing = new LinkedHashMap<>();
+    private final Queue<Message> messages = new ArrayDeque<>();
+
+    /** Notes a failure, unless the task has had one of this kind since its last success. */
+    public void failed(String task, Object kind, Trouble trouble) {
+        if (failing.computeIfAbsent(task, key -> new HashSet<>()).add(kind) && messages.size() < MOST) {
+            messages.add(new Message(task + " has failed: " + trouble.text(), true));
+        }
+        if (failing.size() > MOST) {
+            failing.remove(failing.keySet().iterator().next());
+        }
+    }
+
+    public void succeeded(String task) {
+        if (failing.remove(task) != null && messages.size() < MOST) {
+            messages.add(new Message(task + " no longer fails", false));
+        }
+    }
+
+    public void report(Consumer<String> failures, Consumer<String> recoveries) {
+        for (Message message = messages.poll(); message != null; message = messages.poll()) {
+            (message.isFailure ? failures : recoveries).accept(message.text);
+        }
+    }
+}
