@@ -173,8 +173,8 @@ public final class ClusterClient extends CommandSender implements ClusterCommand
     }
 
     /**
-     * Closes the client as {@link #closeAsync} does with {@link ClientOptions#timeout()}, and waits for that, except on the event loop. If the thread
-     * is interrupted, it stops waiting and stays interrupted.
+     * Closes the client as {@link #closeAsync} does with {@link ClientOptions#timeout()}. Except on the event loop, it waits
+     * for that, and for the end of the client's own event loop thread. If the calling thread is interrupted, it stops waiting and stays interrupted.
      */
     @Override
     public void close() {
@@ -182,6 +182,7 @@ public final class ClusterClient extends CommandSender implements ClusterCommand
         try {
             if (!driver.loop.inEventLoop()) {
                 closed.get();
+                driver.transport.join();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

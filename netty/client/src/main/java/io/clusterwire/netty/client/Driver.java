@@ -43,12 +43,12 @@ final class Driver {
     private static final long ORIGIN = System.nanoTime();
 
     final EventLoop loop;
+    final Transport transport;
     final AddressOrder addressOrder = new AddressOrder();
     final Replies replies;
     final @Nullable Observer observer;
 
     private final ClientCore<CallFuture<?>> core;
-    private final Transport transport;
     private final Lookups lookups;
     private final Consumer<? super Push> pushes;
     private final CallTracker calls;

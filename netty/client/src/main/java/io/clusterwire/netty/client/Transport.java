@@ -40,6 +40,9 @@ final class Transport {
     /** The names of the user's options, which a default must not replace. Two options of NIO with one name are not equal. */
     private final Set<String> keptOptions;
 
+    /** The thread of the client's own event loop, once that is shutting down. */
+    private volatile @Nullable Thread ending;
+
     /** @param keepAliveSeconds null for the default */
     Transport(@Nullable Bootstrap given, @Nullable Tls tls, @Nullable Integer keepAliveSeconds) {
         ownsLoop = given == null;
@@ -133,7 +136,16 @@ final class Transport {
     @SuppressWarnings("FutureReturnValueIgnored") // This runs on the loop, which cannot wait for its own end.
     void close() {
         if (ownsLoop) {
+            ending = loop.inEventLoop() ? Thread.currentThread() : null;
             template.config().group().shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        }
+    }
+
+    /** Waits for the end of the client's own thread, after {@link #close}. */
+    void join() throws InterruptedException {
+        Thread thread = ending;
+        if (thread != null) {
+            thread.join();
         }
     }
 }
