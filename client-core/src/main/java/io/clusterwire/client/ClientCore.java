@@ -74,7 +74,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The core recognizes its cluster by the ids of the nodes, and checks each new connection with CLUSTER MYID, or else
  * with CLUSTER SLOTS. A node of another cluster gets no submitted command. Nor does a node that cannot be checked,
- * unless it is busy or loading, and the command has no keys and names the node. SCRIPT KILL, FUNCTION KILL, FUNCTION
+ * unless it is busy or loading, and the command either has no keys and names the node, or only reports, as INFO does.
+ * SCRIPT KILL, FUNCTION KILL, FUNCTION
  * STATS and CLIENT UNPAUSE are sent without the check, because the node that needs them would not answer it.
  *
  * <p>A cluster that was rebuilt behind a seed is adopted: at once if all old members refuse connections or have left,

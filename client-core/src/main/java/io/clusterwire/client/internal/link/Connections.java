@@ -159,8 +159,13 @@ public final class Connections {
         if (result == Greeting.Result.UNKNOWN_NODE && !identity.accepts(greeting.topology(), link)) {
             close(link, Link.End.REFUSED, Trouble.temporary(link.node() + " is no member of the cluster any more"));
         } else if (result == Greeting.Result.READY || result == Greeting.Result.UNKNOWN_NODE) {
+            faults.succeeded(task(link));
             ready(link);
         } else if (result == Greeting.Result.UNCHECKED && link.calls().allMatch(Connections::needsNoMember)) {
+            ready(link);
+            drain(link);
+        } else if (result == Greeting.Result.UNCHECKED && link.calls().anyMatch(CoreCall::isReport)) {
+            link.restrictToReports();
             ready(link);
             drain(link);
         } else if (result != Greeting.Result.UNFINISHED) {
@@ -186,7 +191,6 @@ public final class Connections {
         link.advance();
         link.node().reportZone(link.greeting().zone());
         link.node().health().greeted(true);
-        faults.succeeded(task(link));
         if (link.isSuperseded()) {
             link.node().prefer(link);
             hasSuperseded = true;
@@ -392,7 +396,8 @@ public final class Connections {
     }
 
     public void closeIfDrained(Link link) {
-        if (link.state() == Link.State.DRAINING && link.isIdle()) {
+        if (link.state() == Link.State.DRAINING
+                && (link.isIdle() || (link.isReady() && link.first() == null && !link.hasOutput()))) {
             close(link, Link.End.UNUSED, Trouble.temporary("connection to " + link.node() + " closed"));
         }
     }

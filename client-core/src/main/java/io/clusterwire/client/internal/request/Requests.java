@@ -42,6 +42,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns submitted commands into calls, lets them wait in the {@link Backlog}, or refuses them. */
 public final class Requests {
+    /** What monitors ask of all nodes, and a node answers while it loads its data. */
+    private static final Set<String> REPORTS = Set.of(
+            "info config|get slowlog|get slowlog|len latency|latest latency|history latency|histogram latency|doctor latency|graph"
+                    .split(" "));
+
     private final ClientOptions options;
     private final long usualTimeout;
     private final Timers timers;
@@ -305,6 +310,8 @@ public final class Requests {
             }
         } else if (Scripts.interrupts(parser.command())) {
             call.traits().asInterrupt();
+        } else if (parser.command().keyCount() == 0 && REPORTS.contains(parser.name())) {
+            call.asReport();
         }
         calls.enterScope(call, scope);
     }

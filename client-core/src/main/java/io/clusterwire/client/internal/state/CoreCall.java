@@ -50,6 +50,7 @@ public final class CoreCall extends Pending {
     private boolean mayUseReplica;
     private boolean ordered;
     private boolean barrier;
+    private boolean report;
 
     /** Belongs to {@link Calls}, which counts the calls of each scope. */
     Scope scope = Scope.NONE;
@@ -125,6 +126,7 @@ public final class CoreCall extends Pending {
         mayUseReplica = false;
         ordered = false;
         barrier = false;
+        report = false;
         countedAt = null;
         share = null;
     }
@@ -156,6 +158,15 @@ public final class CoreCall extends Pending {
 
     public void makeBarrier(boolean isBarrier) {
         barrier = isBarrier;
+    }
+
+    /** The command only reports the state of a node, so it is harmless at a node of another cluster. */
+    public void asReport() {
+        report = true;
+    }
+
+    public boolean isReport() {
+        return report && session == null;
     }
 
     /** The command starts or ends subscriptions. */

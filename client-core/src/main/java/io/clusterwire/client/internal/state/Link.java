@@ -84,6 +84,7 @@ public final class Link extends Timer {
 
     private boolean offered;
     private boolean readOnly;
+    private boolean onlyReports;
 
     /** @param place which of the ordinary connections of the node it is */
     public Link(int id, Node node, Use use, int place, RespLimits limits) {
@@ -269,7 +270,19 @@ public final class Link extends Timer {
     }
 
     public boolean hasOutput() {
-        return isReady() ? rest.isReadable() || !unwritten.isEmpty() : greeting.hasOutput();
+        CoreCall next = unwritten.peek();
+        return isReady()
+                ? rest.isReadable() || (next != null && (!onlyReports || next.isReport()))
+                : greeting.hasOutput();
+    }
+
+    /** Writes only the calls that {@linkplain CoreCall#isReport report}. The others wait for the next connection. */
+    public void restrictToReports() {
+        onlyReports = true;
+        List<CoreCall> others =
+                unwritten.stream().filter(call -> !call.isReport()).toList();
+        unwritten.removeIf(call -> !call.isReport());
+        unwritten.addAll(others);
     }
 
     /** Returns whether the driver has to be asked to write. After true, it returns false until {@link #takeOffer}. */
