@@ -84,6 +84,24 @@ import org.jspecify.annotations.Nullable;
  * <p>A command follows at most 16 redirections in a row. The core knows at most 20,000 nodes, and 256 that only
  * redirections have named.
  *
+ * <h2>Order</h2>
+ *
+ * <p>Commands are pipelined. A command waits for an earlier reply only in these cases:
+ *
+ * <ul>
+ *   <li>A command that names only part of the keys of an earlier command waits for it, unless both are reads.
+ *   <li>A command with several keys delays later commands of its slot that have no known keys, such as PUBLISH, or that
+ *       belong to a session. While the slot migrates, it delays all of them.
+ *   <li>A read from a replica, a blocking command and a session wait for each command of their slot on another
+ *       connection, also while its primary is down.
+ *   <li>A write waits for KEYS and DBSIZE, and each command with a key waits for FLUSHALL.
+ * </ul>
+ *
+ * <p>A target cannot tell two migrations of one slot apart. For example, A redirects {@code GET k} to B with ASK, and the
+ * command is delayed. Meanwhile, the slot moves to B, returns to A, and begins to move to B again. B now finds nothing,
+ * because the key is at A. A write would create a second copy, on which MIGRATE fails with BUSYKEY. A session caches the
+ * location of each key for one second, so within that second the same can happen without a delay.
+ *
  * <h2>Commands for all nodes</h2>
  *
  * <p>The core keeps the order with one queue for each slot. A command such as FLUSHALL waits in all queues. While a node fails, these rules apply:
