@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterwire.client.CallOptions;
 import io.clusterwire.client.ClientException;
 import io.clusterwire.examples.node.LocalCluster;
+import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespWriter;
 import io.netty.buffer.ByteBuf;
@@ -70,14 +71,14 @@ class BlockingClientTest {
 
     @Test
     void shouldLetASingleCallerReadItsOwnReplies() throws Exception {
-        // The stand-in takes over whenever this thread is slow, so it may read some of them.
-        for (int inARow = 0; inARow < 10; ) {
-            CompletableFuture<RespValue> reply = client.send("PING");
-            CompletableFuture<Thread> reader = reply.thenApply(any -> Thread.currentThread());
-            boolean isPending = !reader.isDone();
-            reply.get();
-            inARow = isPending && reader.get().equals(Thread.currentThread()) ? inARow + 1 : 0;
-        }
+        // Without a stand-in, which takes over whenever the caller is slow.
+        CompletableFuture<Thread> reader = new CompletableFuture<>();
+        Turns turns = new Turns(() -> {}, () -> reader.complete(Thread.currentThread()), () -> false);
+        Reply reply = new Reply(turns, cancelled -> {});
+        reader.thenRun(() -> reply.succeed(RespText.simple("PONG")));
+        assertThat(reply.get().text()).isEqualTo("PONG");
+        assertThat(reader).isCompletedWithValue(Thread.currentThread());
+        assertThat(turns.isTaken()).isFalse();
     }
 
     @Test
