@@ -430,7 +430,8 @@ final class SimulatedCluster {
     }
 
     private void write(SimulatedWire wire) {
-        wire.write(core.writeTo(Unpooled.buffer()));
+        // Pieces end within commands, and a connection may block or break between two of them.
+        wire.write(core.writeTo(Unpooled.buffer(), wire.id % 2 == 0 ? 150 : Integer.MAX_VALUE));
         if (wire.halfOpen
                 && wire.commands.stream().noneMatch(words -> words.get(0).equals("WATCH"))) {
             submitted.stream()

@@ -2,6 +2,7 @@ package io.clusterwire.it.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.client.CallOptions;
 import io.clusterwire.client.ClientException;
 import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.ClientOptions;
@@ -20,7 +21,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -28,6 +31,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the client admits and keeps, in processes with a known heap. {@link SmallHeapIT} has nodes that hang. */
 @Live
@@ -62,16 +67,36 @@ class HeapUseIT {
         run(IdleAfterLoads.class, "-Xmx256m");
     }
 
-    private void run(Class<?> program, String heap) throws Exception {
+    /** Protects programs of release 07ac7af. */
+    @Test
+    void shouldAcceptAlmostHalfOfTheHeapWhateverItsGarbage() throws Exception {
+        run(Imports.class, "-Xmx128m", "-XX:+UseG1GC", "-XX:+DisableExplicitGC");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Serial", "Parallel", "G1", "Z"})
+    void shouldSurviveAPauseWithLittleFreeMemoryAndRequestNoCollection(String collector) throws Exception {
+        run(PausedWrites.class, "-Xmx256m", "-XX:+Use" + collector + "GC", "-XX:+ExitOnOutOfMemoryError", "-Xlog:gc");
+        assertThat(folder.resolve("output")).content().doesNotContain("System.gc");
+    }
+
+    @Test
+    void shouldWriteMoreThanTheDirectMemoryHolds() throws Exception {
+        run(ChainedValues.class, "-Xmx256m", "-XX:MaxDirectMemorySize=10m");
+        run(Imports.class, "-Xmx256m", "-XX:MaxDirectMemorySize=10m");
+    }
+
+    private void run(Class<?> program, String... flags) throws Exception {
         Path output = folder.resolve("output");
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        heap,
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        program.getName(),
-                        LIVE.cluster().node(0).toString())
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                program.getName(),
+                LIVE.cluster().node(0).toString()));
+        command.addAll(1, List.of(flags));
+        Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
@@ -103,7 +128,7 @@ class HeapUseIT {
                     fill(client, 8_000, 20_000);
                 }
             }
-            // The guard would refuse this pipeline, because most of the heap is in use.
+            // Given limits apply although most of the heap is in use.
             byte[][] used = new byte[3_900][100_000];
             ClientOptions usual = ClientOptions.DEFAULT;
             ClientOptions given = usual.withLoad(usual.calls(), usual.callsPerNode(), usual.bytes());
@@ -116,6 +141,51 @@ class HeapUseIT {
                 client.pipeline(batch).forEach(CompletableFuture::join);
             }
             assertThat(used.length).isPositive();
+        }
+    }
+
+    static final class Imports {
+        private Imports() {}
+
+        public static void main(String[] arguments) {
+            Batch batch = new Batch();
+            String value = "x".repeat(10_000);
+            IntStream.range(0, 6_000).forEach(i -> batch.add("SET", "key", value));
+            try (ClusterClient client = ClusterClient.connect(arguments[0])) {
+                for (int round = 0; round < 4; round++) {
+                    client.pipeline(batch).forEach(CompletableFuture::join);
+                }
+            }
+        }
+    }
+
+    /** The application has less than half of the heap left, and its writes time out. */
+    static final class PausedWrites {
+        private PausedWrites() {}
+
+        public static void main(String[] arguments) {
+            byte[][] used = new byte[15_000][10_000];
+            try (ClusterClient client = ClusterClient.connect(arguments[0])) {
+                CallOptions atNode =
+                        CallOptions.DEFAULT.withNode(client.primaries().join().get(0));
+                CallOptions brief = CallOptions.DEFAULT.withTimeout(Duration.ofMillis(500));
+                client.call(atNode, "CLIENT", "PAUSE", "20000", "WRITE").join();
+                List<?> write = List.of("SET", "key", new byte[50_000]);
+                Set<Reason> reasons = ConcurrentHashMap.newKeySet();
+                for (int round = 0; round < 3; round++) {
+                    IntStream.range(0, 3_000)
+                            .mapToObj(i -> client.call(brief, write)
+                                    .handle((reply, e) -> e != null && reasons.add(((ClientException) e).reason())))
+                            .toList()
+                            .forEach(CompletableFuture::join);
+                }
+                client.call(atNode, "CLIENT", "UNPAUSE").join();
+                assertThat(reasons).containsOnly(Reason.TIMEOUT, Reason.OVERLOAD);
+                client.call(atNode, "PING").join();
+                assertThat(client.call(write).join().text()).isEqualTo("OK");
+            } finally {
+                Reference.reachabilityFence(used);
+            }
         }
     }
 

@@ -149,6 +149,16 @@ class ClusterClientTest {
     }
 
     @Test
+    void shouldEndItsOwnThreadBeforeCloseReturns() throws Exception {
+        for (int round = 0; round < 10; round++) {
+            ClusterClient client = ClusterClient.builder(List.of(node.address)).connect();
+            Thread thread = client.driver.loop.submit(Thread::currentThread).get();
+            client.close();
+            assertThat(thread.isAlive()).isFalse();
+        }
+    }
+
+    @Test
     void shouldKeepCommandsInTheCoreWhileTheChannelIsNotWritable() throws Exception {
         ClusterClient client = node.client().connect();
         client.call("SET", "k", "x".repeat(1 << 20)).get();

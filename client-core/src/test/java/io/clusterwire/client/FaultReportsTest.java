@@ -1,0 +1,67 @@
+package io.clusterwire.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class FaultReportsTest {
+    private static final String SUBSCRIBED = ">3|+subscribe|+news|:1";
+
+    private final Scenario scenario = new Scenario(ClientOptions.DEFAULT).run();
+    private final List<String> failures = new ArrayList<>();
+    private final List<String> recoveries = new ArrayList<>();
+
+    private void await() {
+        scenario.after(70_000).core.reportFaults(failures::add, recoveries::add);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "HELLO 3, -WRONGPASS x, usual, resubscribing",
+        "SUBSCRIBE news, -NOPERM x, " + SUBSCRIBED + ", resubscribing",
+        "CLUSTER SLOTS, -NOPERM x, usual, reading the topology"
+    })
+    void reportsTheCauseOnceAndTheRecovery(String command, String error, String reply, String task) {
+        scenario.nodes.answerWith("PING", "+PONG");
+        scenario.nodes.answerWith("SUBSCRIBE news", SUBSCRIBED);
+        scenario.call("SUBSCRIBE news", CallOptions.DEFAULT);
+        await();
+        assertThat(failures).isEmpty();
+        scenario.nodes.answerWith(command, error);
+        List.of("A", "A2", "B", "C").forEach(scenario::disconnect);
+        await();
+        assertThat(failures)
+                .doesNotHaveDuplicates()
+                .anyMatch(text -> text.startsWith(task) && text.endsWith(error.substring(1)));
+        assertThat(recoveries).isEmpty();
+        scenario.nodes.answerWith(command, reply);
+        await();
+        assertThat(recoveries).doesNotHaveDuplicates().anyMatch(text -> text.startsWith(task));
+    }
+
+    @Test
+    void reportsRefusedCredentialsWithoutThePassword() {
+        scenario.nodes.answerWith("AUTH app secret", "-ERR unknown command, with args beginning with: secret");
+        scenario.core.authenticate("app", "secret", 0);
+        scenario.run();
+        await();
+        scenario.nodes.answerWith("AUTH app secret", "+OK");
+        await();
+        assertThat(failures).containsExactly("changing the credentials at A:1 has failed: ERR unknown command");
+        assertThat(recoveries).hasSize(1);
+    }
+
+    @Test
+    void reportsAFrozenPrimaryThatIsGivenUp() {
+        scenario.call("SET a1 x", CallOptions.DEFAULT);
+        scenario.nodes.own("a", "A2");
+        scenario.nodes.own("d", "A2");
+        await();
+        assertThat(failures)
+                .containsOnlyOnce("the connection to A:1 has failed: A:1 is silent and no primary any more");
+    }
+}

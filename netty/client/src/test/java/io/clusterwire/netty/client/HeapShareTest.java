@@ -1,0 +1,45 @@
+package io.clusterwire.netty.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class HeapShareTest {
+    private static final long HEAP = 16 << 20;
+
+    private long free;
+    private final AtomicLong load = new AtomicLong();
+    private final HeapShare share = new HeapShare(HEAP, load, () -> free);
+
+    /** Protects programs of releases 6f4746a and 07ac7af. */
+    @Test
+    void shouldAllowHalfOfAHeapThatIsFullOfGarbage() {
+        share.setLoad(HEAP / 3);
+        assertThat(share.limit()).isEqualTo(HEAP / 2);
+    }
+
+    /** Protects programs of release 34a38a9. */
+    @Test
+    void shouldShareThatHalfButLeaveEachClientAnEighth() {
+        HeapShare other = new HeapShare(HEAP, load, () -> free);
+        other.setLoad(HEAP / 4);
+        assertThat(share.limit()).isEqualTo(HEAP / 4);
+        other.setLoad(HEAP / 2);
+        assertThat(share.limit()).isEqualTo(HEAP / 8);
+        other.setLoad(0);
+        assertThat(share.limit()).isEqualTo(HEAP / 2);
+    }
+
+    @Test
+    void shouldAllowAnEighthWhileTheJvmIsShortOfMemory() {
+        share.setLoad(HEAP / 3);
+        share.limit();
+        share.reserve.clear();
+        assertThat(share.limit()).isEqualTo(HEAP / 8);
+        free = HEAP / 2;
+        assertThat(share.limit()).isEqualTo(HEAP / 2);
+        share.setLoad(0);
+        assertThat(share.reserve).isNull();
+    }
+}
