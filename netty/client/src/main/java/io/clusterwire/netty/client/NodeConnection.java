@@ -22,8 +22,11 @@ import org.jspecify.annotations.Nullable;
 /** One link of the core: looks up its node, tries each of its addresses, and moves the bytes. Used on the event loop. */
 @SuppressWarnings("FutureReturnValueIgnored") // Every failure closes the channel, and that is reported.
 final class NodeConnection {
-    /** Output is taken in pieces, which bounds its direct memory and shows its progress, also through TLS. */
+    /** A long write is divided, so that its progress can be reported also through TLS. */
     private static final int PIECE = 64 << 10;
+
+    /** Bounds the direct memory of a backlog, whose rest stays in the core. */
+    private static final int LONGEST_OUTPUT = 2 * PIECE;
 
     private static final String TLS_ADVICE = "check that the port has TLS, and whether it needs a client certificate";
 
@@ -151,23 +154,22 @@ final class NodeConnection {
         ByteBuf out = Unpooled.EMPTY_BUFFER;
         try {
             out = open.alloc().ioBuffer();
-            core.writeTo(out, PIECE);
+            core.writeTo(out, LONGEST_OUTPUT);
+            while (out.readableBytes() > PIECE) {
+                open.write(out.readRetainedSlice(PIECE)).addListener(done -> {
+                    if (done.isSuccess()) {
+                        driver.post(same -> same.sent(link, Driver.now()));
+                    } else {
+                        fail(open, done.cause());
+                    }
+                });
+            }
         } catch (RuntimeException | Error e) {
             out.release();
             report(core, e, false);
             return;
         }
-        if (out.readableBytes() < PIECE) {
-            open.writeAndFlush(out, open.voidPromise());
-            return;
-        }
-        open.writeAndFlush(out).addListener(done -> {
-            if (done.isSuccess()) {
-                driver.post(same -> same.sent(link, Driver.now()));
-            } else {
-                fail(open, done.cause());
-            }
-        });
+        open.writeAndFlush(out, open.voidPromise());
     }
 
     /** Closes the connection without a report to the core. */
