@@ -23,6 +23,7 @@ class BusGuideTest {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Socket client = new Socket(server.getInetAddress(), server.getLocalPort());
                 Socket accepted = server.accept()) {
+            frames.writeCharSequence("RCmb", UTF_8); // the start of a third frame
             frames.readBytes(client.getOutputStream(), frames.readableBytes());
             client.shutdownOutput();
             BusGuide.printFrames(accepted, new PrintStream(log, true, UTF_8));

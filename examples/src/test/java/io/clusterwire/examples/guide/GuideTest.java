@@ -10,11 +10,9 @@ import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.slot.SlotSet;
 import io.clusterwire.slot.SlotTable;
-import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -81,11 +79,5 @@ class GuideTest {
         TopologyGuide.follow(table, RespValue.parse("-\"MOVED 8000 :7001\""), "queried", false);
         TopologyGuide.follow(table, RespValue.parse("-\"ASK 8000 :7002\""), "queried", false);
         assertThat(table.get(8000)).isEqualTo(InetSocketAddress.createUnresolved("queried", 7001));
-    }
-
-    @Test
-    void shouldFindNoEntriesInHalfAFrame() {
-        assertThat(BusGuide.gossipEntries(Unpooled.copiedBuffer("RCmb", StandardCharsets.UTF_8)))
-                .isZero();
     }
 }
