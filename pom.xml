@@ -400,6 +400,9 @@
               <manifest>
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               </manifest>
+              <manifestEntries>
+                <Clusterwire-Commit>${build.commit}</Clusterwire-Commit>
+              </manifestEntries>
             </archive>
           </configuration>
         </plugin>
@@ -515,6 +518,24 @@
                 </bannedDependencies>
               </rules>
             </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>buildnumber-maven-plugin</artifactId>
+        <version>3.3.1</version>
+        <configuration>
+          <buildNumberPropertyName>build.commit</buildNumberPropertyName>
+          <shortRevisionLength>7</shortRevisionLength>
+          <revisionOnScmFailure>unknown</revisionOnScmFailure>
+        </configuration>
+        <executions>
+          <execution>
+            <id>commit</id>
+            <goals>
+              <goal>create</goal>
+            </goals>
           </execution>
         </executions>
       </plugin>
@@ -680,6 +701,19 @@ Import-Package: ${osgi.optional};resolution:=optional, io.netty.*;resolution:=${
         <live.excluded>none</live.excluded>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
+    <profile>
+      <!-- A source archive must not take the commit of a repository around it. -Dbuild.commit=COMMIT names its own. -->
+      <id>source-archive</id>
+      <activation>
+        <file>
+          <missing>${maven.multiModuleProjectDirectory}/.git</missing>
+        </file>
+      </activation>
+      <properties>
+        <build.commit>unknown</build.commit>
+        <maven.buildNumber.skip>true</maven.buildNumber.skip>
       </properties>
     </profile>
     <profile>

@@ -157,6 +157,7 @@
                   <manifestEntries>
                     <Multi-Release>true</Multi-Release>
                     <Implementation-Version>${project.version}</Implementation-Version>
+                    <Clusterwire-Commit>${build.commit}</Clusterwire-Commit>
                   </manifestEntries>
                 </transformer>
               </transformers>

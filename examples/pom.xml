@@ -124,6 +124,7 @@
                   <manifestEntries>
                     <Multi-Release>true</Multi-Release>
                     <Implementation-Version>${project.version}</Implementation-Version>
+                    <Clusterwire-Commit>${build.commit}</Clusterwire-Commit>
                   </manifestEntries>
                 </transformer>
               </transformers>

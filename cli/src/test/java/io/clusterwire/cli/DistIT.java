@@ -74,7 +74,7 @@ class DistIT {
 
         assertThat(run.err()).isEmpty();
         assertThat(run.status()).isZero();
-        assertThat(run.out()).matches("clusterwire [0-9].*\n");
+        assertThat(run.out()).matches("clusterwire [0-9]\\S* \\(commit ([0-9a-f]{7,}|unknown)\\)\\R");
     }
 
     @Test

@@ -15,7 +15,7 @@ class JarIT {
         JarRun run = JarRun.of("--version");
 
         assertThat(run.status()).isZero();
-        assertThat(run.out()).startsWith("clusterwire ").doesNotContain("not packaged");
+        assertThat(run.out()).matches("clusterwire [0-9]\\S* \\(commit ([0-9a-f]{7,}|unknown)\\)\\R");
         assertThat(run.err()).isEmpty();
     }
 

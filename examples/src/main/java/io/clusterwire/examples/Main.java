@@ -4,8 +4,11 @@ import io.clusterwire.examples.node.ClusterCommand;
 import io.clusterwire.examples.node.NodeCommand;
 import io.clusterwire.examples.proxy.ProxyCommand;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
 import picocli.CommandLine;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
@@ -86,9 +89,14 @@ public final class Main implements Runnable {
     static final class Version implements IVersionProvider {
 
         @Override
-        public String[] getVersion() {
+        public String[] getVersion() throws IOException {
             String version = Main.class.getPackage().getImplementationVersion();
-            return new String[] {"clusterwire-examples " + (version == null ? "(not packaged)" : version)};
+            String text = "clusterwire-examples " + (version == null ? "(not packaged)" : version);
+            try (InputStream in = Main.class.getModule().getResourceAsStream(JarFile.MANIFEST_NAME)) {
+                String commit =
+                        in == null ? null : new Manifest(in).getMainAttributes().getValue("Clusterwire-Commit");
+                return new String[] {commit == null ? text : text + " (commit " + commit + ")"};
+            }
         }
     }
 }
