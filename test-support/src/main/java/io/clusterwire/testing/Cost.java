@@ -5,7 +5,7 @@ import java.lang.management.ThreadMXBean;
 import java.util.Arrays;
 import java.util.function.Consumer;
 
-/** Checks that memory and time are linear in the input. */
+/** Checks that memory is linear in the input. Under the fuzzer, it checks time too: a build must pass on any machine. */
 public final class Cost {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
     private static final int LONG = 1 << 17;
@@ -23,7 +23,7 @@ public final class Cost {
      * @param input the bytes to read
      * @param bytesPerByte how many bytes of memory may be allocated for a byte of input, beyond a fixed amount
      * @param read reads a whole input; it must not throw an exception
-     * @throws AssertionError if reading allocates more, or takes more than a second of processor time
+     * @throws AssertionError if reading allocates more, or takes more than a second of CPU time under the fuzzer
      */
     public static void assertLinear(byte[] input, int bytesPerByte, Consumer<byte[]> read) {
         assertMemory(input, bytesPerByte, read);
@@ -34,11 +34,10 @@ public final class Cost {
         for (int i = 0; i < repeated.length; i += input.length) {
             System.arraycopy(input, 0, repeated, i, input.length);
         }
-        assertMemory(repeated, bytesPerByte, read);
         long start = THREADS.getCurrentThreadCpuTime();
-        read.accept(repeated);
+        assertMemory(repeated, bytesPerByte, read);
         long nanos = THREADS.getCurrentThreadCpuTime() - start;
-        if (nanos > LIMIT_NANOS) {
+        if (Fuzzer.isFuzzing() && nanos > LIMIT_NANOS) {
             throw new AssertionError(nanos + " ns for the input repeated to " + repeated.length + " bytes");
         }
     }

@@ -60,6 +60,10 @@ public final class Fuzzer {
         Objects.requireNonNull(target).check(input);
     }
 
+    static boolean isFuzzing() {
+        return target != null;
+    }
+
     private static FuzzTarget load(String name) throws ReflectiveOperationException {
         var constructor = Class.forName(name).getDeclaredConstructor();
         constructor.setAccessible(true);
