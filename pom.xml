@@ -82,6 +82,8 @@
     <nullaway.jspecify>false</nullaway.jspecify>
     <lint.options/>
     <errorprone.options/>
+    <!-- Set to -XepDisableAllChecks, it leaves only NullAway. -->
+    <errorprone.checks/>
 
     <!-- Published libraries set this to false. -->
     <library.rules.skip>true</library.rules.skip>
@@ -97,6 +99,12 @@
     <!-- If set, only the unit tests with this tag run. -->
     <unit.groups/>
     <unit.includes>**/*Test.java,**/*Properties.java</unit.includes>
+    <!-- The default build is short. The profiles full and quick select all tests, at their full sizes. -->
+    <unit.excludes>${maven.multiModuleProjectDirectory}/config/slow-tests.txt</unit.excludes>
+    <live.includes>**/ClusterClientIT.java,**/MapNodeIT.java,**/ServerCrashIT.java</live.includes>
+    <test.short>true</test.short>
+    <benchmarks.jar.skip>true</benchmarks.jar.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- Most tests end before the optimizing compiler pays off. With false, the allocation tests run again under that compiler. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
     <allocation.skip>true</allocation.skip>
@@ -329,11 +337,15 @@
             <includes>
               <include>${unit.includes}</include>
             </includes>
+            <excludesFile>${unit.excludes}</excludesFile>
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <argLine>${test.jvm} ${argLine}</argLine>
             <groups>${unit.groups}</groups>
             <excludedGroups>${live.excluded}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
+              <test.short>${test.short}</test.short>
+              <test.showFailures>true</test.showFailures>
               <io.netty.leakDetection.level>${leak.detection}</io.netty.leakDetection.level>
               <!-- Every buffer is watched; a stack trace at each access to it would take most of the time of the tests. -->
               <io.netty.leakDetection.acquireAndReleaseOnly>true</io.netty.leakDetection.acquireAndReleaseOnly>
@@ -375,9 +387,15 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
+            <includes>
+              <include>${live.includes}</include>
+            </includes>
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <argLine>${test.jvm} ${argLine}</argLine>
             <excludedGroups>${live.excluded}</excludedGroups>
             <systemPropertyVariables>
+              <test.short>${test.short}</test.short>
+              <test.showFailures>true</test.showFailures>
               <io.netty.leakDetection.level>${leak.detection}</io.netty.leakDetection.level>
               <io.netty.leakDetection.acquireAndReleaseOnly>true</io.netty.leakDetection.acquireAndReleaseOnly>
             </systemPropertyVariables>
@@ -452,6 +470,21 @@
               </goals>
             </execution>
           </executions>
+        </plugin>
+        <plugin>
+          <groupId>com.diffplug.spotless</groupId>
+          <artifactId>spotless-maven-plugin</artifactId>
+          <version>3.11.0</version>
+          <configuration>
+            <java>
+              <includes>
+                <include>src/*/java/**/*.java</include>
+              </includes>
+              <palantirJavaFormat>
+                <version>2.103.0</version>
+              </palantirJavaFormat>
+            </java>
+          </configuration>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -593,13 +626,20 @@ Import-Package: ${osgi.optional};resolution:=optional, io.netty.*;resolution:=${
 
   <profiles>
     <profile>
-      <!-- Analysers and formatter: part of every build without -Dquick. -->
-      <id>checks</id>
+      <!-- -Dfull adds the analysers, the formatter, Javadoc, the slow tests and the other live tests. -->
+      <id>full</id>
       <activation>
         <property>
-          <name>!quick</name>
+          <name>full</name>
         </property>
       </activation>
+      <properties>
+        <unit.excludes/>
+        <live.includes>**/*IT.java</live.includes>
+        <test.short>false</test.short>
+        <benchmarks.jar.skip>false</benchmarks.jar.skip>
+        <maven.javadoc.skip>false</maven.javadoc.skip>
+      </properties>
       <build>
         <pluginManagement>
           <plugins>
@@ -612,7 +652,7 @@ Import-Package: ${osgi.optional};resolution:=optional, io.netty.*;resolution:=${
                   <arg>-Werror</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne ${errorprone.options} -Xep:StringConcatToTextBlock:OFF -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand -XepOpt:NullAway:JSpecifyMode=${nullaway.jspecify}</arg>
+                  <arg>-Xplugin:ErrorProne ${errorprone.checks} ${errorprone.options} -Xep:StringConcatToTextBlock:OFF -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand -XepOpt:NullAway:JSpecifyMode=${nullaway.jspecify}</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>
@@ -647,19 +687,34 @@ Import-Package: ${osgi.optional};resolution:=optional, io.netty.*;resolution:=${
         </pluginManagement>
         <plugins>
           <plugin>
+            <!-- The analysers and Javadoc pass over what an earlier build has left up to date. -->
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>analyse-again</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>*classes/**</include>
+                        <include>generated-*/**</include>
+                        <include>maven-javadoc-plugin-stale-data.txt</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.11.0</version>
-            <configuration>
-              <java>
-                <includes>
-                  <include>src/*/java/**/*.java</include>
-                </includes>
-                <palantirJavaFormat>
-                  <version>2.103.0</version>
-                </palantirJavaFormat>
-              </java>
-            </configuration>
             <executions>
               <execution>
                 <id>format</id>
@@ -674,7 +729,7 @@ Import-Package: ${osgi.optional};resolution:=optional, io.netty.*;resolution:=${
       </build>
     </profile>
     <profile>
-      <!-- -Dquick builds the jars without analysers, formatter, Javadoc and tests. -->
+      <!-- -Dquick only builds the jars. With -Dmaven.test.skip=false, it runs the tests of -Dfull without its other checks. -->
       <id>quick</id>
       <activation>
         <property>
@@ -682,8 +737,11 @@ Import-Package: ${osgi.optional};resolution:=optional, io.netty.*;resolution:=${
         </property>
       </activation>
       <properties>
+        <unit.excludes/>
+        <live.includes>**/*IT.java</live.includes>
+        <test.short>false</test.short>
+        <benchmarks.jar.skip>false</benchmarks.jar.skip>
         <maven.test.skip>true</maven.test.skip>
-        <maven.javadoc.skip>true</maven.javadoc.skip>
         <convergence.skip>true</convergence.skip>
       </properties>
     </profile>
@@ -805,6 +863,9 @@ Import-Package: ${osgi.optional};resolution:=optional, io.netty.*;resolution:=${
     <profile>
       <!-- The Javadoc of all libraries in one place: mvn -Papidocs javadoc:aggregate writes target/reports/apidocs. -->
       <id>apidocs</id>
+      <properties>
+        <maven.javadoc.skip>false</maven.javadoc.skip>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -842,6 +903,9 @@ Import-Package: ${osgi.optional};resolution:=optional, io.netty.*;resolution:=${
     <profile>
       <!-- What a repository of published artifacts demands: see RELEASING.md. -->
       <id>release</id>
+      <properties>
+        <maven.javadoc.skip>false</maven.javadoc.skip>
+      </properties>
       <build>
         <plugins>
           <plugin>

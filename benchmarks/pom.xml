@@ -137,6 +137,7 @@
               <goal>shade</goal>
             </goals>
             <configuration>
+              <skip>${benchmarks.jar.skip}</skip>
               <finalName>benchmarks</finalName>
               <shadedArtifactAttached>true</shadedArtifactAttached>
               <shadedClassifierName>app</shadedClassifierName>

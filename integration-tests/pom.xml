@@ -106,6 +106,7 @@
               <arguments>
                 <argument>${maven.multiModuleProjectDirectory}</argument>
                 <argument>${live.excluded}</argument>
+                <argument>${test.short}</argument>
               </arguments>
             </configuration>
           </execution>

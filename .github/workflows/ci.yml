@@ -13,10 +13,11 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [readme, valkey, redis]
+        stage: [readme, full, valkey, redis]
         jdk: [17, 25]
         include:
           - { stage: api, jdk: 17 }
+          - { stage: lint, jdk: 25 }
           - { stage: release, jdk: 17 }
           - { stage: gates, jdk: 17 }
     steps:
@@ -41,6 +42,12 @@ jobs:
           name: outcomes-${{ matrix.stage }}-${{ matrix.jdk }}
           path: ${{ runner.temp }}/outcomes
           overwrite: true # a job can be run again
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: logs-${{ matrix.stage }}-${{ matrix.jdk }}
+          path: target/ci
+          overwrite: true
 
   outcomes:
     name: every test class ran
@@ -70,5 +77,5 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      - run: mvn -B -T2 clean verify -DskipITs
+      - run: mvn -B -T2 clean verify -Dfull -DskipITs
         shell: bash

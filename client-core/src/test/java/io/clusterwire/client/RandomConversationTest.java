@@ -3,6 +3,7 @@ package io.clusterwire.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.clusterwire.testing.Repetitions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * {@code firstSeed} choose other ones.
  */
 class RandomConversationTest {
-    private static final int RUNS = Integer.getInteger("conversations", 200);
+    private static final int RUNS = Integer.getInteger("conversations", Repetitions.of(200));
     private static final int FIRST_SEED = Integer.getInteger("firstSeed", 0);
 
     @Test

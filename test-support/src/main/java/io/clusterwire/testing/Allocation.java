@@ -18,7 +18,7 @@ public final class Allocation {
      * @return bytes per call, rounded down
      */
     public static long bytesPerCall(Runnable operation) {
-        int calls = 2_000;
+        int calls = Repetitions.of(2_000);
         long best = Long.MAX_VALUE;
         for (int round = 0; round < 20 && (round < 4 || best != 0); round++) {
             best = Math.min(best, bytesOf(() -> {

@@ -80,7 +80,7 @@ public final class Fuzzer {
         List<byte[]> seeds = target.seeds();
         seeds.forEach(seed -> check(target, seed));
         Random random = new Random(changes);
-        for (int i = 0; i < changes; i++) {
+        for (int i = 0; i < Repetitions.of(changes); i++) {
             byte[] input = seeds.get(random.nextInt(seeds.size()));
             for (int change = random.nextInt(4); change >= 0; change--) {
                 input = changed(input, seeds.get(random.nextInt(seeds.size())), random);

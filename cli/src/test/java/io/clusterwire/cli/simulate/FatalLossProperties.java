@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterwire.cli.CliRun;
 import io.clusterwire.cli.console.ExitStatus;
 import io.clusterwire.nodes.check.Finding;
+import io.clusterwire.testing.Repetitions;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code nodes check} counts, {@code simulate} runs the protocol: both must name the same hosts and zones as fatal. */
 class FatalLossProperties {
-    private static final int SEEDS = Integer.getInteger("loss.seeds", 12);
+    private static final int SEEDS = Integer.getInteger("loss.seeds", Repetitions.of(12));
     private static final Set<String> FATAL = Set.of(
             Finding.SHARD_ON_ONE_HOST,
             Finding.QUORUM_ON_ONE_HOST,

@@ -7,6 +7,7 @@ import io.clusterwire.nodes.TopologyException;
 import io.clusterwire.nodes.check.CheckReport.State;
 import io.clusterwire.nodes.check.ClusterCheck;
 import io.clusterwire.nodes.text.NodesTextReader;
+import io.clusterwire.testing.Repetitions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Listings as mail, chat and web pages damage them. Each case follows from its seed. */
 class DamagedListingProperties {
-    private static final int SEEDS = Integer.getInteger("damage.seeds", 100);
+    private static final int SEEDS = Integer.getInteger("damage.seeds", Repetitions.of(100));
     private static final List<String> MARKS =
             List.of("**$0**", "*$0*", "__$0__", "_$0_", "`$0`", "<b>$0</b>", "~~$0~~");
     private static final List<String> REMARKS = List.of(
