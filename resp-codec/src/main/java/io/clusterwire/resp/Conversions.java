@@ -55,7 +55,8 @@ final class Conversions {
             return ofText(RespType.SIMPLE_ERROR, bytes, from, length, decoder);
         }
         if (bytes[start] == '#' && length == 1 && (bytes[from] == 't' || bytes[from] == 'f')) {
-            return ofBoolean(bytes[from] == 't', decoder);
+            boolean value = bytes[from] == 't';
+            return decoder.givesValue() ? RespScalar.of(value) : ofInteger(value ? 1 : 0, decoder);
         }
         return ArrayLines.nullLength(ArrayLines.word(bytes, start)) > 0 ? ofNull(bytes[start], decoder) : UNREAD;
     }
@@ -73,10 +74,6 @@ final class Conversions {
             return number;
         }
         return decoder.givesValue() ? RespScalar.of(number) : ofOtherNumber(number, decoder);
-    }
-
-    private static @Nullable Object ofBoolean(boolean value, ReplyDecoder<?> decoder) {
-        return decoder.givesValue() ? RespScalar.of(value) : ofInteger(value ? 1 : 0, decoder);
     }
 
     private static @Nullable Object ofOtherNumber(long number, ReplyDecoder<?> decoder) {

@@ -1,6 +1,5 @@
 package io.clusterwire.resp;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBuf;
@@ -193,13 +192,6 @@ public final class ErrorReply {
             end--;
         }
         return text.subSequence(0, end).toString().replace('\r', ' ').replace('\n', ' ');
-    }
-
-    /** {@return the same for bytes; the array itself if it has no CR and LF} */
-    static byte[] cleaned(byte[] text) {
-        return new String(text, ISO_8859_1).chars().noneMatch(ErrorReply::isLineEnd)
-                ? text
-                : cleaned(new String(text, ISO_8859_1)).getBytes(ISO_8859_1);
     }
 
     private static boolean isLineEnd(int c) {

@@ -2,12 +2,10 @@ package io.clusterwire.resp;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.clusterwire.resp.internal.DoublePrinter;
+import java.util.HexFormat;
 
 /** Writes the notation of {@link RespValue}. */
 final class Notation {
-    private static final String HEX = "0123456789abcdef";
-
     private Notation() {}
 
     static String of(RespValue root) {
@@ -55,17 +53,13 @@ final class Notation {
     private static void scalar(RespScalar scalar, StringBuilder out) {
         switch (scalar.type()) {
             case INTEGER -> out.append(':').append(scalar.longValue());
-            case DOUBLE -> out.append(',').append(number(scalar.doubleValue()));
+            case DOUBLE ->
+                out.append(',').append(new String(RespScalar.of(scalar.doubleValue()).spelling(), ISO_8859_1));
             case BOOLEAN -> out.append(scalar.booleanValue() ? "#t" : "#f");
             case NULL_BULK_STRING -> out.append("$nil");
             case NULL_ARRAY -> out.append("*nil");
             default -> out.append("nil");
         }
-    }
-
-    private static String number(double value) {
-        byte[] digits = new byte[DoublePrinter.MAX_LENGTH];
-        return new String(digits, 0, DoublePrinter.print(value, digits, 0), ISO_8859_1);
     }
 
     private static void text(RespText text, StringBuilder out) {
@@ -111,7 +105,7 @@ final class Notation {
                 if (b >= 0x20 && b <= 0x7e) {
                     out.append((char) b);
                 } else {
-                    out.append("\\x").append(HEX.charAt(b >> 4 & 0xf)).append(HEX.charAt(b & 0xf));
+                    out.append("\\x").append(HexFormat.of().toHexDigits(b));
                 }
             }
         }

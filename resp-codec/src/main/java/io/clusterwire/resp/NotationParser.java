@@ -10,10 +10,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Reads the notation of {@link RespValue}, without recursion. */
 final class NotationParser {
+    private static final List<RespScalar> CONSTANTS = List.of(
+            RespScalar.NULL, RespScalar.NULL_BULK_STRING, RespScalar.NULL_ARRAY, RespScalar.TRUE, RespScalar.FALSE);
+
     private final String text;
     private int at;
     private final Deque<Open> open = new ArrayDeque<>();
@@ -22,29 +24,15 @@ final class NotationParser {
         this.text = text;
     }
 
-    /** An aggregate that has not ended, and the attributes of its next child. The root is one without a type. */
-    private static final class Open {
-        final @Nullable RespType type;
-        final boolean streamed;
-        final List<RespValue> children = new ArrayList<>();
-        final List<RespAggregate> attributes = new ArrayList<>();
-
-        Open(@Nullable RespType type, boolean streamed) {
-            this.type = type;
-            this.streamed = streamed;
-        }
-
-        boolean isPairs() {
-            return type == RespType.MAP || type == RespType.ATTRIBUTE;
-        }
-    }
+    /** An aggregate that has not ended, and the attributes of its next child. */
+    private record Open(RespType type, boolean streamed, List<RespValue> children, List<RespAggregate> attributes) {}
 
     RespValue value() {
-        Open root = new Open(null, false);
+        Open root = new Open(RespType.ARRAY, false, new ArrayList<>(), new ArrayList<>());
         open.push(root);
         while (root.children.isEmpty()) {
             Open here = open.element();
-            if (here.type != null && here.attributes.isEmpty() && end(here)) {
+            if (open.size() > 1 && here.attributes.isEmpty() && end(here)) {
                 close();
             } else {
                 begin();
@@ -58,11 +46,11 @@ final class NotationParser {
 
     /** Returns whether {@code here} ends at the current position. Otherwise reads the separator before the next child. */
     private boolean end(Open here) {
-        if (take(here.isPairs() ? "}" : "]")) {
+        if (take(here.type.isPairs() ? "}" : "]")) {
             return true;
         }
         int count = here.children.size();
-        String sign = here.isPairs() && count % 2 != 0 ? " => " : ", ";
+        String sign = here.type.isPairs() && count % 2 != 0 ? " => " : ", ";
         if (count > 0 && !take(sign)) {
             throw expected("'" + sign + "'");
         }
@@ -71,17 +59,13 @@ final class NotationParser {
 
     private void close() {
         Open closed = open.pop();
-        RespType type = closed.type;
-        if (type == null) {
-            throw expected("a value");
-        }
         RespAggregate aggregate;
         try {
-            aggregate = RespAggregate.of(type, closed.streamed, closed.children);
+            aggregate = RespAggregate.of(closed.type, closed.streamed, closed.children);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(e.getMessage() + " before character " + at, e);
         }
-        if (type != RespType.ATTRIBUTE) {
+        if (closed.type != RespType.ATTRIBUTE) {
             add(aggregate);
             return;
         }
@@ -103,11 +87,10 @@ final class NotationParser {
 
     private void begin() {
         for (RespType type : List.of(RespType.ARRAY, RespType.SET, RespType.MAP, RespType.PUSH, RespType.ATTRIBUTE)) {
-            boolean pairs = type == RespType.MAP || type == RespType.ATTRIBUTE;
             String sign = String.valueOf((char) type.wireByte());
-            boolean streamed = take(sign + (pairs ? "?{" : "?["));
-            if (streamed || take(sign + (pairs ? "{" : "["))) {
-                open.push(new Open(type, streamed));
+            boolean streamed = take(sign + (type.isPairs() ? "?{" : "?["));
+            if (streamed || take(sign + (type.isPairs() ? "{" : "["))) {
+                open.push(new Open(type, streamed, new ArrayList<>(), new ArrayList<>()));
                 return;
             }
         }
@@ -115,20 +98,10 @@ final class NotationParser {
     }
 
     private RespValue leaf() {
-        if (take("nil")) {
-            return RespScalar.NULL;
-        }
-        if (take("$nil")) {
-            return RespScalar.NULL_BULK_STRING;
-        }
-        if (take("*nil")) {
-            return RespScalar.NULL_ARRAY;
-        }
-        if (take("#t")) {
-            return RespScalar.TRUE;
-        }
-        if (take("#f")) {
-            return RespScalar.FALSE;
+        for (RespScalar constant : CONSTANTS) {
+            if (take(constant.toString())) {
+                return constant;
+            }
         }
         if (take("$?[")) {
             return streamed();
@@ -140,10 +113,7 @@ final class NotationParser {
             case '$' -> RespText.owning(RespType.BULK_STRING, quoted());
             case '!' -> RespText.owning(RespType.BULK_ERROR, quoted());
             case '=' -> verbatim();
-            case ':', ',', '(' -> {
-                at--;
-                yield number();
-            }
+            case ':', ',', '(' -> number(at - 1);
             default -> {
                 at -= sign == 0 ? 0 : 1;
                 throw expected("a value");
@@ -175,8 +145,7 @@ final class NotationParser {
     }
 
     /** Numbers are written as on the wire. */
-    private RespValue number() {
-        int start = at++;
+    private RespValue number(int start) {
         while (at < text.length() && ",]} ".indexOf(text.charAt(at)) < 0) {
             at++;
         }

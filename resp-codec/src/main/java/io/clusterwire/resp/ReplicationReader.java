@@ -278,8 +278,8 @@ public final class ReplicationReader {
         if (!snapshot.isAtEnd(in)) {
             return Event.NEED_MORE;
         }
-        consume(in, snapshot.markerLength());
-        context.startIn(snapshot.streamDatabase());
+        consume(in, snapshot.marker.length);
+        context.startIn(snapshot.header.streamDatabase());
         frame = null;
         state = State.STREAM;
         return Event.SNAPSHOT_END;

@@ -4,11 +4,13 @@ import io.clusterwire.resp.OpenValue.Form;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,33 +43,33 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplyDecoder<T> {
     /** The bytes of a string, copied once. A number gives its decimal text, and a boolean gives {@code 1} or {@code 0}. */
-    public static final ReplyDecoder<byte[]> BYTES = new ReplyDecoder<>("BYTES");
+    public static final ReplyDecoder<byte[]> BYTES = new ReplyDecoder<>("BYTES", Form.NONE);
 
     /** The same as {@link #BYTES}, as UTF-8 text. Invalid UTF-8 is replaced. */
-    public static final ReplyDecoder<String> STRING = new ReplyDecoder<>("STRING");
+    public static final ReplyDecoder<String> STRING = new ReplyDecoder<>("STRING", Form.NONE);
 
     /** An integer, a boolean as 1 or 0, or a string that contains a signed 64-bit integer, such as a counter that GET returns. */
-    public static final ReplyDecoder<Long> LONG = new ReplyDecoder<>("LONG");
+    public static final ReplyDecoder<Long> LONG = new ReplyDecoder<>("LONG", Form.NONE);
 
     /** A double, an integer, or a string that contains one of these, such as a score under RESP2. */
-    public static final ReplyDecoder<Double> DOUBLE = new ReplyDecoder<>("DOUBLE");
+    public static final ReplyDecoder<Double> DOUBLE = new ReplyDecoder<>("DOUBLE", Form.NONE);
 
     /** A boolean, 1 or 0 as an integer or a string, or the status {@code OK}, which gives true. A refused {@code SET NX} gives null. */
-    public static final ReplyDecoder<Boolean> BOOLEAN = new ReplyDecoder<>("BOOLEAN");
+    public static final ReplyDecoder<Boolean> BOOLEAN = new ReplyDecoder<>("BOOLEAN", Form.NONE);
 
     /**
      * Any reply as it was sent, with its attributes. Nulls and errors are values too, so this decoder never gives null and never throws for an error
      * reply. Use it for elements of unknown types, as in {@code listOf(VALUE)} for EXEC.
      */
-    public static final ReplyDecoder<RespValue> VALUE = new ReplyDecoder<>("VALUE", Form.VALUES, null, null);
+    public static final ReplyDecoder<RespValue> VALUE = new ReplyDecoder<>("VALUE", Form.VALUES);
 
     /** As {@link #VALUE}, but doubles keep their text for the decoders that are applied later. */
-    static final ReplyDecoder<RespValue> SPELLED_VALUE = new ReplyDecoder<>("VALUE", Form.VALUES, null, null);
+    static final ReplyDecoder<RespValue> SPELLED_VALUE = new ReplyDecoder<>("VALUE", Form.VALUES);
 
     /** Checks a reply, and gives the {@link Layout} of an aggregate. A scalar gives null. */
-    static final ReplyDecoder<Layout> LAYOUT = new ReplyDecoder<>("LAYOUT", Form.LAYOUT, null, null);
+    static final ReplyDecoder<Layout> LAYOUT = new ReplyDecoder<>("LAYOUT", Form.LAYOUT);
 
-    private static final ReplyDecoder<Elements> ARRAY = new ReplyDecoder<>("an array");
+    private static final ReplyDecoder<Elements> ARRAY = new ReplyDecoder<>("an array", Form.NONE);
 
     /** The name of the plain form of a map with functions. */
     private static final String ENTRIES = "entriesOf";
@@ -77,13 +79,8 @@ public final class ReplyDecoder<T> {
     /** What collects the children of an aggregate. */
     final Form form;
 
-    /** The decoder of the elements of a list, of the keys of a map, or of the first element of a tuple. */
-    final @Nullable ReplyDecoder<?> elements;
-
-    /** The decoder of the values of a map, or of the second element of a tuple. */
-    final @Nullable ReplyDecoder<?> values;
-
-    private final @Nullable ReplyDecoder<?> third;
+    /** The decoder of the elements of a list; those of the keys and values of a map; or one for each element of a tuple. */
+    private final ReplyDecoder<?>[] parts;
 
     /** Whether this map is read as a list of keys and values, because functions also get those of a repeated key. */
     final boolean listsEntries;
@@ -108,39 +105,23 @@ public final class ReplyDecoder<T> {
     /** Created when it is first needed. A race is harmless, because it is immutable. */
     private @Nullable ReplyDecoder<?> pairs;
 
-    private ReplyDecoder(String name) {
-        this(name, Form.NONE, null, null);
-    }
-
-    private ReplyDecoder(String name, Form form, @Nullable ReplyDecoder<?> elements, @Nullable ReplyDecoder<?> values) {
-        this(name, form, elements, values, null);
-    }
-
-    private ReplyDecoder(
-            String name,
-            Form form,
-            @Nullable ReplyDecoder<?> elements,
-            @Nullable ReplyDecoder<?> values,
-            @Nullable ReplyDecoder<?> third) {
+    private ReplyDecoder(String name, Form form, ReplyDecoder<?>... parts) {
         this.name = name;
         this.form = form;
-        this.elements = elements;
-        this.values = values;
-        this.third = third;
+        this.parts = parts;
         listsEntries = name.equals(ENTRIES);
-        isListOfArrays = form == Form.LIST && elements != null && elements.isRecord();
+        isListOfArrays = form == Form.LIST && parts[0].isRecord();
         source = null;
         function = null;
         base = this;
-        ReplyDecoder<?> a = elements == null ? null : elements.plain;
-        ReplyDecoder<?> b = values == null ? null : values.plain;
-        ReplyDecoder<?> c = third == null ? null : third.plain;
-        if (a == elements && b == values && c == third) {
+        ReplyDecoder<?>[] plainParts = parts.clone();
+        Arrays.setAll(plainParts, i -> parts[i].plain);
+        if (Arrays.equals(plainParts, parts)) {
             plain = this;
-        } else if (a == LAYOUT || b == LAYOUT || c == LAYOUT) {
+        } else if (Arrays.asList(plainParts).contains(LAYOUT)) {
             plain = LAYOUT;
         } else {
-            plain = new ReplyDecoder<>(form == Form.MAP ? ENTRIES : name, form, a, b, c);
+            plain = new ReplyDecoder<>(form == Form.MAP ? ENTRIES : name, form, plainParts);
         }
     }
 
@@ -148,9 +129,7 @@ public final class ReplyDecoder<T> {
     private <S> ReplyDecoder(ReplyDecoder<S> source, Function<? super S, ? extends @Nullable T> function) {
         name = source == ARRAY ? "arrayOf(...)" : source + (source.form == Form.TUPLE ? "" : ".map(...)");
         form = Form.NONE;
-        elements = null;
-        values = null;
-        third = null;
+        parts = new ReplyDecoder<?>[0];
         listsEntries = false;
         isListOfArrays = false;
         this.source = source;
@@ -167,7 +146,7 @@ public final class ReplyDecoder<T> {
      * @param elements the decoder of the elements
      */
     public static <E> ReplyDecoder<List<@Nullable E>> listOf(ReplyDecoder<E> elements) {
-        return new ReplyDecoder<>("listOf", Form.LIST, Objects.requireNonNull(elements, "elements"), null);
+        return new ReplyDecoder<>("listOf", Form.LIST, Objects.requireNonNull(elements, "elements"));
     }
 
     /**
@@ -209,7 +188,7 @@ public final class ReplyDecoder<T> {
             ReplyDecoder<B> second,
             BiFunction<? super @Nullable A, ? super @Nullable B, ? extends @Nullable T> function) {
         Objects.requireNonNull(function, "function");
-        return tuple(first, second, null).map(all -> function.apply(first.at(all, 0), second.at(all, 1)));
+        return tuple(first, second).map(all -> function.apply(first.at(all, 0), second.at(all, 1)));
     }
 
     /**
@@ -230,14 +209,12 @@ public final class ReplyDecoder<T> {
             ReplyDecoder<C> third,
             TriFunction<? super A, ? super B, ? super C, ? extends T> function) {
         Objects.requireNonNull(function, "function");
-        Function<Object[], @Nullable T> build =
-                all -> function.apply(first.at(all, 0), second.at(all, 1), third.at(all, 2));
-        return tuple(first, second, Objects.requireNonNull(third, "third")).map(build);
+        return tuple(first, second, third)
+                .map(all -> function.apply(first.at(all, 0), second.at(all, 1), third.at(all, 2)));
     }
 
-    private static ReplyDecoder<Object[]> tuple(ReplyDecoder<?> a, ReplyDecoder<?> b, @Nullable ReplyDecoder<?> c) {
-        return new ReplyDecoder<>(
-                "tupleOf", Form.TUPLE, Objects.requireNonNull(a, "first"), Objects.requireNonNull(b, "second"), c);
+    private static ReplyDecoder<Object[]> tuple(ReplyDecoder<?>... elements) {
+        return new ReplyDecoder<>("tupleOf", Form.TUPLE, elements);
     }
 
     @SuppressWarnings("unchecked") // This decoder has read the element.
@@ -352,27 +329,27 @@ public final class ReplyDecoder<T> {
 
     /** {@return the decoder of a child of the aggregate that this decoder reads} */
     ReplyDecoder<?> ofChild(int index) {
-        if (index > 1 && form == Form.TUPLE) {
-            return index == 2 && third != null ? third : LAYOUT;
+        if (form == Form.TUPLE) {
+            return index < parts.length ? parts[index] : LAYOUT;
         }
-        return elements == null ? this : values == null || index % 2 == 0 ? elements : values;
+        return parts.length == 0 ? this : parts[index & (parts.length - 1)]; // A list has one part, and a map two.
     }
 
     /** {@return an array for the elements that this tuple takes from so many children} */
     @Nullable
     Object[] newTuple(int size) {
-        return new Object[Math.min(size, third == null ? 2 : 3)];
+        return new Object[Math.min(size, parts.length)];
     }
 
     /** {@return this list or map for an array of pairs; or this list of tuples for alternating keys and values} */
     ReplyDecoder<?> pairs() {
         ReplyDecoder<?> known = pairs;
         if (known == null && isListOfArrays) {
-            known = new ReplyDecoder<>(name, Form.GROUPS, ofChild(0).elements, ofChild(0).values);
+            known = new ReplyDecoder<>(name, Form.GROUPS, Arrays.copyOf(parts[0].parts, 2));
             pairs = known;
         } else if (known == null) {
-            ReplyDecoder<?> pair = new ReplyDecoder<>(toString(), Form.PAIR, elements, ofChild(1));
-            known = new ReplyDecoder<>(name, form == Form.MAP ? Form.PAIRS_TO_MAP : Form.PAIRS_TO_LIST, pair, null);
+            ReplyDecoder<?> pair = new ReplyDecoder<>(toString(), Form.PAIR, ofChild(0), ofChild(1));
+            known = new ReplyDecoder<>(name, form == Form.MAP ? Form.PAIRS_TO_MAP : Form.PAIRS_TO_LIST, pair);
             pairs = known;
         }
         return known;
@@ -409,10 +386,9 @@ public final class ReplyDecoder<T> {
     /** {@return the expression that gives this decoder, such as {@code listOf(STRING)}} */
     @Override
     public String toString() {
-        return elements == null || form == Form.PAIR
+        return parts.length == 0 || form == Form.PAIR
                 ? name
-                : name + "(" + elements + (values == null ? "" : ", " + values) + (third == null ? "" : ", " + third)
-                        + ")";
+                : Arrays.stream(parts).map(String::valueOf).collect(Collectors.joining(", ", name + "(", ")"));
     }
 
     /**

@@ -122,7 +122,7 @@ public final class RespAggregate implements RespValue {
 
     /** {@return the children in order; of a map or attribute, alternating keys and values} */
     public List<RespValue> children() {
-        return new Children(children);
+        return new Children();
     }
 
     /**
@@ -146,7 +146,7 @@ public final class RespAggregate implements RespValue {
      */
     public List<Map.Entry<RespValue, RespValue>> entries() {
         checkPairs();
-        return new Entries(children);
+        return new Entries();
     }
 
     /**
@@ -186,13 +186,7 @@ public final class RespAggregate implements RespValue {
         return Notation.of(this);
     }
 
-    private static final class Children extends AbstractList<RespValue> implements RandomAccess {
-        private final RespValue[] children;
-
-        Children(RespValue[] children) {
-            this.children = children;
-        }
-
+    private final class Children extends AbstractList<RespValue> implements RandomAccess {
         @Override
         public RespValue get(int index) {
             return children[index];
@@ -204,13 +198,7 @@ public final class RespAggregate implements RespValue {
         }
     }
 
-    private static final class Entries extends AbstractList<Map.Entry<RespValue, RespValue>> implements RandomAccess {
-        private final RespValue[] children;
-
-        Entries(RespValue[] children) {
-            this.children = children;
-        }
-
+    private final class Entries extends AbstractList<Map.Entry<RespValue, RespValue>> implements RandomAccess {
         @Override
         public Map.Entry<RespValue, RespValue> get(int index) {
             return Map.entry(children[2 * index], children[2 * index + 1]);

@@ -5,11 +5,11 @@ import org.jspecify.annotations.Nullable;
 
 /** A value with attributes: additional information that a client may use or ignore. Immutable. */
 public final class RespAttributed implements RespValue {
-    private final RespAggregate[] groups;
+    private final List<RespAggregate> groups;
     private final RespValue bare;
 
-    RespAttributed(RespAggregate[] owned, RespValue bare) {
-        this.groups = owned;
+    private RespAttributed(List<RespAggregate> groups, RespValue bare) {
+        this.groups = groups;
         this.bare = bare;
     }
 
@@ -29,7 +29,7 @@ public final class RespAttributed implements RespValue {
                 throw new IllegalArgumentException("attribute: " + group.type() + " (expected: ATTRIBUTE)");
             }
         }
-        return new RespAttributed(groups.toArray(new RespAggregate[0]), bare);
+        return new RespAttributed(List.copyOf(groups), bare);
     }
 
     @Override
@@ -39,7 +39,7 @@ public final class RespAttributed implements RespValue {
 
     @Override
     public List<RespAggregate> attributes() {
-        return List.of(groups);
+        return groups;
     }
 
     @Override
@@ -55,14 +55,6 @@ public final class RespAttributed implements RespValue {
     @Override
     public long longValue() {
         return bare.longValue();
-    }
-
-    int groupCount() {
-        return groups.length;
-    }
-
-    RespAggregate group(int index) {
-        return groups[index];
     }
 
     @Override

@@ -84,8 +84,7 @@ public final class RespScalar implements RespValue {
 
     @Override
     public long longValue() {
-        check(RespType.INTEGER);
-        return bits;
+        return bitsOf(RespType.INTEGER);
     }
 
     /**
@@ -94,8 +93,7 @@ public final class RespScalar implements RespValue {
      * @throws IllegalStateException if the type is another
      */
     public double doubleValue() {
-        check(RespType.DOUBLE);
-        return Double.longBitsToDouble(bits);
+        return Double.longBitsToDouble(bitsOf(RespType.DOUBLE));
     }
 
     /**
@@ -104,14 +102,14 @@ public final class RespScalar implements RespValue {
      * @throws IllegalStateException if the type is another
      */
     public boolean booleanValue() {
-        check(RespType.BOOLEAN);
-        return bits != 0;
+        return bitsOf(RespType.BOOLEAN) != 0;
     }
 
-    private void check(RespType expected) {
+    private long bitsOf(RespType expected) {
         if (type() != expected) {
             throw new IllegalStateException("is " + type() + " (expected: " + expected + ")");
         }
+        return bits;
     }
 
     @Override

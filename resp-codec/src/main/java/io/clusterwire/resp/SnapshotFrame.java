@@ -12,11 +12,11 @@ final class SnapshotFrame {
     private static final int MARKER_LENGTH = 40;
 
     /** Empty if the length is known. */
-    private final byte[] marker;
+    final byte[] marker;
     /** Horspool's search: how far it moves on, by the last byte of the place that it has compared. */
     private final byte[] shifts = new byte[256];
 
-    private final SnapshotHeader header = new SnapshotHeader();
+    final SnapshotHeader header = new SnapshotHeader();
 
     private long left;
 
@@ -61,15 +61,6 @@ final class SnapshotFrame {
     /** Returns whether the snapshot ends at the reader index, if {@link #nextPart} has returned 0. */
     boolean isAtEnd(ByteBuf in) {
         return left == 0 && in.readableBytes() >= marker.length;
-    }
-
-    int markerLength() {
-        return marker.length;
-    }
-
-    /** Returns the database in which the stream after the snapshot starts. Call it at the end of the snapshot. */
-    int streamDatabase() {
-        return header.streamDatabase();
     }
 
     private boolean isMarkerAt(ByteBuf in, int index) {

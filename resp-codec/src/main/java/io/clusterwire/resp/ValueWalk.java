@@ -1,6 +1,7 @@
 package io.clusterwire.resp;
 
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Visits a value and everything in it, in the order of the wire and without recursion. Aggregates and values with attributes are visited twice: at their
@@ -90,15 +91,15 @@ final class ValueWalk {
         if (value instanceof RespAggregate aggregate) {
             return aggregate.childCount();
         }
-        return value instanceof RespAttributed attributed ? attributed.groupCount() + 1 : -1;
+        return value instanceof RespAttributed ? value.attributes().size() + 1 : -1;
     }
 
     private static RespValue child(RespValue parent, int place) {
         if (parent instanceof RespAggregate aggregate) {
             return aggregate.child(place);
         }
-        RespAttributed attributed = (RespAttributed) parent;
-        return place < attributed.groupCount() ? attributed.group(place) : attributed.bare();
+        List<RespAggregate> groups = parent.attributes();
+        return place < groups.size() ? groups.get(place) : parent.bare();
     }
 
     /** {@return whether two values have the same type and content} */

@@ -1,5 +1,7 @@
 package io.clusterwire.resp;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.clusterwire.resp.internal.OutputWindow;
 
 /** Writes values of every type, for {@link RespWriter#value}. */
@@ -101,7 +103,7 @@ final class ValueWriter {
         if (type == RespType.SIMPLE_STRING || type == RespType.SIMPLE_ERROR || (type == RespType.BIG_NUMBER && resp3)) {
             line(head, bytes, out);
         } else if (type == RespType.BULK_ERROR && !resp3) {
-            line('-', ErrorReply.cleaned(bytes), out);
+            line('-', ErrorReply.cleaned(new String(bytes, ISO_8859_1)).getBytes(ISO_8859_1), out);
         } else if (!resp3) {
             out.lengthPrefixed('$', bytes);
         } else if (type == RespType.VERBATIM_STRING) {

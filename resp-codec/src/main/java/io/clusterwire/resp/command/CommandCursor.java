@@ -49,7 +49,7 @@ public final class CommandCursor {
      */
     public CommandCursor(CommandTable table) {
         this.table = table;
-        name = new byte[table.longestName()];
+        name = new byte[table.longestName];
     }
 
     /**

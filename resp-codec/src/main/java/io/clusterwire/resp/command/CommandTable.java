@@ -31,7 +31,9 @@ public final class CommandTable {
     private final @Nullable CommandInfo[] places;
 
     private final byte[][] names;
-    private final int longestName;
+    /** The length of the longest name in bytes. */
+    final int longestName;
+
     final ShortNames shortNames;
 
     CommandTable(Collection<CommandInfo> commands) {
@@ -138,11 +140,6 @@ public final class CommandTable {
     /** {@return all commands} */
     Collection<CommandInfo> commands() {
         return byName.values();
-    }
-
-    /** {@return the length of the longest name in bytes} */
-    int longestName() {
-        return longestName;
     }
 
     /** Finds a command by the first {@code length} bytes of a name in lower case. */
