@@ -86,6 +86,11 @@ class HeapUseIT {
         run(Imports.class, "-Xmx256m", "-XX:MaxDirectMemorySize=10m");
     }
 
+    @Test
+    void shouldGoOnAfterASplitCommandWhosePartsDoNotFit() throws Exception {
+        run(LargeSplit.class, "-Xmx128m", "-XX:+UseSerialGC");
+    }
+
     private void run(Class<?> program, String... flags) throws Exception {
         Path output = folder.resolve("output");
         List<String> command = new ArrayList<>(List.of(
@@ -185,6 +190,22 @@ class HeapUseIT {
                 assertThat(client.call(write).join().text()).isEqualTo("OK");
             } finally {
                 Reference.reachabilityFence(used);
+            }
+        }
+    }
+
+    static final class LargeSplit {
+        private LargeSplit() {}
+
+        public static void main(String[] arguments) {
+            String value = "x".repeat(10_000);
+            List<String> words = new ArrayList<>(List.of("MSET"));
+            IntStream.range(0, 4_000).forEach(i -> words.addAll(List.of("key" + i % 2, value)));
+            try (ClusterClient client = ClusterClient.connect(arguments[0])) {
+                client.ready().join();
+                Throwable failure = client.call(words).handle((reply, e) -> e).join();
+                assertThat(((ClientException) failure).reason()).isEqualTo(Reason.OVERLOAD);
+                assertThat(client.call("PING").join().text()).isEqualTo("PONG");
             }
         }
     }

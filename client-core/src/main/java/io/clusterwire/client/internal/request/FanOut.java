@@ -40,6 +40,8 @@ final class FanOut extends Job {
             @Nullable Node node,
             @Nullable Node needed) {}
 
+    static final Trouble NO_MEMORY = new Trouble(Reason.OVERLOAD, "no memory for the parts of the command");
+
     /** Makes the reply for the caller. */
     interface Merge {
         /** Takes the replies by part, with null for a replica that was left out. */
@@ -143,13 +145,19 @@ final class FanOut extends Job {
         for (int i = 0; i < parts.size(); i++) {
             Part part = parts.get(i);
             Node node = cluster.nodeOf(part.slot, part.node);
-            CoreCall call = calls.create(
-                    part.command,
-                    part.command.readerIndex(),
-                    part.command.readableBytes(),
-                    node != null && nodes.add(node) ? node : null,
-                    part.needed,
-                    deadline);
+            CoreCall call;
+            try {
+                call = calls.create(
+                        part.command,
+                        part.command.readerIndex(),
+                        part.command.readableBytes(),
+                        node != null && nodes.add(node) ? node : null,
+                        part.needed,
+                        deadline);
+            } catch (OutOfMemoryError e) {
+                abort(NO_MEMORY.because(e));
+                return;
+            }
             adopt(call, i);
             call.address(part.slot, part.node);
             describe.accept(call);

@@ -86,7 +86,13 @@ public final class Jobs {
         List<FanOut.Part> parts = new ArrayList<>();
         for (int part = 0; part < split.size(); part++) {
             ByteBuf command = Unpooled.buffer();
-            split.writeTo(part, command);
+            try {
+                split.writeTo(part, command);
+            } catch (OutOfMemoryError e) {
+                parts.clear();
+                calls.refuse(owner, FanOut.NO_MEMORY.because(e), null);
+                return;
+            }
             int slot = split.slot(part);
             parts.add(new FanOut.Part(command, slot, null, needsPrimary ? cluster.nodeOf(slot, null) : null));
         }
