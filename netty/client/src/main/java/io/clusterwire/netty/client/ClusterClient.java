@@ -174,7 +174,7 @@ public final class ClusterClient extends CommandSender implements ClusterCommand
 
     /**
      * Closes the client as {@link #closeAsync} does with {@link ClientOptions#timeout()}. Except on the event loop, it waits
-     * for that, and for the end of the client's own event loop thread. If the calling thread is interrupted, it stops waiting and stays interrupted.
+     * for that, and up to 10 s for the end of the client's own event loop thread. If the calling thread is interrupted, it stops waiting and stays interrupted.
      */
     @Override
     public void close() {

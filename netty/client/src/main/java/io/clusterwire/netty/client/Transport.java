@@ -141,11 +141,11 @@ final class Transport {
         }
     }
 
-    /** Waits for the end of the client's own thread, after {@link #close}. */
+    /** Waits for the end of the client's own thread, after {@link #close}. A callback there may be waiting for the caller, as System.exit does for a hook. */
     void join() throws InterruptedException {
         Thread thread = ending;
         if (thread != null) {
-            thread.join();
+            thread.join(TimeUnit.SECONDS.toMillis(10));
         }
     }
 }

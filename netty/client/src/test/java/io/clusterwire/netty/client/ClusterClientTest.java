@@ -158,6 +158,20 @@ class ClusterClientTest {
         }
     }
 
+    /** Protects programs of release 07ac7af that call System.exit in that callback, and close in a shutdown hook. */
+    @Test
+    void shouldCloseWhileACallbackOfCloseAsyncWaitsForTheCaller() throws Exception {
+        ClusterClient client = ClusterClient.builder(List.of(node.address)).connect();
+        CompletableFuture<Boolean> hook = new CompletableFuture<>();
+        CompletableFuture<?> exit = client.driver
+                .loop
+                .submit(() -> client.closeAsync(Duration.ZERO).thenRun(hook::join))
+                .get();
+        client.close();
+        hook.complete(true);
+        exit.get();
+    }
+
     @Test
     void shouldKeepCommandsInTheCoreWhileTheChannelIsNotWritable() throws Exception {
         ClusterClient client = node.client().connect();
