@@ -26,6 +26,7 @@ final class HeapShare {
     private final LongSupplier free;
     private final ReentrantLock allocating = new ReentrantLock();
     private volatile long load;
+    private volatile long total;
 
     /** Null while the load is small. */
     volatile @Nullable SoftReference<List<byte[]>> reserve;
@@ -34,6 +35,7 @@ final class HeapShare {
         this.heap = heap;
         this.loadOfAll = loadOfAll;
         this.free = free;
+        total = heap / 2;
     }
 
     static HeapShare ofJvm() {
@@ -46,9 +48,23 @@ final class HeapShare {
     void setLoad(long bytes) {
         loadOfAll.addAndGet(bytes - load);
         load = bytes;
-        if (bytes < heap / 16 && reserve != null) {
+        if (bytes < heap / 16 && (reserve != null || total > heap / 2)) {
             reserve = null;
+            total = heap / 2;
         }
+    }
+
+    /**
+     * Raises the limit above half of the heap if the whole new load fits into the free memory. That happens if a pipeline
+     * repeats one String, which is not copied before it is encoded.
+     */
+    boolean makeRoom(long moreBytes) {
+        long wanted = loadOfAll.get() + moreBytes;
+        if (wanted + heap / 16 > free.getAsLong()) {
+            return false;
+        }
+        total = Math.max(total, wanted + heap / 32); // The lengths are estimates until the commands are encoded.
+        return true;
     }
 
     /** Returns how many bytes the commands of this client may take at present. */
@@ -64,7 +80,7 @@ final class HeapShare {
                 allocating.unlock();
             }
         }
-        return isExhausted() ? heap / 8 : Math.max(heap / 8, heap / 2 - (loadOfAll.get() - load));
+        return isExhausted() ? heap / 8 : Math.max(heap / 8, total - (loadOfAll.get() - load));
     }
 
     /** A collector may also clear the reserve of a heap that has room. */

@@ -63,7 +63,11 @@ final class InputQueue {
         // Some calls pass even if the core is full, because only the core knows which of them are for healthy nodes.
         // The longest command needs another copy while it is encoded, half of which counts against the limit.
         long needed = total - bytes + (long) OVERHEAD * more.size();
-        if (waiting + total - bytes > limit / 4 && waiting + needed + longest / 2 > limit - inCore) {
+        // A call has twice the overhead in the core, which must not refuse the end of a pipeline that passes here.
+        long later = needed + (long) OVERHEAD * more.size() + longest / 2;
+        if (waiting + total - bytes > limit / 4
+                && waiting + later > limit - inCore
+                && (heap == null || more.size() == 1 || !heap.makeRoom(later))) {
             return new ClientException(
                     Reason.OVERLOAD,
                     false,

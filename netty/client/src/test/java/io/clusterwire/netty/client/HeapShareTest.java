@@ -19,6 +19,21 @@ class HeapShareTest {
         assertThat(share.limit()).isEqualTo(HEAP / 2);
     }
 
+    /** Protects programs of release 07ac7af. */
+    @Test
+    void shouldAllowMoreThanHalfForOneLoadThatFitsIntoTheFreeMemory() {
+        long large = HEAP / 4 * 3;
+        free = large;
+        assertThat(share.makeRoom(large)).isFalse();
+        assertThat(share.limit()).isEqualTo(HEAP / 2);
+        free = HEAP / 8 * 7;
+        assertThat(share.makeRoom(large)).isTrue();
+        share.setLoad(large);
+        assertThat(share.limit()).isEqualTo(large + HEAP / 32);
+        share.setLoad(0);
+        assertThat(share.limit()).isEqualTo(HEAP / 2);
+    }
+
     /** Protects programs of release 34a38a9. */
     @Test
     void shouldShareThatHalfButLeaveEachClientAnEighth() {
