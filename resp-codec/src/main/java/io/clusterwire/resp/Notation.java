@@ -54,7 +54,8 @@ final class Notation {
         switch (scalar.type()) {
             case INTEGER -> out.append(':').append(scalar.longValue());
             case DOUBLE ->
-                out.append(',').append(new String(RespScalar.of(scalar.doubleValue()).spelling(), ISO_8859_1));
+                out.append(',')
+                        .append(new String(RespScalar.of(scalar.doubleValue()).spelling(), ISO_8859_1));
             case BOOLEAN -> out.append(scalar.booleanValue() ? "#t" : "#f");
             case NULL_BULK_STRING -> out.append("$nil");
             case NULL_ARRAY -> out.append("*nil");

@@ -183,7 +183,9 @@ class ReplyBuilderTest {
                 assertThat(in.readerIndex()).isEqualTo(read == UNREAD ? 0 : reply.length());
                 if (plain == ReplyDecoder.LAYOUT) {
                     assertThat(read).as(reply).isNotEqualTo(UNREAD);
-                } else if (read != UNREAD || plain.ofChild(0) != ReplyDecoder.VALUE || plain.form != OpenValue.Form.MAP) {
+                } else if (read != UNREAD
+                        || plain.ofChild(0) != ReplyDecoder.VALUE
+                        || plain.form != OpenValue.Form.MAP) {
                     Object expected = outcome(() -> ValueConverter.REPEATED.convert(value, plain));
                     assertThat(read)
                             .as("%s of %s from %s", decoder, reply, shape)
