@@ -101,7 +101,7 @@
     <unit.includes>**/*Test.java,**/*Properties.java</unit.includes>
     <!-- The default build is short. The profiles full and quick select all tests, at their full sizes. -->
     <unit.excludes>${maven.multiModuleProjectDirectory}/config/slow-tests.txt</unit.excludes>
-    <live.includes>**/ClusterClientIT.java,**/ReplicationIT.java,**/ServerCrashIT.java</live.includes>
+    <live.includes>**/ClusterClientIT.java,**/LoadingIT.java,**/ReplicationIT.java,**/ServerCrashIT.java</live.includes>
     <test.short>true</test.short>
     <benchmarks.jar.skip>true</benchmarks.jar.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
