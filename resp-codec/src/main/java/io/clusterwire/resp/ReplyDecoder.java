@@ -209,8 +209,9 @@ public final class ReplyDecoder<T> {
             ReplyDecoder<C> third,
             TriFunction<? super A, ? super B, ? super C, ? extends T> function) {
         Objects.requireNonNull(function, "function");
-        return tuple(first, second, third)
-                .map(all -> function.apply(first.at(all, 0), second.at(all, 1), third.at(all, 2)));
+        Function<Object[], @Nullable T> build =
+                all -> function.apply(first.at(all, 0), second.at(all, 1), third.at(all, 2));
+        return tuple(first, second, third).map(build);
     }
 
     private static ReplyDecoder<Object[]> tuple(ReplyDecoder<?>... elements) {
