@@ -729,7 +729,7 @@ Import-Package: ${osgi.optional};resolution:=optional, io.netty.*;resolution:=${
       </build>
     </profile>
     <profile>
-      <!-- -Dquick only builds the jars. With -Dmaven.test.skip=false, it runs the tests of -Dfull without its other checks. -->
+      <!-- -Dquick only builds the jars. With -Dmaven.test.skip=false, it runs the tests of -Dfull without the analysers and Javadoc. -->
       <id>quick</id>
       <activation>
         <property>
@@ -742,7 +742,7 @@ Import-Package: ${osgi.optional};resolution:=optional, io.netty.*;resolution:=${
         <test.short>false</test.short>
         <benchmarks.jar.skip>false</benchmarks.jar.skip>
         <maven.test.skip>true</maven.test.skip>
-        <convergence.skip>true</convergence.skip>
+        <convergence.skip>${maven.test.skip}</convergence.skip>
       </properties>
     </profile>
     <profile>
