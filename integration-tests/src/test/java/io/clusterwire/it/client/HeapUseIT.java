@@ -91,6 +91,12 @@ class HeapUseIT {
         run(LargeSplit.class, "-Xmx128m", "-XX:+UseSerialGC");
     }
 
+    /** Protects programs of release 07ac7af. */
+    @Test
+    void shouldGoOnAfterAWaitingCommandWhoseCopyDoesNotFit() throws Exception {
+        run(LargeWaitingWrite.class, "-Xmx128m", "-XX:+UseG1GC");
+    }
+
     private void run(Class<?> program, String... flags) throws Exception {
         Path output = folder.resolve("output");
         List<String> command = new ArrayList<>(List.of(
@@ -206,6 +212,24 @@ class HeapUseIT {
                 Throwable failure = client.call(words).handle((reply, e) -> e).join();
                 assertThat(((ClientException) failure).reason()).isEqualTo(Reason.OVERLOAD);
                 assertThat(client.call("PING").join().text()).isEqualTo("PONG");
+            }
+        }
+    }
+
+    static final class LargeWaitingWrite {
+        private LargeWaitingWrite() {}
+
+        public static void main(String[] arguments) {
+            byte[][] used = new byte[4_500][10_000];
+            Batch batch = new Batch().add("FLUSHALL").add("SET", "key", "x".repeat(30_000_000));
+            try (ClusterClient client = ClusterClient.connect(arguments[0])) {
+                client.ready().join();
+                Throwable failure =
+                        client.pipeline(batch).get(1).handle((reply, e) -> e).join();
+                assertThat(((ClientException) failure).reason()).isEqualTo(Reason.OVERLOAD);
+                assertThat(client.call("PING").join().text()).isEqualTo("PONG");
+            } finally {
+                Reference.reachabilityFence(used);
             }
         }
     }

@@ -40,8 +40,6 @@ final class FanOut extends Job {
             @Nullable Node node,
             @Nullable Node needed) {}
 
-    static final Trouble NO_MEMORY = new Trouble(Reason.OVERLOAD, "no memory for the parts of the command");
-
     /** Makes the reply for the caller. */
     interface Merge {
         /** Takes the replies by part, with null for a replica that was left out. */
@@ -155,7 +153,7 @@ final class FanOut extends Job {
                         part.needed,
                         deadline);
             } catch (OutOfMemoryError e) {
-                abort(NO_MEMORY.because(e));
+                abort(Trouble.NO_MEMORY.because(e));
                 return;
             }
             adopt(call, i);

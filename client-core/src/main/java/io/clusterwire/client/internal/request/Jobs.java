@@ -17,6 +17,7 @@ import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.Timers;
+import io.clusterwire.client.internal.state.Trouble;
 import io.clusterwire.client.internal.wire.Confirmations;
 import io.clusterwire.resp.Push;
 import io.clusterwire.resp.RespAggregate;
@@ -90,7 +91,7 @@ public final class Jobs {
                 split.writeTo(part, command);
             } catch (OutOfMemoryError e) {
                 parts.clear();
-                calls.refuse(owner, FanOut.NO_MEMORY.because(e), null);
+                calls.refuse(owner, Trouble.NO_MEMORY.because(e), null);
                 return;
             }
             int slot = split.slot(part);

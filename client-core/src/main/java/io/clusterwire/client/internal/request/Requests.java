@@ -2,7 +2,6 @@ package io.clusterwire.client.internal.request;
 
 import io.clusterwire.client.CallOptions;
 import io.clusterwire.client.ClientException;
-import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.ClientOptions;
 import io.clusterwire.client.CommandRouting;
 import io.clusterwire.client.CommandRouting.Target;
@@ -160,7 +159,13 @@ public final class Requests {
                 ? (hasOrder && backlog.hasOrdered()) || backlog.delays(scope, need)
                 : (waited.scope != scope || waited.need != need) && backlog.delays(scope, need);
         if (waits || !unknown.isEmpty()) {
-            ByteBuf copy = Unpooled.copiedBuffer(in.slice(start, in.readerIndex() - start));
+            ByteBuf copy;
+            try {
+                copy = Unpooled.copiedBuffer(in.slice(start, in.readerIndex() - start));
+            } catch (OutOfMemoryError e) {
+                calls.refuse(owner, Trouble.NO_MEMORY.because(e), session);
+                return;
+            }
             Backlog.Entry entry = backlog
             .new Entry(
                     since, copy.readableBytes(), session, (waiter, turn) -> submit(waiter, copy, own, session, turn));
@@ -277,7 +282,7 @@ public final class Requests {
         try {
             call = calls.create(in, start, length, node, needed, deadline);
         } catch (OutOfMemoryError e) {
-            calls.refuse(owner, new Trouble(Reason.OVERLOAD, "no memory for " + length + " bytes").because(e), session);
+            calls.refuse(owner, Trouble.NO_MEMORY.because(e), session);
             return null;
         }
         calls.own(call, owner);

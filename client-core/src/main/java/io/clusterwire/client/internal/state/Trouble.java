@@ -10,6 +10,7 @@ public record Trouble(Reason reason, String text, @Nullable Throwable cause, boo
     public static final Trouble CANCELLED = new Trouble(Reason.CLOSED, "cancelled");
     public static final Trouble CLOSED = new Trouble(Reason.CLOSED, "the client was closed");
     public static final Trouble TIMEOUT = new Trouble(Reason.TIMEOUT, "no reply before the deadline");
+    public static final Trouble NO_MEMORY = new Trouble(Reason.OVERLOAD, "no memory for a copy of the command");
     public static final Trouble OVERTAKEN =
             new Trouble(Reason.CONNECTION_LOST, "overtaken by a later command for the same data", null, true);
 
