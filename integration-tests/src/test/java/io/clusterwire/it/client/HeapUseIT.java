@@ -73,6 +73,12 @@ class HeapUseIT {
         run(Imports.class, "-Xmx128m", "-XX:+UseG1GC", "-XX:+DisableExplicitGC");
     }
 
+    /** Protects programs of release 07ac7af. */
+    @Test
+    void shouldAcceptMoreThanHalfOfTheHeapFromCallsThatShareAText() throws Exception {
+        run(SharedText.class, "-Xmx128m", "-XX:+UseG1GC");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"Serial", "Parallel", "G1", "Z"})
     void shouldSurviveAPauseWithLittleFreeMemoryAndRequestNoCollection(String collector) throws Exception {
@@ -165,6 +171,24 @@ class HeapUseIT {
             try (ClusterClient client = ClusterClient.connect(arguments[0])) {
                 for (int round = 0; round < 4; round++) {
                     client.pipeline(batch).forEach(CompletableFuture::join);
+                }
+            }
+        }
+    }
+
+    static final class SharedText {
+        private SharedText() {}
+
+        public static void main(String[] arguments) {
+            String value = "x".repeat(100_000);
+            try (ClusterClient client = ClusterClient.connect(arguments[0])) {
+                for (int round = 0; round < 3; round++) {
+                    client.call("PING")
+                            .thenApply(pong -> IntStream.range(0, 800)
+                                    .mapToObj(i -> client.call("SET", "key", value))
+                                    .toList())
+                            .join()
+                            .forEach(CompletableFuture::join);
                 }
             }
         }

@@ -28,6 +28,9 @@ final class HeapShare {
     private volatile long load;
     private volatile long total;
 
+    /** The most free memory that {@link #makeRoom} has seen since the JVM was last short of memory. */
+    private volatile long mostFree;
+
     /** Null while the load is small. */
     volatile @Nullable SoftReference<List<byte[]>> reserve;
 
@@ -55,12 +58,13 @@ final class HeapShare {
     }
 
     /**
-     * Raises the limit above half of the heap if the whole new load fits into the free memory. That happens if a pipeline
-     * repeats one String, which is not copied before it is encoded.
+     * Raises the limit above half of the heap if the whole new load fits into the free memory. That happens if commands
+     * repeat one String, which is not copied before it is encoded. The garbage of one such load does not refuse the next.
      */
     boolean makeRoom(long moreBytes) {
         long wanted = loadOfAll.get() + moreBytes;
-        if (wanted + heap / 16 > free.getAsLong()) {
+        mostFree = Math.max(mostFree, free.getAsLong());
+        if (wanted + heap / 16 > mostFree) {
             return false;
         }
         total = Math.max(total, wanted + heap / 32); // The lengths are estimates until the commands are encoded.
@@ -80,7 +84,11 @@ final class HeapShare {
                 allocating.unlock();
             }
         }
-        return isExhausted() ? heap / 8 : Math.max(heap / 8, total - (loadOfAll.get() - load));
+        if (isExhausted()) {
+            mostFree = 0;
+            return heap / 8;
+        }
+        return Math.max(heap / 8, total - (loadOfAll.get() - load));
     }
 
     /** A collector may also clear the reserve of a heap that has room. */

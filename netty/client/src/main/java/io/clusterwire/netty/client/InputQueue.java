@@ -67,7 +67,7 @@ final class InputQueue {
         long later = needed + (long) OVERHEAD * more.size() + longest / 2;
         if (waiting + total - bytes > limit / 4
                 && waiting + later > limit - inCore
-                && (heap == null || more.size() == 1 || !heap.makeRoom(later))) {
+                && (heap == null || !heap.makeRoom(later + longest / 2))) {
             return new ClientException(
                     Reason.OVERLOAD,
                     false,

@@ -34,6 +34,22 @@ class HeapShareTest {
         assertThat(share.limit()).isEqualTo(HEAP / 2);
     }
 
+    /** Protects programs of release 07ac7af. */
+    @Test
+    void shouldAllowSuchALoadAgainUntilTheJvmIsShortOfMemory() {
+        long large = HEAP / 4 * 3;
+        free = HEAP / 8 * 7;
+        assertThat(share.makeRoom(large)).isTrue();
+        free = HEAP / 8;
+        assertThat(share.makeRoom(large)).isTrue();
+        share.setLoad(large);
+        share.limit();
+        share.reserve.clear();
+        share.limit();
+        share.setLoad(0);
+        assertThat(share.makeRoom(large)).isFalse();
+    }
+
     /** Protects programs of release 34a38a9. */
     @Test
     void shouldShareThatHalfButLeaveEachClientAnEighth() {
