@@ -29,16 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A command of the driver that is executed in parts, by several nodes or for several slots, and gets one reply. */
 final class FanOut extends Job {
-    /**
-     * One part: for the owner of a slot, for a node, or with both for a primary and then for its successor.
-     *
-     * @param needed the node whose share of the limits it uses; null for none
-     */
-    record Part(
-            ByteBuf command,
-            int slot,
-            @Nullable Node node,
-            @Nullable Node needed) {}
+    /** One part: for the owner of a slot, for a node, or with both for a primary and then for its successor. */
+    record Part(ByteBuf command, int slot, @Nullable Node node) {}
 
     /** Makes the reply for the caller. */
     interface Merge {
@@ -126,13 +118,13 @@ final class FanOut extends Job {
     }
 
     /** Sends all parts, or none if a limit has no room for them. The limit of a node counts them as one command. */
-    void start(Object owner, List<Part> parts, long deadline, Consumer<CoreCall> describe) {
-
+    void start(Object owner, List<Part> parts, boolean usesShares, long deadline, Consumer<CoreCall> describe) {
         calls.own(this, owner);
         long bytes =
                 parts.stream().mapToLong(part -> part.command.readableBytes()).sum();
         for (Part part : parts) {
-            Trouble overload = calls.overload(parts.size(), bytes, cluster.nodeOf(part.slot, part.node), part.needed);
+            Node node = cluster.nodeOf(part.slot, part.node);
+            Trouble overload = calls.overload(parts.size(), bytes, node, usesShares ? node : null);
             if (overload != null) {
                 abort(overload);
                 return;
@@ -150,7 +142,7 @@ final class FanOut extends Job {
                         part.command.readerIndex(),
                         part.command.readableBytes(),
                         node != null && nodes.add(node) ? node : null,
-                        part.needed,
+                        usesShares ? node : null,
                         deadline);
             } catch (OutOfMemoryError e) {
                 abort(Trouble.NO_MEMORY.because(e));

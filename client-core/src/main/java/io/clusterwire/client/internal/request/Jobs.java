@@ -94,11 +94,10 @@ public final class Jobs {
                 calls.refuse(owner, Trouble.NO_MEMORY.because(e), null);
                 return;
             }
-            int slot = split.slot(part);
-            parts.add(new FanOut.Part(command, slot, null, needsPrimary ? cluster.nodeOf(slot, null) : null));
+            parts.add(new FanOut.Part(command, split.slot(part), null));
         }
         ReplyMerge merge = new ReplyMerge(split);
-        fanOut(replies -> merge(merge, replies)).start(owner, parts, deadline, describe);
+        fanOut(replies -> merge(merge, replies)).start(owner, parts, needsPrimary, deadline, describe);
     }
 
     /** Sends the command to all primaries or all nodes. */
@@ -121,7 +120,7 @@ public final class Jobs {
             Collections.shuffle(nodes, new Random(random.nextLong()));
         }
         List<FanOut.Part> parts = nodes.stream()
-                .map(node -> new FanOut.Part(bytes, primaries ? cluster.slotOf(node) : CoreCall.NO_SLOT, node, null))
+                .map(node -> new FanOut.Part(bytes, primaries ? cluster.slotOf(node) : CoreCall.NO_SLOT, node))
                 .toList();
         CommandInfo info = Objects.requireNonNull(command.info());
         PubSubMerge pubSub = PubSubMerge.of(command);
@@ -140,7 +139,7 @@ public final class Jobs {
             // A replica that is down has no subscribers, and gets a script that it lacks with the first EVALSHA.
             job.watchReplicas(command.isWord(0, "script") || command.isWord(0, "pubsub"));
         }
-        job.start(owner, parts, deadline, describe.andThen(call -> {
+        job.start(owner, parts, false, deadline, describe.andThen(call -> {
             call.keepOrder(false);
             call.traits().withScripts(loaded, true);
         }));
@@ -151,8 +150,8 @@ public final class Jobs {
         RespValue done = RespAggregate.array(RespText.bulk(kind), RespScalar.NULL, RespScalar.of(0));
         Map<Integer, List<String>> names = subscriptions.names(kind.replace(Push.UNSUBSCRIBE, Push.SUBSCRIBE), named);
         List<FanOut.Part> parts = new ArrayList<>();
-        names.forEach((slot, some) -> parts.add(
-                new FanOut.Part(CommandParser.encode(some, kind.toUpperCase(Locale.ROOT)), slot, named, null)));
+        names.forEach((slot, some) ->
+                parts.add(new FanOut.Part(CommandParser.encode(some, kind.toUpperCase(Locale.ROOT)), slot, named)));
         if (parts.isEmpty()) {
             calls.end(owner, done);
             return;
@@ -162,7 +161,7 @@ public final class Jobs {
                 .filter(RespValue::isError)
                 .findFirst()
                 .orElse(done));
-        job.start(owner, parts, deadline, call -> {
+        job.start(owner, parts, false, deadline, call -> {
             call.traits().describe(false, false, ResendRule.ALWAYS);
             call.subscribe(new Confirmations(kind, Objects.requireNonNull(names.get(call.slot()))), isOrdered);
         });
