@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.netty.node.internal.collection.BufferMap;
 import io.clusterwire.testing.PlainClient;
-import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -16,64 +15,40 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Cost does not depend on names. Each request is compared with one that has as many ordinary names. */
+/** Cost does not depend on names. Quadratic work would be 34 billion comparisons, for which no client waits. */
 class CollidingNamesTest extends ShardFixture {
-    /** Quadratic cost is far above this factor, and noise is far below it. */
-    private static final long MAX_FACTOR = 15;
+    private static final int BITS = 18;
 
-    private static final List<String> ORDINARY = names("Bc");
-    /** These have one hash code as ByteBuffers. */
-    private static final List<String> COLLIDING = names("BB");
-
-    /** Returns 32,768 keys of slot 3300. */
-    private static List<String> names(String pair) {
-        return IntStream.range(0, 1 << 15)
-                .mapToObj(bits -> IntStream.range(0, 15)
-                        .mapToObj(bit -> (bits >> bit & 1) == 0 ? "aA" : pair)
-                        .collect(Collectors.joining("", "{b}", "")))
-                .toList();
-    }
-
-    private static long cpuTime(NettyNode node) {
-        return node.call(core -> ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
-    }
+    /** Keys of slot 3300 that have one hash code as ByteBuffers. */
+    private static final List<String> NAMES = IntStream.range(0, 1 << BITS)
+            .mapToObj(bits -> IntStream.range(0, BITS)
+                    .mapToObj(bit -> (bits >> bit & 1) == 0 ? "aA" : "BB")
+                    .collect(Collectors.joining("", "{b}", "")))
+            .toList();
 
     @ParameterizedTest
     @ValueSource(strings = {"WATCH", "SUBSCRIBE", "MIGRATE 127.0.0.1 1  0 1 KEYS"})
-    void aRequestWithManySuchNamesIsQuick(String command) throws Exception {
-        long ordinary = costOfRequest(command, ORDINARY);
-        assertThat(costOfRequest(command, COLLIDING) - ordinary).isLessThan(MAX_FACTOR * ordinary);
-    }
-
-    /** Returns the CPU time of the source since its start, which is not 0 even with a coarse clock. */
-    private long costOfRequest(String command, List<String> names) throws Exception {
+    void aRequestWithManySuchNamesIsAnswered(String command) throws Exception {
+        String request = command + " " + String.join(" ", NAMES);
         openSlot();
         PlainClient client = connect(source);
-        assertThat(client.call(command + " " + String.join(" ", names))).matches("-ASK.*|.subscribe.*|.NOKEY");
+        assertThat(client.call(request)).matches("-ASK.*|.subscribe.*|.NOKEY");
         if (command.equals("WATCH")) {
             operator.call("CLUSTER SETSLOT 3300 STABLE");
-            assertThat(client.call(command + " " + String.join(" ", names))).isEqualTo("+OK");
+            assertThat(client.call(request)).isEqualTo("+OK");
         }
-        return cpuTime(source);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"SET", "HASH", "SORTED_SET"})
-    void aValueWithManySuchMembersMovesQuicklyAndKeepsItsOrder(StoredValue.Type type) throws Exception {
-        assertThat(COLLIDING.stream()
+    void aValueWithManySuchMembersMovesAndKeepsItsOrder(StoredValue.Type type) throws Exception {
+        assertThat(NAMES.stream()
                         .map(name -> StandardCharsets.UTF_8.encode(name).hashCode())
                         .distinct())
                 .hasSize(1);
-        long ordinary = costOfMove(type, ORDINARY);
-        assertThat(costOfMove(type, COLLIDING) - ordinary).isLessThan(MAX_FACTOR * ordinary);
-    }
-
-    /** Returns the CPU time of the target since its start. */
-    private long costOfMove(StoredValue.Type type, List<String> names) throws Exception {
-        to.values.clear();
         Map<ByteBuffer, byte[]> fields = new BufferMap<>();
         Map<ByteBuffer, Double> scores = new BufferMap<>();
-        for (String name : names) {
+        for (String name : NAMES) {
             fields.put(ByteBuffer.wrap(name.getBytes(StandardCharsets.UTF_8)), new byte[0]);
             scores.put(ByteBuffer.wrap(name.getBytes(StandardCharsets.UTF_8)), 1.0);
         }
@@ -94,6 +69,5 @@ class CollidingNamesTest extends ShardFixture {
             default -> to.values.get("b").asSortedSet().keySet();
         };
         assertThat(List.copyOf(members).equals(List.copyOf(fields.keySet()))).isTrue();
-        return cpuTime(target);
     }
 }

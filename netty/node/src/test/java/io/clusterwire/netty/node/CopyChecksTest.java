@@ -1,14 +1,14 @@
 package io.clusterwire.netty.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import io.clusterwire.testing.PlainClient;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.SocketTimeoutException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -288,17 +288,34 @@ class CopyChecksTest extends ShardFixture {
         assertOutlastsTheTrial(copy);
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     @Tag("long")
-    void thePasswordIsNotSentToTheAddressOfADeadNode() throws Exception {
+    void thePasswordIsNotSentToTheAddressOfADeadNode(boolean isInShard) throws Exception {
         InetSocketAddress address = target.address();
+        if (isInShard) {
+            assertThat(ask(target, "CLUSTER REPLICATE " + SOURCE)).isEqualTo("+OK");
+            PlainClient.await(() -> isOnRecord(TARGET));
+            assertThat(operator.call("CLUSTER SAVECONFIG")).isEqualTo("+OK");
+        }
+        NodeId dead = target.id();
         source.kill();
         target.kill();
+        PlainClient.await(
+                () -> !replica.view().node(dead).orElseThrow().linkState().equals(ClusterNode.CONNECTED));
+        settle(replica);
         Files.writeString(folder.resolve("empty-replicas"), TARGET + "\n");
-        try (ServerSocket stranger = new ServerSocket(address.getPort(), 1, address.getAddress())) {
+        try (ServerSocket stranger = new ServerSocket(address.getPort(), 50, address.getAddress())) {
+            int before = copy.infoCalls.get();
             source = closing(builder(from).folder(folder).password("secret").start());
-            stranger.setSoTimeout(2000);
-            assertThatThrownBy(stranger::accept).isInstanceOf(SocketTimeoutException.class);
+
+            // The dead node would be asked no later than the living one is for the first time.
+            PlainClient.await(() -> copy.infoCalls.get() >= before + 2);
+
+            try (Socket last = new Socket(address.getAddress(), address.getPort());
+                    Socket first = stranger.accept()) {
+                assertThat(first.getRemoteSocketAddress()).isEqualTo(last.getLocalSocketAddress());
+            }
         }
     }
 
