@@ -1,9 +1,9 @@
 package io.clusterwire.testkit.internal.backend;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,39 +38,34 @@ final class HeldLoad {
 
     private final ServerProcess server;
     private final Path folder;
-    private final Map<String, String> formerSettings = new LinkedHashMap<>();
+    private final Map<String, String> formerSettings;
     private @Nullable Path pipe;
     private @Nullable Process feeder;
 
-    private HeldLoad(ServerProcess server, Path folder) {
+    private HeldLoad(ServerProcess server, Path folder, Map<String, String> formerSettings) {
         this.server = server;
         this.folder = folder;
+        this.formerSettings = formerSettings;
     }
 
     /** Returns when the server replies LOADING. After a failure, the server is as before. */
     static HeldLoad start(ServerProcess server, Path folder) throws IOException {
-        HeldLoad load = new HeldLoad(server, folder);
         try (KitConnection connection = server.connect()) {
             connection.ask("DEBUG", "SLEEP", 0); // Is it allowed?
+            HeldLoad load = new HeldLoad(server, folder, connection.swapSettings(SETTINGS));
             try {
                 load.begin(connection);
             } catch (IOException | RuntimeException e) {
-                try {
-                    load.finish();
-                } catch (IOException | RuntimeException again) {
-                    e.addSuppressed(again);
+                Closeable undo = load::finish;
+                try (undo) {
+                    throw e;
                 }
-                throw e;
             }
+            return load;
         }
-        return load;
     }
 
     private void begin(KitConnection connection) throws IOException {
-        for (Map.Entry<String, String> setting : SETTINGS.entrySet()) {
-            formerSettings.put(setting.getKey(), connection.setting(setting.getKey()));
-            connection.ask("CONFIG", "SET", setting.getKey(), setting.getValue());
-        }
         server.await("the end of the replication", () -> ServerProcess.leavePrimary(connection));
         Path file = folder.resolve(connection.setting("dbfilename"));
         pipe = file;
@@ -109,9 +104,7 @@ final class HeldLoad {
             }
         }
         try (KitConnection connection = server.connect()) {
-            for (Map.Entry<String, String> setting : formerSettings.entrySet()) {
-                connection.ask("CONFIG", "SET", setting.getKey(), setting.getValue());
-            }
+            connection.swapSettings(formerSettings);
         }
     }
 
