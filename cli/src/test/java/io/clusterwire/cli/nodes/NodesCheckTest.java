@@ -354,4 +354,34 @@ class NodesCheckTest {
                         .out())
                 .contains("slot-owner-differs");
     }
+
+    @Test
+    void shouldJudgeTheViewAfterARestartAlthoughItsClockIsBehind() {
+        String text = """
+                192.0.2.2:6379> cluster nodes
+                %1$s 192.0.2.1:6379@16379 master,fail - 1634000580992 1634000580685 1 disconnected
+                %2$s 192.0.2.2:6379@16379 myself,master - 0 1634000758000 2 connected 0-16383
+                $ kubectl delete pod redis-0
+                192.0.2.1:6379> cluster nodes
+                %1$s 192.0.2.1:6379@16379 myself,slave %2$s 0 1634000240000 2 connected
+                %2$s 192.0.2.2:6379@16379 master - 0 1634000241084 2 connected 0-16000
+                """.formatted("a".repeat(40), "b".repeat(40));
+
+        assertThat(CliRun.with(text.getBytes(StandardCharsets.UTF_8), "nodes", "check")
+                        .out())
+                .startsWith("down: 383 of 16384 slots");
+    }
+
+    /** A new primary that crashes while it imports its first slots is a failed member too. */
+    @Test
+    void shouldSayWhereImportingStatesMustStay() {
+        byte[] text = """
+                %1$s 192.0.2.1:6379@16379 myself,master - 0 0 1 connected 0-16383 [6->-%2$s]
+                %2$s 192.0.2.2:6379@16379 master,fail - 1634000580992 1634000580685 0 disconnected
+                """.formatted("a".repeat(40), "b".repeat(40)).getBytes(StandardCharsets.UTF_8);
+        String warning = "at a primary that has not been replaced";
+
+        assertThat(CliRun.with(text, "nodes", "check").out()).contains("Start the node.", "sed -i.bak", warning);
+        assertThat(CliRun.with(text, "nodes", "check", "--repair").out()).contains("sed -i.bak", warning);
+    }
 }

@@ -56,10 +56,10 @@ final class Advice {
             case Finding.STRANDED_KEYS ->
                 "A cancelled slot migration leaves such keys. A restart deletes them, and on Valkey a failover does too. If no tool is moving slots now, the script of --repair moves them to the owners of their slots.";
             case Finding.FAILED_MEMBER ->
-                "A Valkey primary that a replica has replaced during a slot migration can take its shard back with old"
-                        + " data, so first run sed -i.bak 's/.[[][0-9]*-<-[0-9a-f]*]//g' nodes.conf at such a node."
-                        + " Start the node. Remove it from the cluster only if it is gone permanently. A replica whose"
-                        + " primary is down too can have the last copy of the keys.";
+                "Start the node. If it is a Valkey primary that a replica has replaced during a slot migration, first run sed -i.bak 's/.[[][0-9]*-<-[0-9a-f]*]//g' nodes.conf there, or it can take its shard back with old data."
+                        + " Do not run that at a primary that has not been replaced: it would lose the keys that it has imported."
+                        + " Remove the node from the cluster only if it is gone permanently."
+                        + " A replica whose primary is down too can have the last copy of the keys.";
             case Finding.SUSPECTED -> "Check that the node runs, and that the network reaches its bus port.";
             case Finding.NO_ADDRESS ->
                 "Another node replies at its former address, or it announces none. If it lost its nodes.conf, it is"

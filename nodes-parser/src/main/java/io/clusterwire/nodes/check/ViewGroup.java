@@ -83,6 +83,7 @@ final class ViewGroup {
         Map<Object, ViewFacts> last = new HashMap<>();
         Map<NodeId, Long> lastPongs = new HashMap<>();
         views.stream()
+                .filter(facts -> !facts.observation.isOutdated())
                 .flatMap(facts -> facts.impaired.stream())
                 .filter(node -> node.hasFlag(ClusterNode.FAIL))
                 .forEach(node -> lastPongs.merge(node.id(), node.pongReceived(), Math::max));

@@ -8,8 +8,8 @@ trap 'say "interrupted. Run the script again to continue$ongoing" >&2; exit 130'
 newline='
 '
 
-restart_advice="If a replica has replaced a Valkey primary, delete the IMPORTING states of that primary before you start it.
-  Otherwise it can take its shard back with old data. In its data directory, run:
+restart_advice="A Valkey primary that a replica has replaced can take its shard back with old data. Before you start it, run this in its
+  data directory. Do not run it at a primary that has not been replaced: it would lose the keys that it has imported.
       sed -i.bak 's/.[[][0-9]*-<-[0-9a-f]*]//g' nodes.conf"
 
 # stop TEXT: ends a step or a plan, and lists the obstacles that are known by now.
