@@ -287,8 +287,10 @@ class HeapUseIT {
             try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
                 ClusterClient client = ClusterClient.connect("127.0.0.1:" + silent.getLocalPort());
                 List<Reason> reasons = new CopyOnWriteArrayList<>();
-                client.pipeline(batch)
-                        .forEach(call -> call.whenComplete((reply, e) -> reasons.add(((ClientException) e).reason())));
+                CompletableFuture<?>[] calls = client.pipeline(batch).stream()
+                        .map(call -> call.handle((reply, e) -> reasons.add(((ClientException) e).reason())))
+                        .toArray(CompletableFuture<?>[]::new);
+                CompletableFuture.anyOf(calls).get(1, TimeUnit.MINUTES);
                 client.counters().get(1, TimeUnit.MINUTES);
                 assertThat(reasons).containsOnly(Reason.OVERLOAD);
                 client.closeAsync(Duration.ZERO).join();
