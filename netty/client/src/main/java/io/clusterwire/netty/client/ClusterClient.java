@@ -15,8 +15,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -169,25 +167,25 @@ public final class ClusterClient extends CommandSender implements ClusterCommand
      * @return a future that completes when all calls have ended
      */
     public CompletableFuture<@Nullable Void> closeAsync(Duration drainTime) {
-        return driver.close(Objects.requireNonNull(drainTime, "drainTime"));
+        driver.close(Objects.requireNonNull(drainTime, "drainTime"));
+        return driver.whenClosed();
     }
 
     /**
-     * Closes the client as {@link #closeAsync} does with {@link ClientOptions#timeout()}. Except on the event loop, it waits
-     * for that, and up to 10 s for the end of the client's own event loop thread. If the calling thread is interrupted, it stops waiting and stays interrupted.
+     * Closes the client as {@link #closeAsync} does with {@link ClientOptions#timeout()}. Except on the event loop, it
+     * waits for that, and up to 10 s for the end of the client's own event loop thread. If the calling thread is
+     * interrupted, it stops waiting and stays interrupted.
      */
     @Override
     public void close() {
-        Future<?> closed = closeAsync(options.timeout());
+        driver.close(options.timeout());
         try {
             if (!driver.loop.inEventLoop()) {
-                closed.get();
+                driver.ended.await();
                 driver.transport.join();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("closing failed", e);
         }
     }
 

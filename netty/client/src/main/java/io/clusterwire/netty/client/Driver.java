@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -47,6 +48,8 @@ final class Driver {
     final AddressOrder addressOrder = new AddressOrder();
     final Replies replies;
     final @Nullable Observer observer;
+    /** A thread that waited for {@link #closed} instead could have to run the users' callbacks, or wait for them. */
+    final CountDownLatch ended = new CountDownLatch(1);
 
     private final ClientCore<CallFuture<?>> core;
     private final Lookups lookups;
@@ -153,10 +156,13 @@ final class Driver {
     }
 
     /** Thread-safe. */
-    CompletableFuture<@Nullable Void> close(Duration timeout) {
+    void close(Duration timeout) {
         queue.refuseCalls(new ClientException(Reason.CLOSED, false, "the client is closed"));
         post(timeout.compareTo(Duration.ofMillis(1)) < 0 ? ClientCore::close : core -> core.drain(timeout, now()));
-        return closed.copy();
+    }
+
+    CompletableFuture<@Nullable Void> whenClosed() {
+        return ended.getCount() == 0 ? CompletableFuture.completedFuture(null) : closed.copy();
     }
 
     private void wake() {
@@ -291,6 +297,7 @@ final class Driver {
         loop.terminationFuture().removeListener(loopEnded);
         lookups.close();
         transport.close();
+        ended.countDown();
         closed.complete(null);
     }
 

@@ -10,6 +10,7 @@ import io.clusterwire.client.ClientException;
 import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.ClientOptions;
 import io.clusterwire.resp.RespValue;
+import io.clusterwire.testing.PlainClient;
 import io.netty.channel.Channel;
 import java.time.Duration;
 import java.util.List;
@@ -170,6 +171,25 @@ class ClusterClientTest {
         client.close();
         hook.complete(true);
         exit.get();
+    }
+
+    @Test
+    void shouldCloseWhileALaterCallbackOfCloseAsyncWaitsForTheCaller() throws Exception {
+        ClusterClient client = node.client().connect();
+        client.call("BLPOP", "a", "0");
+        node.next("BLPOP");
+        Thread closer = new Thread(client::close);
+        closer.start();
+        PlainClient.await(() -> closer.getState() == Thread.State.WAITING);
+        CompletableFuture<Boolean> hook = new CompletableFuture<>();
+        client.driver.loop.execute(() -> client.closeAsync(Duration.ZERO).thenRun(hook::join));
+        try {
+            closer.join(60_000);
+            assertThat(closer.isAlive()).isFalse();
+            assertThat(client.closeAsync(Duration.ZERO)).isDone();
+        } finally {
+            hook.complete(true);
+        }
     }
 
     @Test
