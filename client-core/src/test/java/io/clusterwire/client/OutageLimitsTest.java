@@ -3,6 +3,7 @@ package io.clusterwire.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.client.ClientCore.Event;
+import io.clusterwire.testing.Allocation;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.time.Duration;
@@ -100,5 +101,15 @@ class OutageLimitsTest {
         core.submit("DEL", 0, "DEL", "d");
         assertThat(core.next()).isEqualTo(Event.OUTPUT);
         assertThat(scenario.nodes.written(core.link(), core.writeTo(out))).containsExactly("A: GET a", "A: DEL d");
+    }
+
+    @Test
+    void needsNoMemoryForTheRestOfACommandAfterAnEarlyReply() {
+        scenario.core.submit("SET", 0, "SET", "a", VALUE.repeat(1_000));
+        assertThat(scenario.core.next()).isEqualTo(Event.OUTPUT);
+        scenario.core.writeTo(Unpooled.buffer(), 5);
+        scenario.blocksOutput = true;
+        assertThat(Allocation.bytesOf(() -> scenario.nodes.send("A", "-ERR early")))
+                .isLessThan(5_000_000);
     }
 }

@@ -67,6 +67,8 @@ public final class CoreCall extends Pending {
     int poolIndex;
     /** Belongs to {@link Link}: replies that it still owes before the final one. */
     int skip;
+    /** A {@link Link} that the call has left still writes from the array, so the next command needs a new one. */
+    boolean isArrayShared;
     /** Belongs to {@link CallList}. */
     @Nullable
     CoreCall previous;
@@ -97,9 +99,10 @@ public final class CoreCall extends Pending {
 
     /** Copies a command of the given length from an index. */
     void copy(ByteBuf command, int index, int newLength) {
-        if (bytes.length < newLength) {
-            bytes = new byte[Math.max(newLength, Math.min(2 * bytes.length, DOUBLED_LENGTH))];
+        if (bytes.length < newLength || isArrayShared) {
+            bytes = new byte[Math.max(newLength, (int) Math.min(2L * bytes.length, DOUBLED_LENGTH))];
             view = null;
+            isArrayShared = false;
         }
         command.getBytes(index, bytes, 0, newLength);
         length = newLength;

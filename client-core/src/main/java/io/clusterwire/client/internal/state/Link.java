@@ -111,6 +111,7 @@ public final class Link extends Timer {
             node.addSpare(this);
         }
         state = target;
+        rest = isClosed() ? Unpooled.EMPTY_BUFFER : rest;
     }
 
     /** Goes on to the next stage of the setup. */
@@ -213,8 +214,8 @@ public final class Link extends Timer {
     public List<CoreCall> withdraw(Predicate<CoreCall> property, Trouble trouble, Supplier<CoreCall> standIns) {
         List<CoreCall> taken = calls().filter(property).toList();
         Set<CoreCall> lookup = new HashSet<>(taken);
-        if (lookup.contains(unanswered.peekLast())) {
-            copyRest();
+        if (rest.isReadable() && lookup.contains(unanswered.peekLast())) {
+            unanswered.getLast().isArrayShared = true;
         }
         for (int left = unanswered.size(); left > 0; left--) {
             CoreCall call = unanswered.remove();
@@ -240,15 +241,8 @@ public final class Link extends Timer {
     public CoreCall takeFirst() {
         CoreCall call = unanswered.remove();
         call.dequeue();
-        if (unanswered.isEmpty()) {
-            copyRest();
-        }
+        call.isArrayShared |= rest.isReadable() && unanswered.isEmpty();
         return call;
-    }
-
-    /** The last written call leaves the connection, and another command may reuse its array. */
-    private void copyRest() {
-        rest = rest.isReadable() && !isClosed() ? Unpooled.copiedBuffer(rest) : Unpooled.EMPTY_BUFFER;
     }
 
     public @Nullable CoreCall firstUnwritten() {
