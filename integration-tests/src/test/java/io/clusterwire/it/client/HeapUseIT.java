@@ -103,6 +103,11 @@ class HeapUseIT {
         run(LargeWaitingWrite.class, "-Xmx128m", "-XX:+UseG1GC");
     }
 
+    @Test
+    void shouldGoOnAfterAScriptCallThatDoesNotFitWithItsSource() throws Exception {
+        run(LargeScriptCall.class, "-Xmx128m", "-XX:+UseG1GC");
+    }
+
     private void run(Class<?> program, String... flags) throws Exception {
         Path output = folder.resolve("output");
         List<String> command = new ArrayList<>(List.of(
@@ -254,6 +259,35 @@ class HeapUseIT {
                 assertThat(client.call("PING").join().text()).isEqualTo("PONG");
             } finally {
                 Reference.reachabilityFence(used);
+            }
+        }
+    }
+
+    static final class LargeScriptCall {
+        private LargeScriptCall() {}
+
+        public static void main(String[] arguments) {
+            try (ClusterClient client = ClusterClient.connect(arguments[0]);
+                    ClusterClient other = ClusterClient.connect(arguments[0])) {
+                CallOptions atNode =
+                        CallOptions.DEFAULT.withNode(other.primaries().join().get(0));
+                String digest = client.call("SCRIPT", "LOAD", "return 1").join().text();
+                client.call("EVALSHA", digest, "1", "key").join();
+                other.call("SCRIPT", "FLUSH").join();
+                other.call(atNode, "CLIENT", "PAUSE", "20000", "WRITE").join();
+                CompletableFuture<?> paused = client.call("SET", "key", "x"); // It holds back the next command.
+                CompletableFuture<?> call = client.call("EVALSHA", digest, "1", "key", "x".repeat(25_000_000));
+                client.counters().join();
+                byte[][] used = new byte[8_500][10_000];
+                other.call(atNode, "CLIENT", "UNPAUSE").join();
+                paused.join();
+                ClientException failure =
+                        (ClientException) call.handle((reply, e) -> e).join();
+                Reference.reachabilityFence(used);
+                assertThat(failure.reason()).isEqualTo(Reason.OVERLOAD);
+                assertThat(failure.mayBeExecuted()).isFalse();
+                assertThat(client.call("EVALSHA", digest, "1", "key").join().longValue())
+                        .isOne();
             }
         }
     }

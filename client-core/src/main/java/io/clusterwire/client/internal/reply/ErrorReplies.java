@@ -269,11 +269,16 @@ public final class ErrorReplies {
 
     private boolean sendScript(CoreCall call, Link link) {
         connections.forgetScripts(link);
-        ByteBuf eval = scripts.withScript(call.command());
-        if (eval == null) {
-            return false;
+        try {
+            ByteBuf eval = scripts.withScript(call.command());
+            if (eval == null) {
+                return false;
+            }
+            calls.replace(call, eval);
+        } catch (OutOfMemoryError e) {
+            endings.fail(call, Trouble.NO_MEMORY.because(e));
+            return true;
         }
-        calls.replace(call, eval);
         call.traits().withScripts(List.of(), false);
         dispatcher.sendAgain(call, timers.now());
         return true;

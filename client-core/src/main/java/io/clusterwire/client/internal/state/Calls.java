@@ -185,8 +185,9 @@ public final class Calls {
 
     /** Gives a call of the driver another command. */
     public void replace(CoreCall call, ByteBuf command) {
-        charge(call.share, 0, command.readableBytes() - call.length());
+        int before = call.length();
         call.copy(command, 0, command.readableBytes());
+        charge(call.share, 0, call.length() - before);
     }
 
     public long lastSequence() {
