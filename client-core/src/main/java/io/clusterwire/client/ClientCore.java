@@ -577,14 +577,17 @@ public final class ClientCore<C> {
         return topologyVersion.get(parts.cluster, parts.counters);
     }
 
-    /** {@return about how many bytes of the heap commands take} A command that timed out counts until its node replies or is given up. */
+    /**
+     * {@return about how many bytes of the heap commands take} A command that timed out counts until its node replies
+     * or is given up.
+     */
     public long memory() {
         return calls.memory();
     }
 
     /**
      * Limits {@link #memory()} for later commands, in addition to {@link ClientOptions#withLoad}. Commands for failing
-     * nodes may fill a quarter of the limit. The shards share a further eighth, which no other shard can take from them.
+     * nodes may fill a quarter of the limit. A further eighth is divided equally among the shards.
      *
      * @param bytes the limit; initially there is none. At zero or less, all commands fail with {@code OVERLOAD}
      */
@@ -594,7 +597,8 @@ public final class ClientCore<C> {
 
     /**
      * Passes on new messages for a log, about what the core retries by itself: connections, subscriptions, changes of
-     * credentials and queries for the topology. Optional; call it after {@link Event#NONE}. At most 1,000 messages wait.
+     * credentials and queries for the topology. Optional; call it after {@link Event#NONE}. At most 1,000 messages
+     * wait.
      *
      * @param failures gets the cause of a failure once, however often it repeats
      * @param recoveries gets a message when such a failure has ended
@@ -695,8 +699,8 @@ public final class ClientCore<C> {
     }
 
     /**
-     * Writes the next piece of the output, so that a backlog needs no large buffer. {@link Event#OUTPUT} comes again for
-     * the rest. A piece may end within a command, which counts as sent from now on.
+     * Writes the next piece of the output, so that a backlog needs no large buffer. {@link Event#OUTPUT} comes again
+     * for the rest. A piece may end within a command, which counts as sent from now on.
      *
      * @param out the bytes are appended; it grows as needed
      * @param most the length of a full piece in bytes. Only the core's own short commands, such as HELLO, can exceed it

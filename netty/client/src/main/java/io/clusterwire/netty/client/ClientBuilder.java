@@ -47,10 +47,10 @@ public final class ClientBuilder {
      * Unless {@link RespLimits#withReply} sets a limit, a reply may have an eighth of the maximum heap.
      *
      * <p>Limits that are set with {@link ClientOptions#withLoad} apply as they are. Without them, unfinished commands
-     * of all such clients may together take about half of the maximum heap, within the default limits. Above that, a call
-     * fails with {@code OVERLOAD}. The limit is an eighth of the heap for commands whose node has failed for a second,
-     * and for all commands once the JVM runs short of memory. To notice that, a client with a larger load keeps a soft
-     * reference to a sixteenth of the heap, at most 32 MiB. The client never requests a garbage collection.
+     * of all such clients may together take about half of the maximum heap, within the default limits. Above that, a
+     * call fails with {@code OVERLOAD}. The limit is an eighth of the heap for commands whose node has failed for a
+     * second, and for all commands once the JVM runs short of memory. To notice that, a client with a larger load keeps
+     * a soft reference to a sixteenth of the heap, at most 32 MiB. The client never requests a garbage collection.
      *
      * @param newOptions the default is {@link ClientOptions#DEFAULT}
      * @return this builder

@@ -59,7 +59,7 @@ final class HeapShare {
 
     /**
      * Raises the limit above half of the heap if the whole new load fits into the free memory. That happens if commands
-     * repeat one String, which is not copied before it is encoded. The garbage of one such load does not refuse the next.
+     * repeat one String, which is not copied before it is encoded. Such a load's garbage does not refuse the next.
      */
     boolean makeRoom(long moreBytes) {
         long wanted = loadOfAll.get() + moreBytes;

@@ -141,7 +141,10 @@ final class Transport {
         }
     }
 
-    /** Waits for the end of the client's own thread, after {@link #close}. A callback there may be waiting for the caller, as System.exit does for a hook. */
+    /**
+     * Waits for the end of the client's own thread, after {@link #close}. A callback there may be waiting for the
+     * caller, as System.exit does for a hook.
+     */
     void join() throws InterruptedException {
         Thread thread = ending;
         if (thread != null) {
