@@ -1,9 +1,12 @@
 package io.clusterwire.netty.node;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.nodes.text.NodesTextReader;
 import io.clusterwire.testing.PlainClient;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,10 +20,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node in a process with a small heap and few file descriptors. */
 @Tag("long")
 class SmallProcessTest extends NodeFixture {
+    /** More than the buffers of a socket take. */
+    private static final int SNAPSHOT_SIZE = 5 << 20;
+
+    private static final List<String> LITTLE_DIRECT_MEMORY = List.of("-Xmx512m", "-XX:MaxDirectMemorySize=10m");
+
     @TempDir
     Path folder;
 
@@ -47,6 +57,12 @@ class SmallProcessTest extends NodeFixture {
         public void execute(Request request) {
             if (request.name().equals("leak")) {
                 request.channel().eventLoop().execute(this::fillHeap);
+            } else if (request.name().equals("feed")) {
+                request.markReplica();
+                Channel channel = request.channel();
+                channel.eventLoop().execute(() -> channel.writeAndFlush(Unpooled.copiedBuffer("+CHANGE\r\n", UTF_8)));
+                request.reply().bulkString(new byte[SNAPSHOT_SIZE]);
+                return;
             } else if (request.name().equals("flushall")) {
                 values.clear();
             } else {
@@ -84,15 +100,14 @@ class SmallProcessTest extends NodeFixture {
     }
 
     private PlainClient start(String... prefix) throws Exception {
+        return start(List.of("-Xmx32m"), prefix);
+    }
+
+    private PlainClient start(List<String> options, String... prefix) throws Exception {
         List<String> command = new ArrayList<>(List.of(prefix));
-        command.addAll(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx32m",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                classPath(),
-                Main.class.getName(),
-                folder.toString()));
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(options);
+        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", classPath(), Main.class.getName(), folder.toString()));
         process = new ProcessBuilder(command)
                 .redirectError(folder.resolve("log").toFile())
                 .start();
@@ -123,6 +138,38 @@ class SmallProcessTest extends NodeFixture {
         start().call("LEAK");
         // Which of the two depends on how much garbage there was when the heap was filled.
         PlainClient.await(() -> process.isAlive() ? answers() : process.exitValue() == 3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100000, 50, 80", "1000000, 16, 8", "12000000, 2, 2"})
+    void shouldKeepUnreadRepliesThatExceedTheDirectMemory(int size, int clients, int requests) throws Exception {
+        PlainClient client = start(LITTLE_DIRECT_MEMORY);
+        String value = "0123456789".repeat(size / 10);
+        assertThat(client.call("SET large " + value)).isEqualTo("+OK");
+        List<PlainClient> slow = new ArrayList<>();
+        for (int i = 0; i < clients; i++) {
+            slow.add(closing(new PlainClient(address)));
+            slow.get(i).write("PING\r\n" + "GET large\r\n".repeat(requests) + "QUIT\r\n");
+            assertThat(slow.get(i).read()).isEqualTo("+PONG");
+        }
+
+        assertThat(PlainClient.ask(address, "GET first")).isEqualTo("1");
+
+        for (PlainClient reader : slow) {
+            for (int i = 0; i < requests; i++) {
+                assertThat(reader.read().equals(value)).isTrue();
+            }
+            assertThat(List.of(reader.read(), reader.read())).containsExactly("+OK", PlainClient.CLOSED);
+        }
+    }
+
+    @Test
+    void shouldSendUnreadRepliesBeforeWhatTheStoreWritesToAReplica() throws Exception {
+        PlainClient replica = start(LITTLE_DIRECT_MEMORY);
+        replica.write("FEED\r\n");
+        assertThat(PlainClient.ask(address, "PING")).isEqualTo("+PONG");
+        assertThat(replica.read().length()).isEqualTo(SNAPSHOT_SIZE);
+        assertThat(replica.read()).isEqualTo("+CHANGE");
     }
 
     private boolean answers() throws IOException {

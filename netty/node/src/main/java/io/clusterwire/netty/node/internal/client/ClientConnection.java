@@ -73,6 +73,7 @@ public final class ClientConnection extends BoundedConnection implements Pauses.
         reader.joinQuotedParts(context.version.isValkey(9, 0));
         replies = new Replies(this, context.buffers);
         session.isAuthenticated = !context.passwords.isRequired();
+        pace(context.budget.exceedsDirectMemory());
     }
 
     public long id() {

@@ -65,6 +65,7 @@ public final class ClientRegistry {
     /** Treats a connection as one between nodes from now on. */
     public void markReplica(ClientConnection client) {
         client.session().isReplica = true;
+        client.pace(false); // The store writes to the channel too.
         network.addPeer(client.channel());
     }
 

@@ -5,7 +5,6 @@ import io.clusterwire.resp.RespReader;
 import io.clusterwire.resp.RespWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -159,7 +158,7 @@ final class Replies {
             int length = Arrays.stream(parts)
                     .mapToInt(part -> part.length + OVERHEAD)
                     .sum();
-            ByteBuf message = connection.channel().alloc().buffer(length);
+            ByteBuf message = connection.buffer(length);
             writer.wrap(message).push(parts.length);
             for (byte[] part : parts) {
                 writer.bulkString(part);
@@ -173,9 +172,8 @@ final class Replies {
         ReplyBuffer written = buffer;
         if (written != null && depth == 0) {
             buffer = null;
-            Channel channel = connection.channel();
-            ByteBuf copy = written.isReadable() && channel.isOpen()
-                    ? channel.alloc().ioBuffer(written.readableBytes()).writeBytes(written)
+            ByteBuf copy = written.isReadable() && connection.channel().isOpen()
+                    ? connection.buffer(written.readableBytes()).writeBytes(written)
                     : null;
             pool.give(written);
             if (copy != null) {

@@ -9,6 +9,8 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.NotSslRecordException;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import javax.net.ssl.SSLException;
 
 /** A connection whose unhandled input and unsent output count against a {@link MemoryBudget}. */
@@ -16,15 +18,22 @@ import javax.net.ssl.SSLException;
 public abstract class BoundedConnection extends ChannelInboundHandlerAdapter {
     /** About what Netty needs for a queued write, beside its bytes. */
     private static final int WRITE_OVERHEAD = 256;
+    /** The direct memory that a paced connection needs for its output. */
+    private static final int PIECE_SIZE = 16 * 1024;
     /** The most that Netty reads at once. */
     public static final int READ_SIZE = 64 * 1024;
 
     protected final NodeLog log;
     private final Channel channel;
     private final MemoryBudget budget;
+    /** Output on the heap that the channel has not been given yet. */
+    private final Queue<ByteBuf> backlog = new ArrayDeque<>(0);
+
     private ByteBuf in = Unpooled.EMPTY_BUFFER;
     private long memory;
     private long unsent;
+    private int pendingWrites;
+    private boolean isPaced;
     private boolean isHandling;
 
     protected BoundedConnection(Channel channel, MemoryBudget budget, NodeLog log) {
@@ -56,6 +65,7 @@ public abstract class BoundedConnection extends ChannelInboundHandlerAdapter {
         channel.pipeline().addLast(this);
         channel.closeFuture().addListener(done -> {
             budget.remove(this);
+            backlog.clear();
             if (!isHandling) {
                 replaceInput(Unpooled.EMPTY_BUFFER);
             }
@@ -85,7 +95,7 @@ public abstract class BoundedConnection extends ChannelInboundHandlerAdapter {
         } else {
             int needed = in.readableBytes() + bytes.readableBytes();
             int capacity = (int) Math.max(needed, Math.min(2L * needed, maxInput()));
-            replaceInput(channel.alloc().buffer(capacity).writeBytes(in).writeBytes(bytes));
+            replaceInput(buffer(capacity).writeBytes(in).writeBytes(bytes));
         }
     }
 
@@ -116,17 +126,59 @@ public abstract class BoundedConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Sends and releases a buffer. */
+    /** A paced connection has its buffers on the heap, and writes them in pieces, as the socket takes them. */
+    public final void pace(boolean paced) {
+        isPaced = paced;
+        writeBacklog();
+    }
+
+    public final ByteBuf buffer(int capacity) {
+        return isPaced ? Unpooled.buffer(capacity) : channel.alloc().ioBuffer(capacity);
+    }
+
+    /** Sends and releases a buffer. That of a paced connection must be from {@link #buffer}. */
     public final void send(ByteBuf bytes) {
-        long size = (long) bytes.capacity() + WRITE_OVERHEAD;
+        if (isPaced) {
+            backlog.add(bytes);
+            countUnsent(cost(bytes));
+            writeBacklog();
+        } else {
+            write(bytes);
+        }
+    }
+
+    private void writeBacklog() {
+        while (!backlog.isEmpty() && (pendingWrites == 0 || !isPaced)) {
+            ByteBuf first = backlog.element();
+            ByteBuf piece = first.readRetainedSlice(Math.min(first.readableBytes(), PIECE_SIZE));
+            if (!first.isReadable()) {
+                countUnsent(-cost(first));
+                backlog.remove().release();
+            }
+            write(piece);
+        }
+    }
+
+    private static long cost(ByteBuf bytes) {
+        return (long) bytes.capacity() + WRITE_OVERHEAD;
+    }
+
+    private void countUnsent(long bytes) {
+        unsent += bytes;
+        charge(bytes);
+    }
+
+    private void write(ByteBuf bytes) {
+        long size = cost(bytes);
         ChannelFuture write = channel.writeAndFlush(bytes);
         if (!write.isDone()) {
-            unsent += size;
-            charge(size);
+            pendingWrites++;
+            countUnsent(size);
             write.addListener(done -> {
-                unsent -= size;
-                charge(-size);
+                pendingWrites--;
+                countUnsent(-size);
                 if (done.isSuccess()) {
+                    writeBacklog();
                     sent();
                 } else {
                     Network.abort(channel);

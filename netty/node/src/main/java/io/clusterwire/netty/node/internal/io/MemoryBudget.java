@@ -1,5 +1,7 @@
 package io.clusterwire.netty.node.internal.io;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -8,6 +10,8 @@ import java.util.Set;
 /** The memory that some connections may use together. Above the limit, the one that uses most is closed. */
 public final class MemoryBudget {
     private static final int MAX_BUFFER = 1 << 30;
+    /** The option {@code -XX:MaxDirectMemorySize}; 0 if it is not set. */
+    private static final long DIRECT_LIMIT = readDirectLimit();
 
     private final long limit;
     private final Set<BoundedConnection> connections = new HashSet<>();
@@ -15,6 +19,21 @@ public final class MemoryBudget {
 
     public MemoryBudget(long limit) {
         this.limit = limit;
+    }
+
+    private static long readDirectLimit() {
+        try {
+            return Long.parseLong(ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+                    .getVMOption("MaxDirectMemorySize")
+                    .getValue());
+        } catch (LinkageError | RuntimeException e) {
+            return 0; // Another JVM, or a runtime image without the module jdk.management.
+        }
+    }
+
+    /** Whether an option of the JVM permits less direct memory than the connections may use. */
+    public boolean exceedsDirectMemory() {
+        return DIRECT_LIMIT > 0 && limit > DIRECT_LIMIT;
     }
 
     /** The size of the largest request, reply or frame. While a buffer grows, it exists twice. */
