@@ -63,6 +63,8 @@ class SmallProcessTest extends NodeFixture {
                 channel.eventLoop().execute(() -> channel.writeAndFlush(Unpooled.copiedBuffer("+CHANGE\r\n", UTF_8)));
                 request.reply().bulkString(new byte[SNAPSHOT_SIZE]);
                 return;
+            } else if (request.name().equals("setrange")) {
+                values.put(request.text(1), new byte[Integer.parseInt(request.text(2))]);
             } else if (request.name().equals("flushall")) {
                 values.clear();
             } else {
@@ -141,9 +143,23 @@ class SmallProcessTest extends NodeFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"100000, 50, 80", "1000000, 16, 8", "12000000, 2, 2"})
-    void shouldKeepUnreadRepliesThatExceedTheDirectMemory(int size, int clients, int requests) throws Exception {
-        PlainClient client = start(LITTLE_DIRECT_MEMORY);
+    @CsvSource({"10, 100000, 50, 80", "10, 1000000, 16, 8", "10, 12000000, 2, 2", "40, 6000000, 12, 2"})
+    void shouldKeepUnreadRepliesThatExceedTheDirectMemory(int megabytes, int size, int clients, int requests)
+            throws Exception {
+        assertKeepsReplies(
+                start(List.of("-Xmx512m", "-XX:MaxDirectMemorySize=" + megabytes + "m")), size, clients, requests);
+    }
+
+    @Test
+    void shouldKeepUnreadRepliesOffAFullHeapWhileTheyFitTheDirectMemory() throws Exception {
+        PlainClient client = start(List.of("-Xmx512m", "-XX:+UseG1GC", "-XX:MaxDirectMemorySize=120m"));
+        for (int i = 0; i < 4_400; i++) {
+            assertThat(client.call("SETRANGE key" + i + " 104000 x")).isEqualTo("+OK");
+        }
+        assertKeepsReplies(client, 6_000_000, 14, 1);
+    }
+
+    private void assertKeepsReplies(PlainClient client, int size, int clients, int requests) throws IOException {
         String value = "0123456789".repeat(size / 10);
         assertThat(client.call("SET large " + value)).isEqualTo("+OK");
         List<PlainClient> slow = new ArrayList<>();

@@ -126,19 +126,20 @@ public abstract class BoundedConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** A paced connection has its buffers on the heap, and writes them in pieces, as the socket takes them. */
+    /** A paced connection keeps on the heap what does not fit the direct memory, and writes that in pieces. */
     public final void pace(boolean paced) {
         isPaced = paced;
         writeBacklog();
     }
 
     public final ByteBuf buffer(int capacity) {
-        return isPaced ? Unpooled.buffer(capacity) : channel.alloc().ioBuffer(capacity);
+        boolean needsHeap = isPaced && !(backlog.isEmpty() && budget.fitsDirectMemory(capacity));
+        return needsHeap ? Unpooled.buffer(capacity) : channel.alloc().ioBuffer(capacity);
     }
 
     /** Sends and releases a buffer. That of a paced connection must be from {@link #buffer}. */
     public final void send(ByteBuf bytes) {
-        if (isPaced) {
+        if (isPaced && !bytes.isDirect()) {
             backlog.add(bytes);
             countUnsent(cost(bytes));
             writeBacklog();

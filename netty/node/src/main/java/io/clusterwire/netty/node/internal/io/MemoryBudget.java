@@ -12,6 +12,8 @@ public final class MemoryBudget {
     private static final int MAX_BUFFER = 1 << 30;
     /** The option {@code -XX:MaxDirectMemorySize}; 0 if it is not set. */
     private static final long DIRECT_LIMIT = readDirectLimit();
+    /** Netty rounds sizes up by as much as a quarter, and reads and writes need two of its chunks of 4 MiB. */
+    private static final long DIRECT_SHARE = DIRECT_LIMIT / 5 * 4 - (8 << 20);
 
     private final long limit;
     private final Set<BoundedConnection> connections = new HashSet<>();
@@ -34,6 +36,10 @@ public final class MemoryBudget {
     /** Whether an option of the JVM permits less direct memory than the connections may use. */
     public boolean exceedsDirectMemory() {
         return DIRECT_LIMIT > 0 && limit > DIRECT_LIMIT;
+    }
+
+    boolean fitsDirectMemory(int moreBytes) {
+        return used + moreBytes <= DIRECT_SHARE;
     }
 
     /** The size of the largest request, reply or frame. While a buffer grows, it exists twice. */
