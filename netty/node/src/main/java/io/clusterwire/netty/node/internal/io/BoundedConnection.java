@@ -95,7 +95,8 @@ public abstract class BoundedConnection extends ChannelInboundHandlerAdapter {
         } else {
             int needed = in.readableBytes() + bytes.readableBytes();
             int capacity = (int) Math.max(needed, Math.min(2L * needed, maxInput()));
-            replaceInput(buffer(capacity).writeBytes(in).writeBytes(bytes));
+            ByteBuf larger = isPaced ? buffer(capacity) : channel.alloc().buffer(capacity);
+            replaceInput(larger.writeBytes(in).writeBytes(bytes));
         }
     }
 
