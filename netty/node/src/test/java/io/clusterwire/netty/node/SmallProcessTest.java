@@ -54,6 +54,7 @@ class SmallProcessTest extends NodeFixture {
         }
 
         @Override
+        @SuppressWarnings("FutureReturnValueIgnored") // The test reads what is written.
         public void execute(Request request) {
             if (request.name().equals("leak")) {
                 request.channel().eventLoop().execute(this::fillHeap);
