@@ -279,13 +279,16 @@ class HeapUseIT {
                 CompletableFuture<?> call = client.call("EVALSHA", digest, "1", "key", "x".repeat(25_000_000));
                 client.counters().join();
                 byte[][] used = new byte[8_500][10_000];
-                other.call(atNode, "CLIENT", "UNPAUSE").join();
-                paused.join();
-                ClientException failure =
-                        (ClientException) call.handle((reply, e) -> e).join();
-                Reference.reachabilityFence(used);
-                assertThat(failure.reason()).isEqualTo(Reason.OVERLOAD);
-                assertThat(failure.mayBeExecuted()).isFalse();
+                try {
+                    other.call(atNode, "CLIENT", "UNPAUSE").join();
+                    paused.join();
+                    ClientException failure =
+                            (ClientException) call.handle((reply, e) -> e).join();
+                    assertThat(failure.reason()).isEqualTo(Reason.OVERLOAD);
+                    assertThat(failure.mayBeExecuted()).isFalse();
+                } finally {
+                    Reference.reachabilityFence(used);
+                }
                 assertThat(client.call("EVALSHA", digest, "1", "key").join().longValue())
                         .isOne();
             }
