@@ -16,57 +16,57 @@
   <dependencyManagement>
     <dependencies>
       <dependency>
-        <groupId>io.clusterwire</groupId>
+        <groupId>${project.groupId}</groupId>
         <artifactId>clusterwire-slot-hashing</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.clusterwire</groupId>
+        <groupId>${project.groupId}</groupId>
         <artifactId>clusterwire-resp-codec</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.clusterwire</groupId>
+        <groupId>${project.groupId}</groupId>
         <artifactId>clusterwire-nodes-parser</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.clusterwire</groupId>
+        <groupId>${project.groupId}</groupId>
         <artifactId>clusterwire-cluster-bus-codec</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.clusterwire</groupId>
+        <groupId>${project.groupId}</groupId>
         <artifactId>clusterwire-client-core</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.clusterwire</groupId>
+        <groupId>${project.groupId}</groupId>
         <artifactId>clusterwire-node-core</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.clusterwire</groupId>
+        <groupId>${project.groupId}</groupId>
         <artifactId>clusterwire-simulation</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.clusterwire</groupId>
+        <groupId>${project.groupId}</groupId>
         <artifactId>clusterwire-netty-resp</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.clusterwire</groupId>
+        <groupId>${project.groupId}</groupId>
         <artifactId>clusterwire-netty-client</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.clusterwire</groupId>
+        <groupId>${project.groupId}</groupId>
         <artifactId>clusterwire-netty-node</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.clusterwire</groupId>
+        <groupId>${project.groupId}</groupId>
         <artifactId>clusterwire-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -81,8 +81,8 @@
         <configuration>
           <flattenMode>bom</flattenMode>
           <pomElements>
-            <!-- Any other handling would pull the parent's managed dependencies in. -->
-            <dependencyManagement>interpolate</dependencyManagement>
+            <!-- The expressions stay, because a build service publishes the BOM under its own group and version. -->
+            <dependencyManagement>keep</dependencyManagement>
             <dependencies>remove</dependencies>
             <properties>remove</properties>
           </pomElements>
