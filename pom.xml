@@ -103,6 +103,8 @@
     <unit.excludes>${maven.multiModuleProjectDirectory}/config/slow-tests.txt</unit.excludes>
     <live.includes>**/ClusterClientIT.java,**/LoadingIT.java,**/ReplicationIT.java,**/ServerCrashIT.java</live.includes>
     <test.short>true</test.short>
+    <!-- The build fails if no test starts or ends for so long. 0 turns that off, as for a debugger. -->
+    <test.hangSeconds>200</test.hangSeconds>
     <benchmarks.jar.skip>true</benchmarks.jar.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- Most tests end before the optimizing compiler pays off. With false, the allocation tests run again under that compiler. -->
@@ -346,6 +348,7 @@
             <systemPropertyVariables>
               <test.short>${test.short}</test.short>
               <test.showFailures>true</test.showFailures>
+              <test.hangSeconds>${test.hangSeconds}</test.hangSeconds>
               <io.netty.leakDetection.level>${leak.detection}</io.netty.leakDetection.level>
               <!-- Every buffer is watched; a stack trace at each access to it would take most of the time of the tests. -->
               <io.netty.leakDetection.acquireAndReleaseOnly>true</io.netty.leakDetection.acquireAndReleaseOnly>
@@ -396,6 +399,7 @@
             <systemPropertyVariables>
               <test.short>${test.short}</test.short>
               <test.showFailures>true</test.showFailures>
+              <test.hangSeconds>${test.hangSeconds}</test.hangSeconds>
               <io.netty.leakDetection.level>${leak.detection}</io.netty.leakDetection.level>
               <io.netty.leakDetection.acquireAndReleaseOnly>true</io.netty.leakDetection.acquireAndReleaseOnly>
             </systemPropertyVariables>
@@ -637,6 +641,7 @@ Import-Package: ${osgi.optional};resolution:=optional, io.netty.*;resolution:=${
         <unit.excludes/>
         <live.includes>**/*IT.java</live.includes>
         <test.short>false</test.short>
+        <test.hangSeconds>600</test.hangSeconds>
         <benchmarks.jar.skip>false</benchmarks.jar.skip>
         <maven.javadoc.skip>false</maven.javadoc.skip>
       </properties>
@@ -740,6 +745,7 @@ Import-Package: ${osgi.optional};resolution:=optional, io.netty.*;resolution:=${
         <unit.excludes/>
         <live.includes>**/*IT.java</live.includes>
         <test.short>false</test.short>
+        <test.hangSeconds>600</test.hangSeconds>
         <benchmarks.jar.skip>false</benchmarks.jar.skip>
         <maven.test.skip>true</maven.test.skip>
         <convergence.skip>${maven.test.skip}</convergence.skip>

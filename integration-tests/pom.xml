@@ -18,6 +18,7 @@
     <netty.version>${netty.newest}</netty.version>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <built.last>false</built.last>
   </properties>
 
   <dependencies>
@@ -88,7 +89,6 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- This module is built last. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <version>3.5.0</version>
@@ -107,6 +107,8 @@
                 <argument>${maven.multiModuleProjectDirectory}</argument>
                 <argument>${live.excluded}</argument>
                 <argument>${test.short}</argument>
+                <argument>${maven.build.timestamp}</argument>
+                <argument>${built.last}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -114,4 +116,34 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The closing count needs the reports of all modules. -Dquick neither waits for the benchmarks nor counts. -->
+      <id>built-last</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <properties>
+        <built.last>true</built.last>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>io.clusterwire</groupId>
+          <artifactId>clusterwire-benchmarks</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>
