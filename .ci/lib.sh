@@ -34,8 +34,8 @@ failed_tests() {
         left-- > 0 { print substr($0, 1, 400) }' {} + | sed -n 1,180p
 }
 
-# Prints the first buffer leaks that the tests below folder $1 have logged, and fails if there are none.
-leaks() { grep -r -m3 -A20 --include='*-output.txt' 'LEAK: ' "$1"; }
+# Prints the first buffer leaks that the tests below folder $1 have logged.
+leaks() { grep -r -m3 -A20 --include='*-output.txt' 'LEAK: ' "$1" || true; }
 
 # The tests in the reports below folder $1, one a line: "ran CLASS TEST", or "skipped CLASS TEST" if it lacked a program.
 test_outcomes() {
