@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterwire.client.CallOptions;
 import io.clusterwire.client.ClientException;
 import io.clusterwire.examples.node.LocalCluster;
-import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespWriter;
+import io.clusterwire.testing.PlainClient;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.BufferedReader;
@@ -20,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -71,14 +72,21 @@ class BlockingClientTest {
 
     @Test
     void shouldLetASingleCallerReadItsOwnReplies() throws Exception {
-        // Without a stand-in, which takes over whenever the caller is slow.
-        CompletableFuture<Thread> reader = new CompletableFuture<>();
-        Turns turns = new Turns(() -> {}, () -> reader.complete(Thread.currentThread()), () -> false);
-        Reply reply = new Reply(turns, cancelled -> {});
-        reader.thenRun(() -> reply.succeed(RespText.simple("PONG")));
-        assertThat(reply.get().text()).isEqualTo("PONG");
-        assertThat(reader).isCompletedWithValue(Thread.currentThread());
-        assertThat(turns.isTaken()).isFalse();
+        CompletableFuture<RespValue> reply = unanswered();
+        CompletableFuture<Thread> reader = reply.thenApply(any -> Thread.currentThread());
+        Thread caller = new Thread(reply::join);
+        caller.start();
+        try (Socket peer = silent.accept()) {
+            BufferedReader lines = new BufferedReader(new InputStreamReader(peer.getInputStream(), US_ASCII));
+            assertThat(lines.lines().filter("HELLO"::equals).findFirst()).isPresent();
+            peer.getOutputStream().write("%0\r\n".getBytes(US_ASCII));
+            assertThat(lines.lines().filter("PING"::equals).findFirst()).isPresent();
+            // The stand-in reads a reply that arrives before the caller waits at the sockets.
+            PlainClient.await(() -> Arrays.toString(caller.getStackTrace()).contains("BlockingClient.poll"));
+            peer.getOutputStream().write("+PONG\r\n".getBytes(US_ASCII));
+            assertThat(reader).succeedsWithin(LIMIT).isSameAs(caller);
+            assertThat(reply.join().text()).isEqualTo("PONG");
+        }
     }
 
     @Test
