@@ -1,6 +1,7 @@
 package io.clusterwire.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -99,6 +100,14 @@ class DistIT {
 
         assertThat(run.status()).isZero();
         assertThat(run.out()).contains("io.clusterwire.cli.slot.SlotCommand source: shared objects file");
+    }
+
+    @Test
+    void shouldDeclareTheLibrariesOfItsRuntimeInThePackage() {
+        Path control = Path.of(System.getProperty("clusterwire.dist"), "dist/package/DEBIAN/control");
+        assumeTrue(Files.exists(control), "the package is built only where dpkg-deb is");
+
+        assertThat(control).content().containsPattern("libc6 \\(>= 2\\.\\d+\\)").contains("libstdc++6", "libgcc-s1");
     }
 
     @Test
