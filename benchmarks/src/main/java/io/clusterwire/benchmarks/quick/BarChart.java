@@ -17,6 +17,7 @@ final class BarChart {
 
     static String svg(String title, Map<String, List<Time>> operations) {
         StringBuilder bars = new StringBuilder();
+        text(bars, "note", 0, 11, "Time for one operation: lower is better");
         int y = 0;
         for (Map.Entry<String, List<Time>> operation : operations.entrySet()) {
             y += 2 * STEP;

@@ -45,6 +45,10 @@ final class MainResults {
             new Operation(TOPOLOGY, "first slot table, 300 primaries", "SlotsReply", "oursFirst", "primaries=300"),
             new Operation(TOPOLOGY, "the same, refreshed", "SlotsReply", "ours", "primaries=300"));
 
+    /** The operations in the chart of the README. */
+    private static final List<String> OVERVIEW =
+            List.of("slots of mixed keys, String", "read GET, 4 to 200 bytes as String", "read MGET, 5 to 15 strings");
+
     /** The number of operations. */
     static final int SIZE = OPERATIONS.size();
 
@@ -84,8 +88,8 @@ final class MainResults {
      */
     String markdown() {
         StringBuilder out = new StringBuilder(traffic.markdown())
-                .append(
-                        "| operation | time | ratio | fastest peer | bytes, ours | bytes, peer |\n|---|---:|---:|---|---:|---:|\n");
+                .append("| operation | our time | ratio | fastest peer | bytes, ours | bytes, peer |\n"
+                        + "|---|---:|---:|---|---:|---:|\n");
         results.forEach((operation, scores) -> {
             Score ours = scores.get(0);
             Score peer = scores.get(1);
@@ -111,6 +115,12 @@ final class MainResults {
                 .put(operation.label, times(all)));
         topics.remove(NO_CHART);
         topics.putAll(traffic.charts());
+        Map<String, List<Time>> overview = new LinkedHashMap<>();
+        topics.values().forEach(overview::putAll);
+        overview.keySet().retainAll(OVERVIEW);
+        if (!overview.isEmpty()) {
+            topics.put("overview", overview);
+        }
         for (Map.Entry<String, Map<String, List<Time>>> topic : topics.entrySet()) {
             Files.writeString(folder.resolve(topic.getKey() + ".svg"), BarChart.svg(topic.getKey(), topic.getValue()));
         }

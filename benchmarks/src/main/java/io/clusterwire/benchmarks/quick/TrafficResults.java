@@ -65,8 +65,8 @@ final class TrafficResults {
         if (rows.isEmpty()) {
             return "";
         }
-        StringBuilder out = new StringBuilder(
-                        "| work | heap | direct | fastest peer | time | bytes, ours | bytes, peer |\n")
+        StringBuilder out = new StringBuilder("| work | ratio, heap | ratio, direct | fastest peer | our time |"
+                        + " bytes, ours | bytes, peer |\n")
                 .append("|---|---:|---:|---|---:|---:|---:|\n");
         boolean hasHeap = rows.stream().allMatch(row -> row.heap.size() > 1);
         double heap = 0;

@@ -91,7 +91,10 @@ class MainResultsTest {
 
         assertThat(new MainResults(report).markdown().lines()).hasSize(4 + TrafficResults.SIZE + 2 + MainResults.SIZE);
         try (var charts = Files.list(folder)) {
-            assertThat(charts).hasSize(4);
+            assertThat(charts).hasSize(5);
         }
+        assertThat(folder.resolve("overview.svg"))
+                .content()
+                .containsSubsequence("lower is better", "mixed keys, String", "read GET", "read MGET");
     }
 }
