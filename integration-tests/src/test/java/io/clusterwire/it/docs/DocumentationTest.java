@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,13 +27,24 @@ class DocumentationTest {
     private static final Pattern SECTION_LINK = Pattern.compile("\\]\\(([^)#:\\s]+\\.md)?#([^)]*)\\)");
     private static final Pattern TEST = Pattern.compile("`(\\w+(?:Test|IT))\\.(\\w+)`");
 
+    private static final Pattern INLINE_CODE = Pattern.compile("(?ms)^ *```.*?```|`([^`]+)`");
+    private static final Pattern CLASS = Pattern.compile("^(?:new |@)?([A-Z][a-z]\\w*)(?:$|[.(<])");
+    private static final Pattern DECLARED_OR_IMPORTED =
+            Pattern.compile("(?m)^(?:[a-z @-]*(?:class|interface|record|enum) |import [a-z0-9.]+)([A-Z]\\w*)");
+
+    /** Names from other projects that no source file imports. */
+    private static final Set<String> FOREIGN = Set.of("Unsafe");
+
     private static final List<String> SOURCES = new ArrayList<>();
+    private static final Set<String> CLASSES = new HashSet<>(FOREIGN);
 
     @BeforeAll
     static void readSources() throws IOException {
         try (Stream<Path> files = Files.walk(ROOT)) {
             for (Path file : files.filter(DocumentationTest::isSource).toList()) {
-                SOURCES.add(dense(Files.readString(file)));
+                String source = Files.readString(file);
+                SOURCES.add(dense(source));
+                DECLARED_OR_IMPORTED.matcher(source).results().forEach(name -> CLASSES.add(name.group(1)));
             }
         }
     }
@@ -97,6 +110,20 @@ class DocumentationTest {
                     .as("%s: %s", ROOT.relativize(page), test.group())
                     .isTrue();
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void shouldNameClassesThatExist(Path page) throws IOException {
+        List<String> unknown = INLINE_CODE
+                .matcher(Files.readString(page))
+                .results()
+                .filter(code -> code.group(1) != null)
+                .flatMap(code -> CLASS.matcher(code.group(1)).results())
+                .map(name -> name.group(1))
+                .filter(name -> !CLASSES.contains(name) && Object.class.getResource(name + ".class") == null)
+                .toList();
+        assertThat(unknown).as("classes in %s", ROOT.relativize(page)).isEmpty();
     }
 
     private static boolean isSource(Path file) {
