@@ -582,7 +582,7 @@ public final class ClientCore<C> {
      * or is given up.
      */
     public long memory() {
-        return calls.memory();
+        return calls.admission.memory();
     }
 
     /**
@@ -592,7 +592,7 @@ public final class ClientCore<C> {
      * @param bytes the limit; initially there is none. At zero or less, all commands fail with {@code OVERLOAD}
      */
     public void limitMemory(long bytes) {
-        calls.limitMemory(Math.max(0, bytes));
+        calls.admission.limitMemory(Math.max(0, bytes));
     }
 
     /**

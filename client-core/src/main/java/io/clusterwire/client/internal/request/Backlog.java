@@ -157,7 +157,7 @@ public final class Backlog extends Timer implements Timer.Action {
             if (!unordered.remove(this)) {
                 ordered.remove(this);
             }
-            calls.reserve(-1, -length);
+            calls.admission.reserve(-1, -length);
             if (session != null) {
                 session.abort(trouble);
             }
@@ -183,12 +183,12 @@ public final class Backlog extends Timer implements Timer.Action {
 
     /** Adds a command. It is the first one again if it has had its turn, and now waits for something else. */
     void add(Object owner, Entry entry, long deadline, boolean hasOrder, boolean wasFirst) {
-        Trouble overload = calls.overload(1, entry.length, null, null);
+        Trouble overload = calls.admission.overload(1, entry.length, null, null);
         if (overload != null) {
             calls.refuse(owner, overload, entry.session);
             return;
         }
-        calls.reserve(1, entry.length);
+        calls.admission.reserve(1, entry.length);
         calls.own(entry, owner);
         timers.schedule(entry, deadline);
         if (entry.session != null) {
@@ -216,7 +216,7 @@ public final class Backlog extends Timer implements Timer.Action {
             return first != queue.peek();
         }
         queue.remove();
-        calls.reserve(-1, -first.length);
+        calls.admission.reserve(-1, -first.length);
         first.start.start(Objects.requireNonNull(calls.disown(first)), first);
         first.leaveSession();
         return true;

@@ -124,7 +124,7 @@ final class FanOut extends Job {
                 parts.stream().mapToLong(part -> part.command.readableBytes()).sum();
         for (Part part : parts) {
             Node node = cluster.nodeOf(part.slot, part.node);
-            Trouble overload = calls.overload(parts.size(), bytes, node, usesShares ? node : null);
+            Trouble overload = calls.admission.overload(parts.size(), bytes, node, usesShares ? node : null);
             if (overload != null) {
                 abort(overload);
                 return;

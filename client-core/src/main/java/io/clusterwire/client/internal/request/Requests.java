@@ -273,7 +273,7 @@ public final class Requests {
         Node named = nodeOf(own);
         Node node = cluster.nodeOf(slot, named);
         Node needed = slot != CoreCall.NO_SLOT && needsPrimary(own) ? node : null;
-        Trouble overload = calls.overload(1, length, node, needed);
+        Trouble overload = calls.admission.overload(1, length, node, needed);
         if (overload != null) {
             calls.refuse(owner, overload, session);
             return null;

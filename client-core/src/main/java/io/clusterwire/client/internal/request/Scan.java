@@ -86,8 +86,8 @@ final class Scan extends Job {
                 .orElse(null);
         cursor = current == null ? ScanCursor.before(given.pending(), given.setbacks()) : given;
         node = cluster.nodeOf(cursor.pending().nextSet(0), current);
-        Trouble overload =
-                calls.overload(1, arguments.stream().mapToLong(String::length).sum(), node, null);
+        Trouble overload = calls.admission.overload(
+                1, arguments.stream().mapToLong(String::length).sum(), node, null);
         if (overload != null) {
             abort(overload);
         } else if (node == null) {

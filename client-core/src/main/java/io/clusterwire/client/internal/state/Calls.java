@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The unfinished commands: how many there may be, who waits for them, and how they end without a node's reply. */
+/** The unfinished commands: who waits for them, and how they end without a node's reply. */
 public final class Calls {
     /**
      * A reply or a failure that waits to be reported to the driver. Without an owner, it is a push.
@@ -38,14 +38,9 @@ public final class Calls {
     }
 
     private static final Scope[] SCOPES = Scope.values();
-    private final ClientOptions options;
+    public final Admission admission;
     private final Timers timers;
-    private final Cluster cluster;
     private final CallPool pool;
-    private final Load total = new Load();
-    /** The commands that depend on no single node, or whose node is not known yet. */
-    private final Load unassigned = new Load();
-
     private final Set<Pending> jobs = new LinkedHashSet<>();
     private final ArrayDeque<End> ends = new ArrayDeque<>();
     private final int[] inScope = new int[SCOPES.length];
@@ -57,91 +52,19 @@ public final class Calls {
 
     private int wide;
     private long sequence;
-    private long mostMemory = Long.MAX_VALUE;
 
     public Calls(ClientOptions options, Timers timers, Cluster cluster) {
-        this.options = options;
+        admission = new Admission(options, timers, cluster);
         this.timers = timers;
-        this.cluster = cluster;
         pool = new CallPool(timers);
     }
 
-    public long memory() {
-        return total.memory();
-    }
-
-    public void limitMemory(long bytes) {
-        mostMemory = bytes;
-    }
-
-    /**
-     * {@return why there is no room for more calls and bytes, and for one more command at a node; null if there is}
-     *
-     * @param needed the only node that can serve the keys of the command; null if there is none
-     */
-    public @Nullable Trouble overload(int moreCalls, long moreBytes, @Nullable Node node, @Nullable Node needed) {
-        if (node != null && node.calls() >= options.callsPerNode()) {
-            return refusal("more than " + options.callsPerNode() + " unfinished commands for " + node, node);
-        }
-        boolean fails = needed != null && needed.health().isFailing(timers.now());
-        int shards = cluster.primaries().size();
-        int divisor = fails && shards > 1 ? 2 : 1;
-        long calls = Math.min(options.calls(), Math.max(options.calls() / divisor, options.callsPerNode()));
-        long memory = fails ? mostMemory / 4 : mostMemory;
-        String excess = excess(total, moreCalls, moreBytes, calls, options.bytes() / divisor, memory);
-        if (excess == null) {
-            return null;
-        }
-        // A node can fill a limit before it is known to fail. Each shard therefore has its part of a further eighth.
-        long parts = 8L * shards;
-        Load own = needed == null ? unassigned : needed.load;
-        if (excess(own, moreCalls, moreBytes, options.calls() / parts, options.bytes() / parts, mostMemory / parts)
-                        == null
-                && (options.hasDefaultLoad()
-                        || excess(total, moreCalls, moreBytes, options.calls(), options.bytes(), Long.MAX_VALUE)
-                                == null)) {
-            return null;
-        }
-        return fails ? refusal(excess + " while " + needed + " fails", needed) : refusal(excess, null);
-    }
-
-    private static Trouble refusal(String text, @Nullable Node node) {
-        return new Trouble(Reason.OVERLOAD, text)
-                .after(node == null ? null : node.health().trouble());
-    }
-
-    /** {@return the limit that a load would exceed; null for none} */
-    private static @Nullable String excess(
-            Load load, int moreCalls, long moreBytes, long calls, long bytes, long memory) {
-        if (moreCalls > calls - load.calls) {
-            return "more than " + calls + " unfinished commands";
-        }
-        if (moreBytes > bytes - load.bytes) {
-            return "unfinished commands have more than " + bytes + " bytes";
-        }
-        return moreBytes + (long) Load.OVERHEAD * moreCalls > memory - load.memory()
-                ? "unfinished commands need more than " + memory + " bytes of the heap"
-                : null;
-    }
-
-    /** Counts commands that are no calls yet toward the limits; negative numbers give them back. */
-    public void reserve(int moreCalls, long moreBytes) {
-        charge(unassigned, moreCalls, moreBytes);
-    }
-
-    private void charge(@Nullable Load share, int moreCalls, long moreBytes) {
-        if (share != null) {
-            share.add(moreCalls, moreBytes);
-            total.add(moreCalls, moreBytes);
-        }
-    }
-
-    /** {@return a call for the driver, which counts toward the limits} The nodes are those of {@link #overload}. */
+    /** {@return a call for the driver, which counts toward the limits} {@link Admission} explains the nodes. */
     public CoreCall create(
             ByteBuf command, int index, int length, @Nullable Node countedAt, @Nullable Node needed, long deadline) {
         CoreCall call = take(command, index, length, deadline);
-        call.share = needed == null ? unassigned : needed.load;
-        charge(call.share, 1, length);
+        call.share = admission.shareOf(needed);
+        admission.charge(call.share, 1, length);
         if (countedAt != null) {
             countedAt.countCalls(1);
             call.countedAt = countedAt;
@@ -187,7 +110,7 @@ public final class Calls {
     public void replace(CoreCall call, ByteBuf command) {
         int before = call.length();
         call.copy(command, 0, command.readableBytes());
-        charge(call.share, 0, call.length() - before);
+        admission.charge(call.share, 0, call.length() - before);
     }
 
     public long lastSequence() {
@@ -350,7 +273,7 @@ public final class Calls {
 
     /** Takes back a call that is in no queue any more. */
     public void release(CoreCall call) {
-        charge(call.share, -1, -call.length());
+        admission.charge(call.share, -1, -call.length());
         leaveScope(call);
         Node node = call.countedAt;
         if (node != null) {

@@ -21,7 +21,7 @@ public final class Node {
         REPLACED
     }
 
-    /** Belongs to {@link Calls}: the calls that no other node can serve. */
+    /** Belongs to {@link Admission}: the calls that no other node can serve. */
     final Load load = new Load();
 
     private final InetSocketAddress address;

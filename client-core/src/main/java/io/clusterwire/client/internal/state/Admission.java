@@ -1,0 +1,101 @@
+package io.clusterwire.client.internal.state;
+
+import io.clusterwire.client.ClientException.Reason;
+import io.clusterwire.client.ClientOptions;
+import org.jspecify.annotations.Nullable;
+
+/** Counts the unfinished commands, and decides whether a new one is accepted. */
+public final class Admission {
+    private static final int FAILING_LOAD_DIVISOR = 2;
+    private static final int FAILING_MEMORY_DIVISOR = 4;
+    /** A node can fill a limit before it is known to fail. The shards therefore share a reserve above the limit. */
+    private static final long RESERVE_DIVISOR = 8;
+
+    private final ClientOptions options;
+    private final Timers timers;
+    private final Cluster cluster;
+    private final Load total = new Load();
+    /** The commands that depend on no single node, or whose node is not known yet. */
+    private final Load unassigned = new Load();
+
+    private long mostMemory = Long.MAX_VALUE;
+
+    Admission(ClientOptions options, Timers timers, Cluster cluster) {
+        this.options = options;
+        this.timers = timers;
+        this.cluster = cluster;
+    }
+
+    public long memory() {
+        return total.memory();
+    }
+
+    public void limitMemory(long bytes) {
+        mostMemory = bytes;
+    }
+
+    /**
+     * {@return why there is no room for more calls and bytes, and for one more command at a node; null if there is}
+     *
+     * @param needed the only node that can serve the keys of the command; null if there is none
+     */
+    public @Nullable Trouble overload(int moreCalls, long moreBytes, @Nullable Node node, @Nullable Node needed) {
+        if (node != null && node.calls() >= options.callsPerNode()) {
+            return refusal("more than " + options.callsPerNode() + " unfinished commands for " + node, node);
+        }
+        boolean fails = needed != null && needed.health().isFailing(timers.now());
+        int shards = cluster.primaries().size();
+        int divisor = fails && shards > 1 ? FAILING_LOAD_DIVISOR : 1;
+        long calls = Math.min(options.calls(), Math.max(options.calls() / divisor, options.callsPerNode()));
+        long memory = fails ? mostMemory / FAILING_MEMORY_DIVISOR : mostMemory;
+        String excess = excess(total, moreCalls, moreBytes, calls, options.bytes() / divisor, memory);
+        if (excess == null) {
+            return null;
+        }
+        long parts = RESERVE_DIVISOR * shards;
+        Load own = shareOf(needed);
+        if (excess(own, moreCalls, moreBytes, options.calls() / parts, options.bytes() / parts, mostMemory / parts)
+                        == null
+                && (options.hasDefaultLoad()
+                        || excess(total, moreCalls, moreBytes, options.calls(), options.bytes(), Long.MAX_VALUE)
+                                == null)) {
+            return null;
+        }
+        return fails ? refusal(excess + " while " + needed + " fails", needed) : refusal(excess, null);
+    }
+
+    private static Trouble refusal(String text, @Nullable Node node) {
+        return new Trouble(Reason.OVERLOAD, text)
+                .after(node == null ? null : node.health().trouble());
+    }
+
+    /** {@return the limit that a load would exceed; null for none} */
+    private static @Nullable String excess(
+            Load load, int moreCalls, long moreBytes, long calls, long bytes, long memory) {
+        if (moreCalls > calls - load.calls) {
+            return "more than " + calls + " unfinished commands";
+        }
+        if (moreBytes > bytes - load.bytes) {
+            return "unfinished commands have more than " + bytes + " bytes";
+        }
+        return moreBytes + (long) Load.OVERHEAD * moreCalls > memory - load.memory()
+                ? "unfinished commands need more than " + memory + " bytes of the heap"
+                : null;
+    }
+
+    /** Counts commands that are no calls yet toward the limits; negative numbers give them back. */
+    public void reserve(int moreCalls, long moreBytes) {
+        charge(unassigned, moreCalls, moreBytes);
+    }
+
+    void charge(@Nullable Load share, int moreCalls, long moreBytes) {
+        if (share != null) {
+            share.add(moreCalls, moreBytes);
+            total.add(moreCalls, moreBytes);
+        }
+    }
+
+    Load shareOf(@Nullable Node needed) {
+        return needed == null ? unassigned : needed.load;
+    }
+}
