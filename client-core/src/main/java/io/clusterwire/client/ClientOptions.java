@@ -343,9 +343,9 @@ public final class ClientOptions {
      * {@return these options with other limits for unfinished commands} A command above a limit fails at once.
      *
      * <p>Each part of a split command counts. A split command is admitted whole or not at all. Commands for a node that does not read wait within
-     * these limits. If the cluster has other shards, a node that has failed for a second gets no more than half of the
-     * bytes, and half of the commands or {@code newCallsPerNode}, whichever is more. Limits that are set here are never
-     * exceeded. The default limits have a further eighth, for shards that have few unfinished commands.
+     * these limits. Limits that are set here apply as given, so only {@code newCallsPerNode} keeps a failing node from
+     * filling the other two. Of the default totals, failing nodes together get half if the cluster has several shards.
+     * The default totals also have a further eighth, for shards that have few unfinished commands.
      *
      * @param newCalls commands in all
      * @param newCallsPerNode commands for one node

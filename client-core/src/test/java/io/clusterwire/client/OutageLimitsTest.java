@@ -37,18 +37,42 @@ class OutageLimitsTest {
     }
 
     @Test
-    void givesAFailingNodeHalfOfTheBytesAndNeverExceedsAGivenLimit() {
+    void appliesAGivenLimitOfBytesToAFailingNodeAndNeverExceedsIt() {
         hang(ClientOptions.DEFAULT.withLoad(1_000, 1_000, 205_000));
-        assertThat(accepted(30, "SET", "b", VALUE)).isEqualTo(10);
-        assertThat(accepted(30, "SET", "a", VALUE)).isEqualTo(10);
+        assertThat(accepted(30, "SET", "b", VALUE)).isEqualTo(20);
         assertThat(accepted(1, "SET", "c", VALUE.substring(5_000))).isZero();
     }
 
     @Test
-    void givesAFailingNodeHalfOfTheParts() {
+    void appliesAGivenLimitOfCommandsToTheirParts() {
+        hang(ClientOptions.DEFAULT.withLoad(100, 60, 1 << 20));
+        assertThat(accepted(60, "MGET", "b", "f")).isEqualTo(49);
+    }
+
+    @Test
+    void protectsOtherShardsWithTheGivenLimitForOneNode() {
         hang(ClientOptions.DEFAULT.withLoad(100, 50, 1 << 20));
-        assertThat(accepted(60, "MGET", "b", "f")).isEqualTo(24);
+        assertThat(accepted(60, "GET", "b")).isEqualTo(49);
         assertThat(accepted(50, "GET", "a")).isEqualTo(50);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SET", "HGET"})
+    void countsNoCommandForAHealthyShardAgainstAFailingNode(String command) {
+        hang(ClientOptions.DEFAULT.withReadRule(ReadRule.REPLICA_PREFERRED));
+        scenario.core.limitMemory(440_000);
+        assertThat(accepted(20, command, "a", VALUE)).isEqualTo(20);
+        assertThat(accepted(20, "SET", "b", VALUE)).isEqualTo(10);
+    }
+
+    @Test
+    void countsNoPartForAHealthyShardAgainstAFailingNode() {
+        hang(ClientOptions.DEFAULT);
+        scenario.core.limitMemory(440_000);
+        assertThat(accepted(1, "MSET", "a", VALUE, "b", VALUE.repeat(6), "f", VALUE.repeat(6)))
+                .isZero();
+        assertThat(accepted(1, "MSET", "a", VALUE.repeat(20), "b", VALUE.repeat(10)))
+                .isOne();
     }
 
     @Test

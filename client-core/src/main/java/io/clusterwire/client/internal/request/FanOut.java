@@ -120,11 +120,21 @@ final class FanOut extends Job {
     /** Sends all parts, or none if a limit has no room for them. The limit of a node counts them as one command. */
     void start(Object owner, List<Part> parts, boolean usesShares, long deadline, Consumer<CoreCall> describe) {
         calls.own(this, owner);
-        long bytes =
-                parts.stream().mapToLong(part -> part.command.readableBytes()).sum();
+        long bytes = 0;
+        int lateCalls = 0;
+        long lateBytes = 0;
         for (Part part : parts) {
             Node node = cluster.nodeOf(part.slot, part.node);
-            Trouble overload = calls.admission.overload(parts.size(), bytes, node, usesShares ? node : null);
+            bytes += part.command.readableBytes();
+            if (node != null && node.health().isFailing(timers.now())) {
+                lateCalls++;
+                lateBytes += part.command.readableBytes();
+            }
+        }
+        for (Part part : parts) {
+            Node node = cluster.nodeOf(part.slot, part.node);
+            Trouble overload =
+                    calls.admission.overload(parts.size(), bytes, node, usesShares ? node : null, lateCalls, lateBytes);
             if (overload != null) {
                 abort(overload);
                 return;

@@ -40,15 +40,24 @@ public final class Admission {
      * @param needed the only node that can serve the keys of the command; null if there is none
      */
     public @Nullable Trouble overload(int moreCalls, long moreBytes, @Nullable Node node, @Nullable Node needed) {
+        return overload(moreCalls, moreBytes, node, needed, moreCalls, moreBytes);
+    }
+
+    /** The same for a split command, of which only the {@code late} calls and bytes are for failing nodes. */
+    public @Nullable Trouble overload(
+            int moreCalls, long moreBytes, @Nullable Node node, @Nullable Node needed, int lateCalls, long lateBytes) {
         if (node != null && node.calls() >= options.callsPerNode()) {
             return refusal("more than " + options.callsPerNode() + " unfinished commands for " + node, node);
         }
         boolean fails = needed != null && needed.health().isFailing(timers.now());
         int shards = cluster.primaries().size();
-        int divisor = fails && shards > 1 ? FAILING_LOAD_DIVISOR : 1;
-        long calls = Math.min(options.calls(), Math.max(options.calls() / divisor, options.callsPerNode()));
-        long memory = fails ? mostMemory / FAILING_MEMORY_DIVISOR : mostMemory;
-        String excess = excess(total, moreCalls, moreBytes, calls, options.bytes() / divisor, memory);
+        String excess = excess(total, moreCalls, moreBytes, options.calls(), options.bytes(), mostMemory);
+        if (excess == null && fails) {
+            int divisor = shards > 1 && options.hasDefaultLoad() ? FAILING_LOAD_DIVISOR : 1;
+            long calls = options.calls() / divisor;
+            long memory = mostMemory / FAILING_MEMORY_DIVISOR;
+            excess = excess(loadOfFailing(needed), lateCalls, lateBytes, calls, options.bytes() / divisor, memory);
+        }
         if (excess == null) {
             return null;
         }
@@ -62,6 +71,17 @@ public final class Admission {
             return null;
         }
         return fails ? refusal(excess + " while " + needed + " fails", needed) : refusal(excess, null);
+    }
+
+    private Load loadOfFailing(@Nullable Node needed) {
+        Load sum = new Load();
+        sum.add(shareOf(needed).calls, shareOf(needed).bytes);
+        for (Node other : cluster.primaries()) {
+            if (other != needed && other.health().isFailing(timers.now())) {
+                sum.add(other.load.calls, other.load.bytes);
+            }
+        }
+        return sum;
     }
 
     private static Trouble refusal(String text, @Nullable Node node) {
