@@ -145,19 +145,13 @@ final class FanOut extends Job {
         for (int i = 0; i < parts.size(); i++) {
             Part part = parts.get(i);
             Node node = cluster.nodeOf(part.slot, part.node);
-            CoreCall call;
-            try {
-                call = calls.create(
-                        part.command,
-                        part.command.readerIndex(),
-                        part.command.readableBytes(),
-                        node != null && nodes.add(node) ? node : null,
-                        usesShares ? node : null,
-                        deadline);
-            } catch (OutOfMemoryError e) {
-                abort(Trouble.NO_MEMORY.because(e));
-                return;
-            }
+            CoreCall call = calls.create(
+                    part.command,
+                    part.command.readerIndex(),
+                    part.command.readableBytes(),
+                    node != null && nodes.add(node) ? node : null,
+                    usesShares ? node : null,
+                    deadline);
             adopt(call, i);
             call.address(part.slot, part.node);
             describe.accept(call);

@@ -17,7 +17,6 @@ import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.Timers;
-import io.clusterwire.client.internal.state.Trouble;
 import io.clusterwire.client.internal.wire.Confirmations;
 import io.clusterwire.resp.Push;
 import io.clusterwire.resp.RespAggregate;
@@ -87,13 +86,7 @@ public final class Jobs {
         List<FanOut.Part> parts = new ArrayList<>();
         for (int part = 0; part < split.size(); part++) {
             ByteBuf command = Unpooled.buffer();
-            try {
-                split.writeTo(part, command);
-            } catch (OutOfMemoryError e) {
-                parts.clear();
-                calls.refuse(owner, Trouble.NO_MEMORY.because(e), null);
-                return;
-            }
+            split.writeTo(part, command);
             parts.add(new FanOut.Part(command, split.slot(part), null));
         }
         ReplyMerge merge = new ReplyMerge(split);

@@ -99,22 +99,36 @@ public final class Requests {
         Target target = parser.next(in);
         calls.submitting(parser.name());
         CommandRouting routing = parser.routing();
-        if (target == Target.SLOT
-                && routing.use() == Use.SHARED
-                && session == null
-                && own.slot() == CoreCall.NO_SLOT
-                && own.node() == null) {
-            Scope scope = slotScope(isRead(own));
-            if (waited == null && !backlog.hasOrdered() && !calls.excludes(scope)) {
-                CoreCall call = create(owner, in, start, routing.slot(), own, null, timers.in(timeout(own)));
-                if (call != null) {
-                    describe(call, own, scope);
-                    dispatcher.dispatch(call);
+        boolean isMulti = target != Target.SLOT && parser.command().isWord(0, "multi");
+        Transaction transaction = isMulti && in.isReadable() ? new Transaction(parser, in) : null;
+        try {
+            if (target == Target.SLOT
+                    && routing.use() == Use.SHARED
+                    && session == null
+                    && own.slot() == CoreCall.NO_SLOT
+                    && own.node() == null) {
+                Scope scope = slotScope(isRead(own));
+                if (waited == null && !backlog.hasOrdered() && !calls.excludes(scope)) {
+                    CoreCall call = create(owner, in, start, routing.slot(), own, null, timers.in(timeout(own)));
+                    if (call != null) {
+                        describe(call, own, scope);
+                        dispatcher.dispatch(call);
+                    }
+                    return;
                 }
-                return;
             }
+            submitAny(owner, in, start, target, transaction, own, session, waited);
+        } catch (OutOfMemoryError e) {
+            if (calls.accepted() == null) {
+                calls.refuse(owner, Trouble.NO_MEMORY.because(e), session);
+            } else if (calls.accepted() instanceof FanOut job) {
+                job.abort(Trouble.NO_MEMORY.because(e));
+            } else {
+                throw e; // The copy has succeeded, and the state of its queue is unknown.
+            }
+        } finally {
+            calls.submitting(null);
         }
-        submitAny(owner, in, start, target, own, session, waited);
     }
 
     private void submitAny(
@@ -122,11 +136,10 @@ public final class Requests {
             ByteBuf in,
             int start,
             Target routed,
+            @Nullable Transaction transaction,
             CallOptions own,
             @Nullable Session session,
             Backlog.@Nullable Entry waited) {
-        Transaction transaction =
-                parser.command().isWord(0, "multi") && in.isReadable() ? new Transaction(parser, in) : null;
         CommandRouting routing = parser.routing();
         CommandCursor command = routing.command();
         int given = session == null ? own.slot() : session.slot();
@@ -159,13 +172,7 @@ public final class Requests {
                 ? (hasOrder && backlog.hasOrdered()) || backlog.delays(scope, need)
                 : (waited.scope != scope || waited.need != need) && backlog.delays(scope, need);
         if (waits || !unknown.isEmpty()) {
-            ByteBuf copy;
-            try {
-                copy = Unpooled.copiedBuffer(in.slice(start, in.readerIndex() - start));
-            } catch (OutOfMemoryError e) {
-                calls.refuse(owner, Trouble.NO_MEMORY.because(e), session);
-                return;
-            }
+            ByteBuf copy = Unpooled.copiedBuffer(in.slice(start, in.readerIndex() - start));
             Backlog.Entry entry = backlog
             .new Entry(
                     since, copy.readableBytes(), session, (waiter, turn) -> submit(waiter, copy, own, session, turn));
@@ -278,13 +285,7 @@ public final class Requests {
             calls.refuse(owner, overload, session);
             return null;
         }
-        CoreCall call;
-        try {
-            call = calls.create(in, start, length, node, needed, deadline);
-        } catch (OutOfMemoryError e) {
-            calls.refuse(owner, Trouble.NO_MEMORY.because(e), session);
-            return null;
-        }
+        CoreCall call = calls.create(in, start, length, node, needed, deadline);
         calls.own(call, owner);
         call.address(slot, named);
         return call;

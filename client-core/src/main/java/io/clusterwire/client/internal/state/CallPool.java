@@ -1,5 +1,6 @@
 package io.clusterwire.client.internal.state;
 
+import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,10 +30,11 @@ final class CallPool {
         return all.stream();
     }
 
-    CoreCall take() {
-        CoreCall call = spare.poll();
-        if (call == null) {
-            call = new CoreCall();
+    /** {@return a call with a copy of a command} The pool is unchanged if the copy does not fit into the heap. */
+    CoreCall take(ByteBuf command, int index, int length) {
+        CoreCall call = spare.isEmpty() ? new CoreCall() : spare.element();
+        call.copy(command, index, length);
+        if (spare.poll() == null) {
             call.poolIndex = all.size();
             all.add(call);
         }

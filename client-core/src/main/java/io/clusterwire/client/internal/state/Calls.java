@@ -50,6 +50,8 @@ public final class Calls {
     /** The name of the command that is being submitted. */
     private @Nullable String submitted;
 
+    private @Nullable Pending accepted;
+
     private int wide;
     private long sequence;
 
@@ -89,14 +91,8 @@ public final class Calls {
     }
 
     private CoreCall take(ByteBuf command, int index, int length, long deadline) {
-        CoreCall call = pool.take();
+        CoreCall call = pool.take(command, index, length);
         call.start(++sequence, deadline);
-        try {
-            call.copy(command, index, length);
-        } catch (OutOfMemoryError e) {
-            pool.release(call);
-            throw e;
-        }
 
         // The timer of an earlier command may still run. When it is due, it is set to the deadline: most commands need
         // no timer of their own.
@@ -182,9 +178,16 @@ public final class Calls {
     /** Names the command that {@link #own} or {@link #refuse} gets next; null if it is no command. */
     public void submitting(@Nullable String name) {
         submitted = name;
+        accepted = null;
+    }
+
+    /** {@return what {@link #own} has got since {@link #submitting}; null for nothing} */
+    public @Nullable Pending accepted() {
+        return accepted;
     }
 
     public void own(Pending pending, Object owner) {
+        accepted = pending;
         pending.name = submitted;
         pending.setOwner(owner);
         index(pending);
