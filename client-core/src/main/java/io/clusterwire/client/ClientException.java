@@ -20,7 +20,7 @@ public final class ClientException extends RuntimeException {
         CROSS_SLOT,
         /** The command cannot be used here, or its reply exceeds a limit; the message says what to do instead. */
         UNSUPPORTED,
-        /** Too many unfinished commands, or too many connections. */
+        /** Too many unfinished commands, or too many connections; or see {@link ClientException#isNodeFailing()}. */
         OVERLOAD,
         /** Servers redirected the command to each other. */
         TOO_MANY_REDIRECTIONS,
@@ -41,7 +41,7 @@ public final class ClientException extends RuntimeException {
     /** Whether a server may have executed the command. */
     private final boolean mayBeExecuted;
 
-    /** Whether the reason has its narrower meaning: cancelled for CLOSED, overtaken for CONNECTION_LOST. */
+    /** Whether the reason has its narrower meaning: cancelled, overtaken, or refused for a failing node. */
     private final boolean narrowed;
 
     /**
@@ -103,6 +103,21 @@ public final class ClientException extends RuntimeException {
      */
     public static ClientException overtaken(boolean mayBeExecuted, String message, @Nullable Throwable cause) {
         return new ClientException(Reason.CONNECTION_LOST, mayBeExecuted, message, cause, true);
+    }
+
+    /**
+     * {@return the failure of a command that was not sent, because its node is failing}
+     *
+     * @param message what happened
+     * @param cause the last exception of that node; null for none
+     */
+    public static ClientException nodeFailing(String message, @Nullable Throwable cause) {
+        return new ClientException(Reason.OVERLOAD, false, message, cause, true);
+    }
+
+    /** {@return whether {@link ClientOptions#withFailFast} refused the command} The reason is {@code OVERLOAD} then. */
+    public boolean isNodeFailing() {
+        return narrowed && reason == Reason.OVERLOAD;
     }
 
     /** {@return whether {@link ClientCore#cancel} ended the command} The reason is {@link Reason#CLOSED} then. */

@@ -37,6 +37,7 @@ public final class ClientOptions {
     private @Nullable String zone;
     private ResendRule resendRule = ResendRule.SAME_REPLY;
     private boolean retriesWithoutKill;
+    private boolean failsFast;
     private boolean ordered = true;
     private Duration timeout = Duration.ofSeconds(30);
     private int calls = 100_000;
@@ -63,6 +64,7 @@ public final class ClientOptions {
         zone = other.zone;
         resendRule = other.resendRule;
         retriesWithoutKill = other.retriesWithoutKill;
+        failsFast = other.failsFast;
         ordered = other.ordered;
         timeout = other.timeout;
         calls = other.calls;
@@ -317,6 +319,22 @@ public final class ClientOptions {
      */
     public ClientOptions withRetriesWithoutKill(boolean newRetriesWithoutKill) {
         return with(changed -> changed.retriesWithoutKill = newRetriesWithoutKill);
+    }
+
+    /** {@return whether new commands for a failing node fail at once} */
+    public boolean failsFast() {
+        return failsFast;
+    }
+
+    /**
+     * {@return these options with or without failing fast} A node is failing after a second of silence or of errors.
+     * While one command waits for it, a new one that no other node can serve fails at once and as a whole, with
+     * {@link ClientException#isNodeFailing()}. Commands such as INFO and SCRIPT KILL are still sent.
+     *
+     * @param newFailsFast the default is false: all commands wait until their timeout
+     */
+    public ClientOptions withFailFast(boolean newFailsFast) {
+        return with(changed -> changed.failsFast = newFailsFast);
     }
 
     /**

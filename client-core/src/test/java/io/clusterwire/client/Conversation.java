@@ -42,11 +42,13 @@ final class Conversation {
     private Submitted scan;
 
     Conversation(int seed, boolean ordered) {
+        this(seed, ClientOptions.DEFAULT.withOrder(ordered));
+    }
+
+    Conversation(int seed, ClientOptions given) {
         random = new Random(new SplittableRandom(seed).nextLong());
         breaks = random.nextInt(4) > 0;
-        ClientOptions options = ClientOptions.DEFAULT
-                .withOrder(ordered)
-                .withTimeout(Duration.ofMinutes(2))
+        ClientOptions options = given.withTimeout(Duration.ofMinutes(2))
                 .withProtocol(2 + random.nextInt(2))
                 .withConnections(1 + random.nextInt(2))
                 .withReadRule(READ_RULES[random.nextInt(READ_RULES.length)])

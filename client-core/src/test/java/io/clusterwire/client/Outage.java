@@ -207,6 +207,10 @@ final class Outage {
         boolean isLate = fault == Fault.HALF_OPEN
                 ? delay > HALF_OPEN_DELAY && (cluster.wasSentToHalfOpen(call) || !needs(keys, victim))
                 : delay > LONGEST_DELAY && !needsFailing && !endsWithScript(call, keys);
+        boolean wasRefused = call.failure != null && call.failure.isNodeFailing();
+        if (wasRefused && !(fault == Fault.HALF_OPEN ? needs(keys, victim) : needsFailing)) {
+            violations.add("refused for a healthy shard after " + fault + " of " + victim + ": " + call);
+        }
         if (isLate) {
             violations.add("delayed for " + delay + " ms after " + fault + " of " + victim + ": " + call);
         }

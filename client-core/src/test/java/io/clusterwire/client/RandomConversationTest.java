@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Random conversations with a cluster whose slots move, whose nodes refuse and fail over, and whose connections stall
@@ -21,8 +23,10 @@ class RandomConversationTest {
     private static final int RUNS = Integer.getInteger("conversations", Repetitions.of(200));
     private static final int FIRST_SEED = Integer.getInteger("firstSeed", 0);
 
-    @Test
-    void behavesLikeOneServerForEachSlot() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void behavesLikeOneServerForEachSlot(boolean failsFast) {
+        long refusals = 0;
         long migrations = 0;
         long cancellations = 0;
         long failures = 0;
@@ -31,13 +35,16 @@ class RandomConversationTest {
         TreeMap<Integer, Throwable> errors = new TreeMap<>();
         for (int seed = FIRST_SEED; seed < FIRST_SEED + RUNS && errors.size() < 5; seed++) {
             try {
-                Conversation conversation = new Conversation(seed, true);
+                Conversation conversation = new Conversation(seed, ClientOptions.DEFAULT.withFailFast(failsFast));
                 assertEquals(List.of(), conversation.run());
                 migrations += conversation.cluster.migrations;
                 cancellations += conversation.cluster.cancellations;
                 failures += conversation.cluster.submitted.stream()
                         .limit(Conversation.COMMANDS)
                         .filter(call -> call.failure != null)
+                        .count();
+                refusals += conversation.cluster.submitted.stream()
+                        .filter(call -> call.failure != null && call.failure.isNodeFailing())
                         .count();
                 scans += conversation.scans;
                 conversation.checkSubscriptions();
@@ -55,6 +62,7 @@ class RandomConversationTest {
             return; // The replay of a seed.
         }
         assertThat(outages).hasSize(Outage.Fault.values().length);
+        assertThat(refusals > 0).isEqualTo(failsFast);
         assertThat(migrations).isGreaterThan(RUNS);
         assertThat(cancellations).isGreaterThan(RUNS);
         assertThat(scans).isGreaterThan(RUNS / 10);
@@ -63,10 +71,14 @@ class RandomConversationTest {
                 .isLessThan((long) RUNS * Conversation.COMMANDS / 6);
     }
 
-    @Test
-    void failsNoCommandBecauseOfAMigration() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void failsNoCommandBecauseOfAMigration(boolean failsFast) {
         for (int seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) {
-            assertEquals(List.of(), new Conversation(seed, true).runOneMigration(), "seed " + seed);
+            assertEquals(
+                    List.of(),
+                    new Conversation(seed, ClientOptions.DEFAULT.withFailFast(failsFast)).runOneMigration(),
+                    "seed " + seed);
         }
     }
 

@@ -136,7 +136,7 @@ final class Scenario {
         String reason = failure.isOvertaken()
                 ? "overtaken"
                 : failure.isCancelled() ? "cancelled" : failure.reason().name();
-        return reason
+        return (failure.isNodeFailing() ? "fast" : reason)
                 + (failure.mayBeExecuted() ? "?" : "")
                 + (showsMessages ? " " + message.replace(" (the command may have been executed)", "") : "");
     }

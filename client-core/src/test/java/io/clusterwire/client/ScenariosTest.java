@@ -115,6 +115,7 @@ class ScenariosTest {
                 case "links" -> options.withMaxLinks(Integer.parseInt(value));
                 case "bulk" -> options.withLimits(RespLimits.DEFAULT.withBulk(Integer.parseInt(value)));
                 case "retries-without-kill" -> options.withRetriesWithoutKill(true);
+                case "fail-fast" -> options.withFailFast(true);
                 case "unordered" -> options.withOrder(false);
                 case "calls-per-node" -> options.withLoad(10, Integer.parseInt(value), 10_000);
                 default -> throw new IllegalArgumentException(name);

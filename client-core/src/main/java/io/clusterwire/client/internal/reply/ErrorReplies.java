@@ -112,11 +112,12 @@ public final class ErrorReplies {
         Trouble trouble = Trouble.temporary(
                 cause == null || call.traits().earlierReplies() > 0 ? text : text + " after " + cause.toString(UTF_8));
         call.attempts().note(trouble);
-        if (decision == ErrorDecision.FOLLOW_ASKING || ErrorReply.hasCode(error, index, length, ErrorReply.TRYAGAIN)) {
+        boolean isTryAgain = ErrorReply.hasCode(error, index, length, ErrorReply.TRYAGAIN);
+        if (decision == ErrorDecision.FOLLOW_ASKING || isTryAgain) {
             call.attempts().noteMigration();
         }
         if (!redirects) {
-            link.node().health().refused(trouble, timers.now());
+            link.node().health().refused(trouble, isTryAgain, timers.now());
         }
         return switch (decision) {
             case FOLLOW, FOLLOW_ASKING -> !follow(call, link, decision, error, index, length);

@@ -155,7 +155,9 @@ final class FanOut extends Job {
             adopt(call, i);
             call.address(part.slot, part.node);
             describe.accept(call);
-            dispatcher.dispatch(call);
+            if (!dispatcher.start(call, this)) {
+                return;
+            }
         }
     }
 
@@ -211,7 +213,7 @@ final class FanOut extends Job {
         if (failure != null && merged.isError()) {
             int succeeded = merged.text().lastIndexOf(" (succeeded: ");
             String text = failure.text() + (succeeded < 0 ? "" : merged.text().substring(succeeded));
-            calls.fail(this, new Trouble(failure.reason(), text, failure.cause(), failure.isOvertaken()));
+            calls.fail(this, new Trouble(failure.reason(), text, failure.cause(), failure.isNarrowed()));
         } else {
             calls.answer(this, merged, (int) length);
             // The driver has seen these invalidations before the values that they may concern.

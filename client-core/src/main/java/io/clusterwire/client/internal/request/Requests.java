@@ -112,7 +112,7 @@ public final class Requests {
                     CoreCall call = create(owner, in, start, routing.slot(), own, null, timers.in(timeout(own)));
                     if (call != null) {
                         describe(call, own, scope);
-                        dispatcher.dispatch(call);
+                        dispatcher.start(call, call);
                     }
                     return;
                 }
@@ -202,7 +202,7 @@ public final class Requests {
             if (call != null) {
                 describe(call, own, scope);
                 specialize(call, transaction, session, since);
-                dispatcher.dispatch(call);
+                dispatcher.start(call, call);
             }
         }
     }

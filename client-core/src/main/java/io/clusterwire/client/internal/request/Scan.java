@@ -119,7 +119,7 @@ final class Scan extends Job {
         adopt(call, 0);
         call.address(cursor.pending().nextSet(0), node);
         call.traits().describe(true, false, ResendRule.ALWAYS);
-        dispatcher.dispatch(call);
+        dispatcher.start(call, this);
     }
 
     @Override

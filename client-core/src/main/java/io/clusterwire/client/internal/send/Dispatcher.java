@@ -1,5 +1,6 @@
 package io.clusterwire.client.internal.send;
 
+import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.TopologyPolicy;
 import io.clusterwire.client.internal.command.CommandParser;
 import io.clusterwire.client.internal.link.Connections;
@@ -9,6 +10,7 @@ import io.clusterwire.client.internal.state.Cluster;
 import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
+import io.clusterwire.client.internal.state.Pending;
 import io.clusterwire.client.internal.state.ReplyHandler;
 import io.clusterwire.client.internal.state.Session;
 import io.clusterwire.client.internal.state.Shard;
@@ -52,6 +54,19 @@ public final class Dispatcher implements SlotOrder.Outlet {
         this.endings = endings;
         this.parser = parser;
         sessions = new SessionRouting(timers, cluster, calls, connections, order, endings, this, parser);
+    }
+
+    /** Dispatches a new call of the driver, or fails its whole command fast. Returns whether it was dispatched. */
+    public boolean start(CoreCall call, Pending command) {
+        Node node = choice.forFailFast(call);
+        if (node == null || node.admit(call, timers.now())) {
+            dispatch(call);
+            return true;
+        }
+        call.keepOrder(false); // It has not entered the order of its slot.
+        Trouble refusal = new Trouble(Reason.OVERLOAD, "not sent, because " + node + " is failing", null, true);
+        endings.abort(command, refusal.after(node.health().trouble()));
+        return false;
     }
 
     /** Sends a call, or lets it wait for its turn. */

@@ -73,6 +73,26 @@ public final class NodeChoice {
         return call.traits().hasCursor() ? forCursor(owner, call.slot()) : forRead(owner, call.slot());
     }
 
+    /** {@return the node whose outage fails a call fast; null if there is none} */
+    @Nullable
+    Node forFailFast(CoreCall call) {
+        if (!options.failsFast() || call.traits().isPublish() || call.traits().interrupts() || call.isReport()) {
+            return null;
+        }
+        Node node = cluster.nodeOf(call.slot(), call.node());
+        if (node != null && call.mayUseReplica()) {
+            for (Node replica :
+                    Objects.requireNonNull(cluster.owner(call.slot())).replicas()) {
+                if (!replica.health().keepsFailing(timers.now())) {
+                    return null;
+                }
+                node = options.readRule() == ReadRule.REPLICA_ONLY ? replica : node;
+            }
+        }
+        // A command for all nodes may be complete without a replica.
+        return call.handler() != null && call.node() != null && !call.node().isPrimary() ? null : node;
+    }
+
     /** Only a member: a subscription at a seed would have to move as soon as the topology is known. */
     private @Nullable Node forSubscriptions() {
         if (!cluster.isKnown()) {

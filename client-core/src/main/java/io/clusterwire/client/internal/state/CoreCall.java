@@ -57,6 +57,9 @@ public final class CoreCall extends Pending {
     /** Belongs to {@link Calls}: the node whose limit includes this call. */
     @Nullable
     Node countedAt;
+    /** Belongs to {@link Node#admit}. */
+    @Nullable
+    Node admittedBy;
     /** Belongs to {@link Calls}: the share that includes this call; null for a call of the core itself. */
     @Nullable
     Load share;
@@ -131,6 +134,10 @@ public final class CoreCall extends Pending {
         barrier = false;
         report = false;
         countedAt = null;
+        if (admittedBy != null && admittedBy.waiter == this) {
+            admittedBy.waiter = null;
+        }
+        admittedBy = null;
         share = null;
     }
 

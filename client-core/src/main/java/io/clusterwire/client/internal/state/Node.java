@@ -24,6 +24,10 @@ public final class Node {
     /** Belongs to {@link Admission}: the calls that no other node can serve. */
     final Load load = new Load();
 
+    /** The last call that {@link #admit} has accepted, until it is released. */
+    @Nullable
+    CoreCall waiter;
+
     private final InetSocketAddress address;
     /** The host as it was given or reported. The host string of the address changes after a reverse DNS look-up. */
     private final String host;
@@ -108,6 +112,21 @@ public final class Node {
     /** {@return the unfinished calls that count for this node} */
     public int calls() {
         return calls;
+    }
+
+    /** Accepts a call, unless the node keeps failing and another command will notice the end of that. */
+    public boolean admit(CoreCall call, long now) {
+        if (waiter != null
+                && health.keepsFailing(now)
+                && (call.handler() == null || call.handler() != waiter.handler())) {
+            boolean blocks = waiter.traits().isBlocking() && waiter.state() == CallState.WRITTEN;
+            if (health.isSilent() || !(waiter.isAbandoned() || blocks)) {
+                return false;
+            }
+        }
+        waiter = call;
+        call.admittedBy = this;
+        return true;
     }
 
     void countCalls(int change) {

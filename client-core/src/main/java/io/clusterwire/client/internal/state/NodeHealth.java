@@ -32,6 +32,7 @@ public final class NodeHealth {
     private long firstErrorAt = NONE;
 
     private long lastErrorAt = NONE;
+    private boolean isLastErrorOfMigration;
     /** When it last turned out that nothing of this cluster listens at the address. */
     private long absentAt = NONE;
 
@@ -55,7 +56,7 @@ public final class NodeHealth {
 
     /** A connection could not be opened, or was lost while it was in use. */
     public void connectionFailed(Trouble cause, boolean wasReady, long now, RandomGenerator random) {
-        refused(cause, now);
+        refused(cause, false, now);
         failures++;
         long limit = Math.min(FIRST_DELAY << Math.min(failures - 1, Byte.SIZE), LONGEST_DELAY);
         long delay = (wasReady && failures == 1) || hasOtherAddress() ? 0 : 1 + random.nextLong(limit);
@@ -63,9 +64,10 @@ public final class NodeHealth {
     }
 
     /** The node has replied with a temporary error. */
-    public void refused(Trouble cause, long now) {
+    public void refused(Trouble cause, boolean ofMigration, long now) {
         trouble = cause;
         noteError(now, now);
+        isLastErrorOfMigration = ofMigration;
     }
 
     private void noteError(long since, long now) {
@@ -195,6 +197,12 @@ public final class NodeHealth {
     /** {@return whether commands for other nodes must not wait for this one} */
     public boolean isFailing(long now) {
         return isSilent() || (hasErrors(now) && now - firstErrorAt >= FAILING_AFTER);
+    }
+
+    /** {@return whether the node is failing, and not just idle after one error or migrating a slot} */
+    public boolean keepsFailing(long now) {
+        boolean errorsLast = lastErrorAt - firstErrorAt >= FAILING_AFTER && !isLastErrorOfMigration;
+        return isFailing(now) && (isSilent() || isUnreachable() || errorsLast);
     }
 
     /** {@return whether the node can be connected to, and can be expected to serve reads} */

@@ -6,7 +6,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Something that went wrong. It becomes the failure of a call, or a part of its message. */
-public record Trouble(Reason reason, String text, @Nullable Throwable cause, boolean isOvertaken) {
+public record Trouble(Reason reason, String text, @Nullable Throwable cause, boolean isNarrowed) {
     public static final Trouble CANCELLED = new Trouble(Reason.CLOSED, "cancelled");
     public static final Trouble CLOSED = new Trouble(Reason.CLOSED, "the client was closed");
     public static final Trouble TIMEOUT = new Trouble(Reason.TIMEOUT, "no reply before the deadline");
@@ -25,12 +25,12 @@ public record Trouble(Reason reason, String text, @Nullable Throwable cause, boo
 
     /** {@return this trouble with the exception that caused it} */
     public Trouble because(@Nullable Throwable thrown) {
-        return thrown == null ? this : new Trouble(reason, text + ": " + thrown, thrown, isOvertaken);
+        return thrown == null ? this : new Trouble(reason, text + ": " + thrown, thrown, isNarrowed);
     }
 
     /** {@return this trouble with the one that led to it} */
     public Trouble after(@Nullable Trouble earlier) {
-        return earlier == null ? this : new Trouble(reason, text + "; " + earlier.text, earlier.cause, isOvertaken);
+        return earlier == null ? this : new Trouble(reason, text + "; " + earlier.text, earlier.cause, isNarrowed);
     }
 
     /** {@return this trouble with the name of its command, which may be one of the command table such as {@code client|list}} */
@@ -38,7 +38,7 @@ public record Trouble(Reason reason, String text, @Nullable Throwable cause, boo
         return command == null || reason == Reason.CLOSED
                 ? this
                 : new Trouble(
-                        reason, command.toUpperCase(Locale.ROOT).replace('|', ' ') + ": " + text, cause, isOvertaken);
+                        reason, command.toUpperCase(Locale.ROOT).replace('|', ' ') + ": " + text, cause, isNarrowed);
     }
 
     public boolean isRefusal() {
@@ -49,7 +49,10 @@ public record Trouble(Reason reason, String text, @Nullable Throwable cause, boo
         if (equals(CANCELLED)) {
             return ClientException.cancelled(mayBeExecuted);
         }
-        return isOvertaken
+        if (isNarrowed && reason == Reason.OVERLOAD) {
+            return ClientException.nodeFailing(text, cause);
+        }
+        return isNarrowed
                 ? ClientException.overtaken(mayBeExecuted, text, cause)
                 : new ClientException(reason, mayBeExecuted, text, cause);
     }

@@ -75,7 +75,7 @@ class AdmissionTest {
         start(limits.equals("given") ? GIVEN : ClientOptions.DEFAULT, primaries);
         admission.limitMemory(unit.equals("memory") ? MEMORY : Long.MAX_VALUE);
         int calls = unit.equals("calls") ? 1 : 0;
-        long bytes = 1 - calls;
+        long bytes = 1L - calls;
         for (String load : loads.split(" ", -1)) {
             int amount = Integer.parseInt(load.substring(2));
             admission.charge(admission.shareOf(node(load.substring(0, 1))), calls * amount, bytes * amount);
@@ -93,7 +93,7 @@ class AdmissionTest {
     void limitsTheCommandsOfOneNodeAndNamesItsLastFault() {
         start(GIVEN, "AB");
         Node node = node("A");
-        node.health().refused(Trouble.temporary("LOADING"), 0);
+        node.health().refused(Trouble.temporary("LOADING"), false, 0);
         node.countCalls(9);
         assertThat(admission.overload(1, 1, node, null)).isNull();
         node.countCalls(1);
