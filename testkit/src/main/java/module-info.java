@@ -10,4 +10,7 @@ module io.clusterwire.testkit {
     requires static transitive org.jspecify;
 
     exports io.clusterwire.testkit;
+
+    opens io.clusterwire.testkit.internal.relay to
+            io.netty.transport;
 }

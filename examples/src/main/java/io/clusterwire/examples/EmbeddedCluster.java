@@ -53,7 +53,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     private EmbeddedCluster(Map<String, String> settings) throws IOException {
         settings.forEach((name, value) -> configuration.add(Map.entry(name, value)));
         List<Path> programs = new ArrayList<>();
-        cluster = new Cluster(new Setup(programs, configuration, Duration.ofSeconds(2), "", false, AGREE_LIMIT));
+        cluster = new Cluster(new Setup(programs, configuration, Duration.ofSeconds(2), "", false, AGREE_LIMIT, false));
         try {
             programs.addAll(ServerBinaries.find(cluster.backend.folder()));
         } catch (IOException | RuntimeException e) {

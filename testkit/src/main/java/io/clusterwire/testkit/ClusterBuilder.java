@@ -50,6 +50,7 @@ public final class ClusterBuilder {
     private Duration waitLimit = Duration.ofSeconds(60);
     private String password = "";
     private boolean tls;
+    private boolean isProxied;
     private boolean keepsData;
     private int firstPort;
     private @Nullable Consumer<TestCluster> seed;
@@ -175,6 +176,22 @@ public final class ClusterBuilder {
     }
 
     /**
+     * Puts a proxy before each node, for {@link TestNode#failCommand} and {@link TestNode#delayReplies}. Nodes announce
+     * the ports of the proxies, and the kit returns those. CLIENT LIST shows the proxy's connections. The proxies run
+     * in this JVM, so a breakpoint also delays replication. {@link #start} refuses this option together with
+     * {@link #tls}, or with a setting for an announced client port or for the source address.
+     *
+     * <p>Real servers connect from 127.0.0.2. Where that address is missing, as on macOS by default, the two faults
+     * also affect the first command of a new link for replication, and atomic slot migrations.
+     *
+     * @return this builder
+     */
+    public ClusterBuilder proxied() {
+        isProxied = true;
+        return this;
+    }
+
+    /**
      * Uses fixed ports in place of free ones. Node 0 gets this port, node 1 the next, and so on; added nodes continue the series.
      *
      * @param port 1024..55535. The bus port of each node is 10000 higher and must be free too
@@ -261,7 +278,15 @@ public final class ClusterBuilder {
         List<Map.Entry<String, String>> lines =
                 Stream.concat(SERVER_DEFAULTS.stream(), settings.stream()).toList();
         Ports ports = hasFixedPorts() ? Ports.from(firstPort) : Ports.free(origin.ports());
-        Cluster cluster = new Cluster(new Setup(servers, lines, nodeTimeout, password, tls, waitLimit), ports);
+        Setup setup = new Setup(servers, lines, nodeTimeout, password, tls, waitLimit, isProxied);
+        if (isProxied
+                && (tls
+                        || setup.value(".*-announce-(client-)?port|bind-source-addr")
+                                .isPresent())) {
+            throw new IllegalStateException("proxied() cannot be combined with "
+                    + (tls ? "tls()" : "bind-source-addr or an announced client port") + ": remove one of them");
+        }
+        Cluster cluster = new Cluster(setup, ports);
         Formation formation = Formation.start(cluster, nodes, unformed > 0 ? 0 : primaries, origin);
         return new TestCluster(cluster, formation, seed, keepsData);
     }

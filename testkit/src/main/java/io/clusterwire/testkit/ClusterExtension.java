@@ -135,6 +135,8 @@ public final class ClusterExtension
             try {
                 if (isUsed && (isBetweenClasses() || current.baseline.isDisturbed())) {
                     reset(current);
+                } else if (isUsed) {
+                    current.cluster.healProxies();
                 }
             } finally {
                 turn.unlock();
@@ -195,6 +197,7 @@ public final class ClusterExtension
     }
 
     private void handOver(TestCluster current, ExtensionContext context) {
+        current.cluster.healProxies();
         if (!current.baseline.isIntact()) {
             if (lastUser.startsWith(context.getUniqueId()) && current.baseline.handOver()) {
                 isResetDue = current.baseline.isDisturbed();

@@ -16,11 +16,14 @@ import io.clusterwire.testkit.internal.control.Failover;
 import io.clusterwire.testkit.internal.control.Goals;
 import io.clusterwire.testkit.internal.control.Membership;
 import io.clusterwire.testkit.internal.control.Status;
+import io.clusterwire.testkit.internal.relay.ClientProxy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,6 +121,7 @@ public final class TestNode {
 
     /**
      * Sends one command to this node on a new connection, with password and TLS. Follows no redirection.
+     * {@link #failCommand} and {@link #delayReplies} do not affect it.
      *
      * @param command its words, at least one
      * @return the reply in RESP2, which can be an error
@@ -265,8 +269,50 @@ public final class TestNode {
         fault(control -> node.isolate(true));
     }
 
-    /** Ends {@link #isolate}. Returns when the node has its role again, or follows its successor. Not for a frozen or loading node. */
+    /**
+     * Makes a command of clients fail without being executed, until {@link #heal} or a reset, also through restarts.
+     * The error takes the command's place in a pipeline, and aborts a transaction. Calls in scripts, replication,
+     * MIGRATE's transfers and {@link #call} are not affected. Needs {@link ClusterBuilder#proxied}.
+     *
+     * @param command a name in any case, such as {@code SET} or {@code CLUSTER SLOTS}. Several commands can fail
+     * @param error code and message, such as {@code OOM command not allowed}. Line breaks become spaces
+     * @throws IllegalArgumentException if the name has not one or two words, or the error is blank
+     */
+    public void failCommand(String command, String error) {
+        proxy().fail(command, error);
+    }
+
+    /**
+     * Delays all replies and pushes to clients, until {@link #heal} or a reset, also through restarts. Commands are
+     * executed at once, and no failover follows. A pipeline is delayed once for each 16 MiB of replies, which is what
+     * the proxy holds for a connection. They are lost if the node ends. Needs {@link ClusterBuilder#proxied}.
+     *
+     * @param delay replaces the former delay, also for replies that are waiting; zero for none
+     * @throws IllegalArgumentException if it is negative
+     */
+    public void delayReplies(Duration delay) {
+        if (delay.isNegative()) {
+            throw new IllegalArgumentException("delay: " + delay + " (expected: zero or more)");
+        }
+        proxy().delay(TimeUnit.NANOSECONDS.convert(delay));
+    }
+
+    private ClientProxy proxy() {
+        owner.cluster.backend.requireOpen();
+        owner.cluster.own(node);
+        return node.proxy.orElseThrow(
+                () -> new IllegalStateException("the cluster has no proxies: call proxied() on its builder"));
+    }
+
+    /**
+     * Ends {@link #failCommand} and {@link #delayReplies} at once, and delivers the delayed replies. Also ends
+     * {@link #isolate}, but not at a frozen or loading node, and then returns when the node has its role again, or
+     * follows its successor.
+     */
     public void heal() {
+        if (node.proxy.isPresent() && proxy().heal() && !node.isIsolated()) {
+            return; // The next reset need not restart the nodes.
+        }
         fault(control -> {
             node.isolate(false);
             control.settle("the return of " + node);
@@ -306,9 +352,11 @@ public final class TestNode {
 
     /** Closes the connections of all clients of this node, blocked ones and subscribers included. Replication continues. */
     public void closeClients() {
+        Runnable closeAtProxy = node.proxy.map(ClientProxy::clientCloser).orElse(() -> {});
         owner.cluster.run(control -> control.askAll(
                 node,
                 List.of(List.of("CLIENT", "KILL", "TYPE", "normal"), List.of("CLIENT", "KILL", "TYPE", "pubsub"))));
+        closeAtProxy.run(); // Delayed replies would keep a connection open.
     }
 
     /**

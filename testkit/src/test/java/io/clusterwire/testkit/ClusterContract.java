@@ -3,6 +3,7 @@ package io.clusterwire.testkit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.slot.NodeId;
@@ -361,6 +362,7 @@ abstract class ClusterContract {
 
     @Test
     void faultsWorkWithTlsAndAPassword() throws IOException {
+        assumeFalse(Builders.IS_PROXIED, "proxies have no TLS");
         String password = "p \"ä\\\n'+@:#";
         try (TestCluster cluster = builder()
                 .tls()

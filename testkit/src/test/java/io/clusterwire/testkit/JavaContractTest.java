@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class JavaContractTest extends ClusterContract {
     @Override
     ClusterBuilder builder() {
-        return TestCluster.builder();
+        return Builders.create();
     }
 
     /** Otherwise a primary that is cut off at once does not recognize its successor. */

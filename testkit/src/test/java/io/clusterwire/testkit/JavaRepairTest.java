@@ -3,6 +3,6 @@ package io.clusterwire.testkit;
 class JavaRepairTest extends RepairContract {
     @Override
     ClusterBuilder builder() {
-        return TestCluster.builder();
+        return Builders.create();
     }
 }

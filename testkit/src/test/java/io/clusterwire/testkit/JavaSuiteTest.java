@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JavaSuiteTest extends SuiteContract {
     @Override
     ClusterBuilder builder() {
-        return TestCluster.builder();
+        return Builders.create();
     }
 
     @Test

@@ -21,7 +21,7 @@ class ServerContractIT extends ClusterContract {
 
     @Override
     ClusterBuilder builder() {
-        return TestCluster.builder().servers(Programs.server());
+        return Builders.create().servers(Programs.server());
     }
 
     @Test

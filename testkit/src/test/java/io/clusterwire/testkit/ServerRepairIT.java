@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ServerRepairIT extends RepairContract {
     @Override
     ClusterBuilder builder() {
-        return TestCluster.builder().servers(Programs.server());
+        return Builders.create().servers(Programs.server());
     }
 
     @ParameterizedTest

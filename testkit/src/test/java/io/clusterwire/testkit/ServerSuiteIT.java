@@ -2,6 +2,7 @@ package io.clusterwire.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
@@ -26,7 +27,7 @@ class ServerSuiteIT extends SuiteContract {
 
     @Override
     ClusterBuilder builder() {
-        return TestCluster.builder().servers(Programs.server());
+        return Builders.create().servers(Programs.server());
     }
 
     @Test
@@ -160,6 +161,7 @@ class ServerSuiteIT extends SuiteContract {
 
     @Test
     void aReplicaIsPausedWithTlsAndWhileItsPrimaryIsFrozen() {
+        assumeFalse(Builders.IS_PROXIED, "proxies have no TLS");
         try (TestCluster cluster = TestCluster.builder()
                 .servers(Programs.tlsServer())
                 .tls()

@@ -6,6 +6,7 @@ import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.nodes.text.NodesTextReader;
 import io.clusterwire.testkit.internal.node.JavaCluster;
 import io.clusterwire.testkit.internal.node.JavaNode;
+import io.clusterwire.testkit.internal.relay.DirectChannel;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
@@ -30,7 +31,7 @@ public final class InProcessNode extends Node {
     /** What {@link #renew} has left for the next start. */
     private @Nullable ClusterView renewed;
 
-    InProcessNode(Backend backend, ReservedPort port) {
+    InProcessNode(Backend backend, ReservedPort port) throws IOException {
         super(backend, port);
     }
 
@@ -47,12 +48,14 @@ public final class InProcessNode extends Node {
                 runs.add(next);
             }
         }
-        JavaCluster.found(runs, nodes.stream().map(Node::id).toList(), primaries);
+        List<Integer> ports = nodes.stream().map(Node::port).toList();
+        JavaCluster.found(runs, ports, nodes.stream().map(Node::id).toList(), primaries);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for an idle thread to end.
     private JavaNode bind(Duration nodeTimeout) throws IOException {
         requireDown();
+        stopProxy();
         awaitFreePorts();
         Setup setup = backend.setup;
         Tls tls = setup.tls() ? backend.tls() : null;
@@ -61,16 +64,22 @@ public final class InProcessNode extends Node {
                 .migration(true, Short.MAX_VALUE)
                 .validityFactor(0);
         EventLoopGroup loop = daemonLoop();
+        var outgoing = proxy.isPresent() ? DirectChannel.class : NioSocketChannel.class;
         try {
             JavaNode node = JavaNode.bind(null, builder -> {
                 builder.host(NetUtil.LOCALHOST4)
-                        .port(port())
+                        .port(directAddress().getPort())
+                        .busPort(busPort())
+                        .announcePorts(proxy.isPresent() ? port() : 0, 0, 0)
                         .options(options)
                         .password(setup.password())
-                        .eventLoops(loop, NioServerSocketChannel.class, NioSocketChannel.class);
+                        .eventLoops(loop, NioServerSocketChannel.class, outgoing);
                 return tls == null ? builder : builder.clusterTls(tls.server, tls.client);
             });
             node.host().ended().whenComplete((result, failure) -> loop.shutdownGracefully(0, 0, TimeUnit.SECONDS));
+            if (proxy.isPresent()) {
+                proxy.get().listen(address(), directAddress(), node.host().ended());
+            }
             return node;
         } catch (IOException | RuntimeException e) {
             loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
@@ -80,7 +89,7 @@ public final class InProcessNode extends Node {
 
     /** A cluster that nobody closes must not keep the JVM alive. */
     @SuppressWarnings("deprecation") // The only group that Netty 4.1 and 4.2 have in common.
-    private static EventLoopGroup daemonLoop() {
+    static EventLoopGroup daemonLoop() {
         return new NioEventLoopGroup(1, new DefaultThreadFactory("clusterwire-kit-node", true));
     }
 
@@ -139,11 +148,13 @@ public final class InProcessNode extends Node {
         if (run != null) {
             run().kill();
         }
+        stopProxy();
     }
 
     @Override
     public synchronized void shutDown() {
         run().close();
+        stopProxy();
     }
 
     @Override

@@ -35,11 +35,14 @@ final class InterceptedLink {
     private static final int MAX_LINKS = 16;
 
     private final Socket client;
+    private final int sourcePort;
     /** A file, because the lag can exceed both the heap and the primary's limit for its output buffer. */
     private @Nullable FileChannel held;
 
-    private InterceptedLink(Socket client) {
+    private InterceptedLink(Socket client, Node primary) {
         this.client = client;
+        int port = client.getPort();
+        sourcePort = primary.proxy.map(proxy -> proxy.sourceOf(port)).orElse(port);
     }
 
     /** Replaces the link of a replica, and sets {@link ServerProcess#link}. Returns the problem if that has failed. */
@@ -88,11 +91,11 @@ final class InterceptedLink {
         Map<String, String> bound = toPrimary.swapSettings(Map.of("bind", ""));
         try (ServerSocket listener = new ServerSocket()) {
             listener.setReuseAddress(true);
-            listener.bind(primary.address());
+            listener.bind(primary.directAddress());
             toReplica.ask("CLIENT", "KILL", "TYPE", "master");
             listener.setSoTimeout(ACCEPT_MILLIS);
             do {
-                links.add(new InterceptedLink(listener.accept()));
+                links.add(new InterceptedLink(listener.accept(), primary));
                 listener.setSoTimeout(1);
             } while (links.size() < MAX_LINKS);
         } catch (SocketTimeoutException e) {
@@ -105,7 +108,8 @@ final class InterceptedLink {
             });
         }
         for (InterceptedLink link : links) {
-            Socket server = new Socket(primary.address().getAddress(), primary.port());
+            Socket server = new Socket(
+                    primary.address().getAddress(), primary.directAddress().getPort());
             link.forward(link.client, server);
             link.forward(server, link.client);
         }
@@ -115,7 +119,7 @@ final class InterceptedLink {
     /** Whether this is the current replication link of a replica. */
     boolean isUsedBy(KitConnection toReplica) throws IOException {
         String line = toReplica.ask("CLIENT", "LIST", "TYPE", "master").text();
-        return !client.isClosed() && line.contains(" laddr=" + Node.HOST + ":" + client.getPort() + " ");
+        return !client.isClosed() && line.matches("(?s).* laddr=[0-9.]+:" + sourcePort + " .*");
     }
 
     /** Collects what the server sends in a new file, until {@link #release}. */

@@ -43,7 +43,7 @@ public final class KitConnection implements AutoCloseable {
         socket = setup.tls() ? node.backend.tls().context.getSocketFactory().createSocket() : new Socket();
         try {
             synchronized (node.portLock) {
-                socket.connect(node.address(), millis);
+                socket.connect(node.directAddress(), millis);
             }
             socket.setSoTimeout(millis);
             socket.setTcpNoDelay(true);

@@ -1,10 +1,12 @@
 package io.clusterwire.testkit.internal.backend;
 
 import io.clusterwire.slot.NodeId;
+import io.clusterwire.testkit.internal.relay.ClientProxy;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A node through all its runs. No method waits for other nodes. Thread-safe. */
@@ -12,6 +14,10 @@ public abstract sealed class Node permits InProcessNode, ServerProcess {
     /** The address of all nodes. */
     public static final String HOST = "127.0.0.1";
 
+    /** Listens at {@link #port()} in place of the node, if the cluster is proxied. */
+    public final Optional<ClientProxy> proxy;
+
+    private final Optional<ReservedPort> behindProxy;
     final Backend backend;
     /** Held while the kit connects, and while an {@link InterceptedLink} has the port. */
     final Object portLock = new Object();
@@ -25,9 +31,11 @@ public abstract sealed class Node permits InProcessNode, ServerProcess {
     private volatile List<List<String>> baseline = List.of();
     private volatile boolean skipsBaseline;
 
-    Node(Backend backend, ReservedPort port) {
+    Node(Backend backend, ReservedPort port) throws IOException {
         this.backend = backend;
         ports.add(port);
+        behindProxy = backend.setup.isProxied() ? Optional.of(backend.ports.takeSpare()) : Optional.empty();
+        proxy = behindProxy.map(unused -> new ClientProxy(InProcessNode.daemonLoop()));
     }
 
     /** Starts with what the last run has left, and returns when the node replies. */
@@ -178,6 +186,13 @@ public abstract sealed class Node permits InProcessNode, ServerProcess {
     void release() {
         kill();
         ports.forEach(ReservedPort::close);
+        proxy.ifPresent(ClientProxy::close);
+        behindProxy.ifPresent(ReservedPort::close);
+    }
+
+    /** Returns when the port of a node that has ended refuses connections. */
+    final void stopProxy() {
+        proxy.filter(ClientProxy::stop).ifPresent(stopped -> awaitFreePorts());
     }
 
     public final boolean isIsolated() {
@@ -227,6 +242,7 @@ public abstract sealed class Node permits InProcessNode, ServerProcess {
 
     final void awaitFreePorts() {
         ports.get(ports.size() - 1).awaitFree();
+        behindProxy.ifPresent(ReservedPort::awaitFree);
     }
 
     /** Notes the id that the node has reported. */
@@ -262,6 +278,12 @@ public abstract sealed class Node permits InProcessNode, ServerProcess {
     @SuppressWarnings("AddressSelection") // A literal address.
     public final InetSocketAddress address() {
         return new InetSocketAddress(HOST, port());
+    }
+
+    /** {@return where the node itself listens} Behind a proxy, no client of an earlier cluster can arrive there. */
+    public final InetSocketAddress directAddress() {
+        int port = behindProxy.isEmpty() ? port() : behindProxy.get().number + ReservedPort.BUS_OFFSET;
+        return new InetSocketAddress(address().getAddress(), port);
     }
 
     @Override

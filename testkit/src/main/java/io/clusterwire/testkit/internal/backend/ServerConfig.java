@@ -2,6 +2,7 @@ package io.clusterwire.testkit.internal.backend;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterwire.testkit.internal.relay.ClientProxy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -62,12 +63,21 @@ final class ServerConfig {
                     + " ~* &* +@all");
             lines.addAll(List.of("masteruser " + loginOf(node), "masterauth " + quoted(secret)));
         }
+        if (setup.isProxied()) {
+            lines.addAll(List.of("cluster-announce-ip " + Node.HOST, "replica-announce-ip " + Node.HOST));
+        }
         lines.addAll(setup.lines());
         // The last line counts, so an included file cannot change these settings.
         lines.addAll(setup.tls() ? List.of("port 0", "tls-port " + node.port()) : List.of("port " + node.port()));
         if (setup.value("include").isPresent()) {
             lines.addAll(AFTER_INCLUDES.lines().toList());
             lines.add("dir " + quoted(folder));
+        }
+        if (setup.isProxied()) {
+            lines.add("port " + node.directAddress().getPort());
+            lines.add("cluster-port " + (node.port() + ReservedPort.BUS_OFFSET));
+            lines.addAll(List.of("cluster-announce-port " + node.port(), "replica-announce-port " + node.port()));
+            lines.add("bind-source-addr " + ClientProxy.SERVER_SOURCE);
         }
         return String.join("\n", lines) + "\n";
     }

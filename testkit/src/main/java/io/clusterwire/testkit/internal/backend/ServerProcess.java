@@ -115,6 +115,9 @@ public final class ServerProcess extends Node {
                 return Optional.of("another process replies at its port (expected: " + program
                         + " itself; a script must use exec)");
             }
+            if (proxy.isPresent()) {
+                proxy.get().listen(address(), directAddress(), started.onExit());
+            }
             identify(NodeId.parse(connection.ask("CLUSTER", "MYID").text()));
             return Poll.unless("0".equals(info.get("loading")), "it is loading its data");
         }
@@ -193,6 +196,7 @@ public final class ServerProcess extends Node {
         if (process != null) {
             Workspace.kill(process());
         }
+        stopProxy();
         HeldLoad held = load;
         if (held != null) {
             held.abandon();
@@ -220,6 +224,7 @@ public final class ServerProcess extends Node {
             process().destroy(); // Repeated: a server refuses while it writes its first append-only file.
             return Poll.unless(process().waitFor(1, TimeUnit.SECONDS), "it still runs");
         });
+        stopProxy();
         updateRoute(false);
     }
 

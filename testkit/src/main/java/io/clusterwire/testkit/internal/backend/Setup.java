@@ -25,7 +25,8 @@ public record Setup(
         Duration nodeTimeout,
         String password,
         boolean tls,
-        Duration waitLimit) {
+        Duration waitLimit,
+        boolean isProxied) {
     private static final String RENAME = "rename-command";
     /** A command and its new name, each with or without quotes. */
     private static final Pattern NAMES = Pattern.compile("\\s*([\"']?)([\\w.-]+)\\1\\s+([\"']?)(.*?)\\3\\s*");

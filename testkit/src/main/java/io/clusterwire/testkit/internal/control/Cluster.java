@@ -5,6 +5,7 @@ import io.clusterwire.testkit.internal.backend.Backend;
 import io.clusterwire.testkit.internal.backend.Node;
 import io.clusterwire.testkit.internal.backend.Ports;
 import io.clusterwire.testkit.internal.backend.Setup;
+import io.clusterwire.testkit.internal.relay.ClientProxy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -73,6 +74,12 @@ public final class Cluster implements AutoCloseable {
     /** {@return the nodes in the order of their creation} */
     public List<Node> nodes() {
         return List.copyOf(nodes);
+    }
+
+    /** Ends the failures of commands and the delays of replies. */
+    public void healProxies() {
+        backend.requireOpen();
+        nodes.forEach(node -> node.proxy.ifPresent(ClientProxy::heal));
     }
 
     /** Starts one more node, which knows no other. It gets the baseline of the first node. */

@@ -25,6 +25,9 @@ record Configuration(Map<String, String> settings, Map<String, String> users) {
         for (int i = 0; i + 1 < words.size(); i += 2) {
             settings.put(words.get(i), words.get(i + 1));
         }
+        if (node.proxy.isPresent()) { // These follow the node to a new port.
+            settings.keySet().removeIf(name -> name.equals("cluster-port") || name.endsWith("-announce-port"));
+        }
         Map<String, String> users = new TreeMap<>();
         for (String line : replies.size() > 1 ? texts(replies.get(1)) : List.<String>of()) {
             String[] parts = line.split(" ", 3); // user NAME RULES

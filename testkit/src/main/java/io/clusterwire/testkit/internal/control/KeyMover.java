@@ -56,7 +56,7 @@ final class KeyMover {
         List<Object> words = new ArrayList<>(List.of(
                 "MIGRATE",
                 Node.HOST,
-                target.port(),
+                target.directAddress().getPort(),
                 "",
                 database,
                 setup.waitLimit().toMillis()));

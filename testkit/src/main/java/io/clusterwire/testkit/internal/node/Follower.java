@@ -208,7 +208,8 @@ final class Follower {
         public void channelActive(ChannelHandlerContext context) {
             ServerVersion version = node.call(core -> core.options().version());
             ByteBuf out = context.alloc().buffer();
-            link.start(node.primaryPassword(), node.address().getPort(), version, out);
+            int announcedPort = node.view().myself().orElseThrow().port();
+            link.start(node.primaryPassword(), announcedPort, version, out);
             link.identify(node.id(), out);
             context.writeAndFlush(out);
             context.channel().closeFuture().addListener(done -> lost("it was closed"));

@@ -33,7 +33,9 @@ public final class JavaCluster {
      * @param primaries how many of them share the slots evenly
      */
     public static void form(List<JavaNode> nodes, int primaries) throws IOException {
-        found(nodes, nodes.stream().map(node -> newId()).toList(), primaries);
+        List<Integer> ports =
+                nodes.stream().map(node -> node.host().address().getPort()).toList();
+        found(nodes, ports, nodes.stream().map(node -> newId()).toList(), primaries);
         for (JavaNode node : nodes) {
             await(
                     "the start",
@@ -46,8 +48,9 @@ public final class JavaCluster {
     }
 
     /** As {@link #form}, with given ids and without waiting. */
-    public static void found(List<JavaNode> nodes, List<NodeId> ids, int primaries) throws IOException {
-        List<ClusterNode> table = table(nodes, ids, primaries);
+    public static void found(List<JavaNode> nodes, List<Integer> ports, List<NodeId> ids, int primaries)
+            throws IOException {
+        List<ClusterNode> table = table(nodes, ports, ids, primaries);
         for (int i = 0; i < nodes.size(); i++) {
             List<ClusterNode> view = new ArrayList<>(table);
             view.set(
@@ -85,13 +88,13 @@ public final class JavaCluster {
     }
 
     /** The table of nodes that a new cluster would have after its members have met. */
-    private static List<ClusterNode> table(List<JavaNode> nodes, List<NodeId> ids, int primaries) {
+    private static List<ClusterNode> table(List<JavaNode> nodes, List<Integer> ports, List<NodeId> ids, int primaries) {
         List<ClusterNode> table = new ArrayList<>();
         for (int i = 0; i < nodes.size(); i++) {
             NettyNode host = nodes.get(i).host();
             var node = ClusterNode.builder(ids.get(i))
                     .host(NetUtil.toAddressString(host.address().getAddress()))
-                    .port(host.address().getPort())
+                    .port(ports.get(i))
                     .busPort(host.busPort())
                     .aux(Map.of("shard-id", ids.get(i % primaries).toString()));
             if (i < primaries) {

@@ -14,7 +14,8 @@ class MembershipTest {
     @Test
     void withTlsNoPairMeetsBeforeTheOneBeforeItIsConnected() throws IOException {
         Duration limit = Duration.ofMinutes(1);
-        try (Cluster cluster = new Cluster(new Setup(List.of(), List.of(), limit, "", true, Duration.ofMillis(100)));
+        try (Cluster cluster =
+                        new Cluster(new Setup(List.of(), List.of(), limit, "", true, Duration.ofMillis(100), false));
                 Control control = new Control(cluster, limit)) {
             List<Node> nodes = List.of(cluster.add(), cluster.add(), cluster.add());
             nodes.get(0).isolate(true);

@@ -1,0 +1,115 @@
+package io.clusterwire.testkit.internal.relay;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The proxy at the announced port of a node, and its faults, which last through restarts. Thread-safe. */
+@SuppressWarnings("FutureReturnValueIgnored") // A close that fails leaves nothing to do.
+public final class ClientProxy {
+    /** Servers connect from here, because a replica's first PING looks like that of a client. */
+    public static final String SERVER_SOURCE = "127.0.0.2";
+
+    final Map<String, Refusal> refusals = new ConcurrentHashMap<>();
+    final Set<ProxyLink> links = ConcurrentHashMap.newKeySet();
+    volatile long delayNanos;
+    private final EventLoopGroup loop;
+    private volatile @Nullable Channel listener;
+
+    /** Owns the loop, which has one thread. */
+    public ClientProxy(EventLoopGroup loop) {
+        this.loop = loop;
+    }
+
+    /** Accepts connections until a run of the node ends. No effect while it does. */
+    public void listen(InetSocketAddress address, InetSocketAddress node, CompletableFuture<?> end) throws IOException {
+        if (listener != null) {
+            return;
+        }
+        ChannelFuture bound = new ServerBootstrap()
+                .group(loop)
+                .channel(NioServerSocketChannel.class)
+                .childOption(ChannelOption.AUTO_READ, false)
+                .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
+                .childHandler(new ChannelInitializer<SocketChannel>() {
+                    @Override
+                    protected void initChannel(SocketChannel client) {
+                        new ProxyLink(ClientProxy.this, client).connect(node);
+                    }
+                })
+                .bind(address);
+        if (!bound.awaitUninterruptibly().isSuccess()) {
+            throw new IOException("the proxy cannot listen at " + address + ": " + bound.cause(), bound.cause());
+        }
+        listener = bound.channel();
+        DirectChannel.NODES_BY_PROXY.put(address, node);
+        bound.channel().closeFuture().addListener(done -> DirectChannel.NODES_BY_PROXY.remove(address, node));
+        end.whenComplete((result, failure) -> loop.execute(() -> stop(bound.channel())));
+    }
+
+    /** Closes the port after the end of the node. Returns false if that was done before. */
+    public boolean stop() {
+        Channel last = listener;
+        listener = null;
+        if (last != null) {
+            loop.submit(() -> stop(last)).syncUninterruptibly();
+        }
+        return last != null;
+    }
+
+    /** Delayed replies are lost. Other links still deliver what the node has sent. */
+    private void stop(Channel port) {
+        if (port.isOpen() && delayNanos > 0) {
+            links.forEach(ProxyLink::closeIfClient);
+        }
+        port.close();
+    }
+
+    /** {@return an action that closes the connections which clients have now} */
+    public Runnable clientCloser() {
+        List<ProxyLink> now = List.copyOf(links);
+        return () -> loop.submit(() -> now.forEach(ProxyLink::closeIfClient)).syncUninterruptibly();
+    }
+
+    /** {@return the source port of the connection that reaches the node from this port; 0 if there is none} */
+    public int sourceOf(int port) {
+        return links.stream().mapToInt(link -> link.sourceOf(port)).sum();
+    }
+
+    public void fail(String command, String error) {
+        Refusal refusal = Refusal.of(command, error);
+        refusals.put(refusal.command(), refusal);
+    }
+
+    /** Also applies to the replies that are held now. */
+    public void delay(long nanos) {
+        delayNanos = nanos;
+        loop.submit(() -> links.forEach(ProxyLink::deliver)).syncUninterruptibly();
+    }
+
+    /** Returns false if there was no fault. */
+    public boolean heal() {
+        boolean hadFault = delayNanos > 0 || !refusals.isEmpty();
+        refusals.clear();
+        delay(0);
+        return hadFault;
+    }
+
+    public void close() {
+        loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+    }
+}

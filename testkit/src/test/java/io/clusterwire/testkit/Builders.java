@@ -1,0 +1,12 @@
+package io.clusterwire.testkit;
+
+/** With {@code -Dkit.proxied=true}, the tests of faults run through proxies. */
+final class Builders {
+    static final boolean IS_PROXIED = Boolean.getBoolean("kit.proxied");
+
+    private Builders() {}
+
+    static ClusterBuilder create() {
+        return IS_PROXIED ? TestCluster.builder().proxied() : TestCluster.builder();
+    }
+}
