@@ -1,5 +1,6 @@
 package io.clusterwire.it.client;
 
+import static io.clusterwire.resp.ReplyDecoder.BOOLEAN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.client.CallOptions;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -106,6 +108,11 @@ class HeapUseIT {
     @Test
     void shouldGoOnAfterAScriptCallThatDoesNotFitWithItsSource() throws Exception {
         run(LargeScriptCall.class, "-Xmx128m", "-XX:+UseG1GC");
+    }
+
+    @Test
+    void shouldTakeTheProducerOfTheManualThroughAnOutage() throws Exception {
+        run(BoundedProducer.class, "-Xmx512m");
     }
 
     private void run(Class<?> program, String... flags) throws Exception {
@@ -225,6 +232,48 @@ class HeapUseIT {
                 assertThat(client.call(write).join().text()).isEqualTo("OK");
             } finally {
                 Reference.reachabilityFence(used);
+            }
+        }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // The callbacks collect the failures.
+    static final class BoundedProducer {
+        private BoundedProducer() {}
+
+        private static byte[] render(String key) {
+            return new byte[key.equals("large") ? 20_000_000 : 100_000];
+        }
+
+        public static void main(String[] arguments) throws InterruptedException {
+            List<String> keys = IntStream.range(0, 1_500)
+                    .mapToObj(i -> i == 1_200 ? "large" : "page" + i % 100)
+                    .toList();
+            List<Throwable> failures = new CopyOnWriteArrayList<>();
+            try (ClusterClient client = ClusterClient.connect(arguments[0])) {
+                CallOptions atNode =
+                        CallOptions.DEFAULT.withNode(client.primaries().join().get(0));
+                client.call(atNode, "CLIENT", "PAUSE", "4000", "WRITE").join();
+                // After this timeout, the node counts as failing.
+                client.call(CallOptions.DEFAULT.withTimeout(Duration.ofMillis(1_200)), "SET", "key", "x")
+                        .exceptionally(timeout -> null)
+                        .join();
+                int most = 16 << 20;
+                Semaphore room = new Semaphore(most);
+                for (String key : keys) {
+                    byte[] page = render(key);
+                    int bytes = Math.min(page.length + 16_000, most);
+                    room.acquire(bytes);
+                    client.call(BOOLEAN, List.of("SET", key, page)).whenComplete((stored, failure) -> {
+                        if (failure != null) {
+                            failures.add(failure);
+                        }
+                        room.release(bytes);
+                    });
+                }
+
+                room.acquire(most);
+                assertThat(failures).isEmpty();
+                assertThat(client.call("STRLEN", "large").join().longValue()).isEqualTo(20_000_000);
             }
         }
     }

@@ -12,7 +12,6 @@ import io.clusterwire.netty.client.ClientBuilder;
 import io.clusterwire.netty.client.ClusterClient;
 import io.clusterwire.resp.Push;
 import io.clusterwire.resp.RespAggregate;
-import io.clusterwire.resp.RespValue;
 import io.clusterwire.testkit.ClusterExtension;
 import io.clusterwire.testkit.TestNode;
 import java.util.Map;
@@ -33,9 +32,9 @@ class ClientManualIT {
 
     @Test
     @SuppressWarnings("FutureReturnValueIgnored") // The cache drops futures.
-    void shouldReadItsOwnWriteThroughTheNearCache() {
+    void shouldReadItsOwnWriteThroughTheNearCacheAndKeepNoFailure() {
         String address = LIVE.cluster().uris().get(0);
-        Map<String, CompletableFuture<RespValue>> cache = new ConcurrentHashMap<>();
+        Map<String, CompletableFuture<String>> cache = new ConcurrentHashMap<>();
         ClientBuilder builder = ClusterClient.builder(address)
                 .options(ClientOptions.DEFAULT.withSetup("CLIENT", "TRACKING", "ON"))
                 .onPush(push -> {
@@ -48,17 +47,30 @@ class ClientManualIT {
                     }
                 });
         try (ClusterClient client = builder.connect()) {
-            Function<String, CompletableFuture<RespValue>> read =
-                    key -> cache.computeIfAbsent(key, missing -> client.call("GET", key));
-            BiFunction<String, String, CompletableFuture<RespValue>> write =
-                    (key, value) -> client.call("SET", key, value).whenComplete((reply, failure) -> cache.remove(key));
+            Function<String, CompletableFuture<String>> read = key -> {
+                CompletableFuture<String> entry =
+                        cache.computeIfAbsent(key, missing -> client.call(STRING, "GET", key));
+                return entry.whenComplete((value, failure) -> {
+                    if (value == null) {
+                        cache.remove(key, entry);
+                    }
+                });
+            };
+            BiFunction<String, String, CompletableFuture<String>> write = (key, value) ->
+                    client.call(STRING, "SET", key, value).whenComplete((reply, failure) -> cache.remove(key));
 
             for (int price = 0; price < 100; price++) {
-                RespValue seen = write.apply("price", "" + price)
+                String seen = write.apply("price", "" + price)
                         .thenCompose(reply -> read.apply("price"))
                         .join();
-                assertThat(seen.text()).isEqualTo("" + price);
+                assertThat(seen).isEqualTo("" + price);
             }
+
+            client.call("RPUSH", "list", "x").join();
+            assertThat(read.apply("list").handle((value, failure) -> failure).join())
+                    .hasMessageContaining("WRONGTYPE");
+            assertThat(read.apply("missing").join()).isNull();
+            assertThat(cache).doesNotContainKeys("list", "missing");
         }
     }
 

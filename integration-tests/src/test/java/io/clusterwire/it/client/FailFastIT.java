@@ -1,0 +1,173 @@
+package io.clusterwire.it.client;
+
+import static io.clusterwire.resp.ReplyDecoder.LONG;
+import static io.clusterwire.resp.ReplyDecoder.STRING;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.client.CallOptions;
+import io.clusterwire.client.ClientException;
+import io.clusterwire.client.ClientOptions;
+import io.clusterwire.client.ReadRule;
+import io.clusterwire.it.support.Live;
+import io.clusterwire.it.support.LiveServers;
+import io.clusterwire.netty.client.Batch;
+import io.clusterwire.netty.client.ClusterClient;
+import io.clusterwire.resp.RespValue;
+import io.clusterwire.testkit.HeldMove;
+import io.clusterwire.testkit.TestCluster;
+import io.clusterwire.testkit.TestNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The keys a and b are in different shards. The node timeout is so long that only a test starts a failover. */
+@Live
+@Tag("long")
+@SuppressWarnings("FutureReturnValueIgnored") // A cache does not wait for its writes.
+class FailFastIT {
+    private static final CallOptions LONG_WAIT = CallOptions.DEFAULT.withTimeout(Duration.ofSeconds(60));
+
+    @AutoClose
+    private static TestCluster cluster;
+
+    private ClusterClient client;
+    private TestNode node;
+
+    @BeforeAll
+    static void start() {
+        cluster = LiveServers.builder()
+                .primaries(2)
+                .replicas(1)
+                .nodeTimeout(Duration.ofSeconds(30))
+                .start();
+    }
+
+    @BeforeEach
+    void fill() {
+        cluster.reset();
+        List.of("a", "b").forEach(key -> cluster.primaryOf(key).text("SET", key, "cached"));
+        cluster.awaitReplication();
+        node = cluster.primaryOf("a");
+    }
+
+    @AfterEach
+    void close() {
+        client.closeAsync(Duration.ZERO).join();
+    }
+
+    private void connect(ReadRule rule) {
+        ClientOptions options = ClientOptions.DEFAULT.withFailFast(true).withTimeout(Duration.ofSeconds(1));
+
+        client = ClusterClient.builder(cluster.uris().get(0))
+                .options(options.withReadRule(rule))
+                .connect();
+        client.call(LONG_WAIT, "MSET", "a", "cached", "b", "cached").join();
+    }
+
+    private String read(String key) {
+        String value =
+                client.call(STRING, "GET", key).exceptionally(failure -> null).join();
+        if (value == null) {
+            value = loadFromDatabase(key);
+            client.call("SET", key, value, "EX", "60");
+        }
+        return value;
+    }
+
+    private static String loadFromDatabase(String key) {
+        return "row " + key;
+    }
+
+    private static boolean failsFast(CompletableFuture<?> call) {
+        return call.handle((reply, e) ->
+                        e instanceof ClientException failure && failure.isNodeFailing() && !failure.mayBeExecuted())
+                .join();
+    }
+
+    /** The key d is in the shard of a, but in another slot. */
+    private void awaitRefusals() {
+        Batch writes = new Batch().add("SET", "d", "1").add("SET", "d", "2");
+        cluster.await("a refusal", () -> failsFast(client.pipeline(writes).get(1)));
+    }
+
+    private void checkOutage() {
+        awaitRefusals();
+        assertThat(read("a")).isEqualTo("row a");
+        List<CompletableFuture<RespValue>> replies = client.pipeline(
+                LONG_WAIT,
+                new Batch()
+                        .add("GET", "d")
+                        .add("MSET", "b", "split", "a", "split")
+                        .add("GET", "b"));
+        assertThat(failsFast(replies.get(1))).isTrue();
+        assertThat(replies.get(2).join().text()).isEqualTo("cached");
+    }
+
+    @Test
+    void shouldFallBackToTheDatabaseWhileANodeIsSilent() {
+        connect(ReadRule.PRIMARY);
+        node.freeze();
+        checkOutage();
+        node.resume();
+        node.text("SET", "{a}new", "cached");
+        cluster.await("a reply", () -> !failsFast(client.call(LONG_WAIT, "GET", "a")));
+        assertThat(read("{a}new")).isEqualTo("cached");
+    }
+
+    @Test
+    void shouldFallBackToTheDatabaseUntilACrashedNodeHasASuccessor() {
+        connect(ReadRule.PRIMARY);
+        TestNode replica = node.replicas().get(0);
+        node.kill();
+        checkOutage();
+        replica.text("CLUSTER", "FAILOVER", "TAKEOVER");
+        cluster.await("the successor", () -> !failsFast(client.call(LONG_WAIT, "GET", "a")));
+        assertThat(read("{a}miss")).isEqualTo("row {a}miss");
+        assertThat(client.call(LONG_WAIT, STRING, "GET", "{a}miss").join()).isEqualTo("row {a}miss");
+    }
+
+    @Test
+    void shouldReadFromTheReplicaOfASilentNode() {
+        connect(ReadRule.REPLICA_PREFERRED);
+        node.freeze();
+        awaitRefusals();
+        assertThat(client.call(LONG_WAIT, STRING, "GET", "a").join()).isEqualTo("cached");
+    }
+
+    @Test
+    void shouldRefuseNothingWhileACommandWaitsForAMigration() {
+        connect(ReadRule.PRIMARY);
+        node.text("SET", "{a}stays", "x");
+        HeldMove move = cluster.holdMove("a");
+        CompletableFuture<RespValue> both = client.call(LONG_WAIT, "MGET", "a", "{a}stays");
+        assertThat(both.copy().completeOnTimeout(null, 2, TimeUnit.SECONDS).join())
+                .isNull();
+        assertThat(client.call(LONG_WAIT, LONG, "INCR", "d").join()).isOne();
+        move.finish();
+        assertThat(both.join().isError()).isFalse();
+    }
+
+    @Test
+    void shouldRefuseNothingAfterAClosedConnectionAndInAPlannedFailover() {
+        connect(ReadRule.PRIMARY);
+        Batch writes = new Batch().add("SET", "a", "1").add("SET", "d", "2");
+        List<CompletableFuture<RespValue>> replies = new ArrayList<>();
+        CompletableFuture<?> maintenance =
+                CompletableFuture.runAsync(node::closeClients).thenRunAsync(node::failOver);
+        do {
+            replies.addAll(client.pipeline(LONG_WAIT, writes));
+            maintenance.copy().completeOnTimeout(null, 5, TimeUnit.MILLISECONDS).join();
+        } while (!maintenance.isDone());
+        maintenance.join();
+        assertThat(node.isPrimary()).isFalse();
+        assertThat(replies).noneMatch(FailFastIT::failsFast);
+    }
+}
