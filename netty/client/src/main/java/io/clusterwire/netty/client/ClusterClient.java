@@ -140,6 +140,7 @@ public final class ClusterClient extends CommandSender implements ClusterCommand
      *
      * <p>The future fails with a {@link ClientException} that names the cause: within these 2 seconds if the credentials, a certificate or a setup command
      * are refused, and after {@link ClientOptions#timeout()} if no node answers. After one success, later calls send nothing.
+     * With {@link ClientOptions#withFailFast}, it may fail earlier if all nodes are failing.
      */
     public CompletableFuture<@Nullable Void> ready() {
         return new Readiness(driver, options, hasBeenReady).start();

@@ -88,13 +88,18 @@ final class Readiness extends CancellableFuture<@Nullable Void> {
         if (isWithdrawn()) {
             return;
         }
-        // Other failures, such as OVERLOAD, say nothing about a node.
+        List<Throwable> fast = failures.stream()
+                .filter(failure -> failure instanceof ClientException known && known.isNodeFailing())
+                .toList();
+        // Other failures, such as a full queue, say nothing about a node.
         boolean isNoneReached = pings > 0
                 && failures.size() == pings
-                && failures.stream().allMatch(failure -> has(failure, Reason.TIMEOUT));
+                && failures.stream().allMatch(failure -> has(failure, Reason.TIMEOUT) || fast.contains(failure));
         if (!isNoneReached) {
             passed.set(true);
             succeed(null);
+        } else if (fast.size() == pings) {
+            fail(fast.get(0));
         } else if (Driver.now() < deadline) {
             start(); // With the current topology: there may have been a failover.
         } else {

@@ -61,6 +61,15 @@ class ReadinessTest {
     }
 
     @Test
+    void shouldFailIfAllItsPingsFailFast() throws Exception {
+        seed.report(other.address.getPort());
+        other.replies.put("PING", "");
+        ClusterClient client =
+                seed.client().options(ClientOptions.DEFAULT.withFailFast(true)).connect();
+        assertThat(failure(client.ready()).isNodeFailing()).isTrue();
+    }
+
+    @Test
     void shouldWithdrawItsPingsWhenCancelled() throws Exception {
         seed.replies.put("PING", "");
         ClusterClient client = seed.client()
