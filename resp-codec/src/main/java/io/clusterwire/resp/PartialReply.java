@@ -100,6 +100,15 @@ final class PartialReply {
         return open != null;
     }
 
+    /** {@return the type byte of this reply or push; that of an attribute until it is known} */
+    int typeByte(ByteBuf in) {
+        int type = !tokens.isLastPart() ? '$' : built < in.readableBytes() ? in.getByte(in.readerIndex() + built) : '|';
+        for (OpenValue outer = open; outer != null; outer = outer.next) {
+            type = outer.type.wireByte();
+        }
+        return type;
+    }
+
     /** {@return whether a result of {@link #resume} is a push} */
     static boolean isPush(@Nullable Object result) {
         return result instanceof RespValue value && value.type() == RespType.PUSH;
