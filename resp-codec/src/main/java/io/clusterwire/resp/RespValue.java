@@ -1,6 +1,7 @@
 package io.clusterwire.resp;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A reply or push as an object. Immutable, with its own bytes, and equal to values with the same content. {@link RespText} and {@link RespScalar} have no
@@ -81,5 +82,18 @@ public sealed interface RespValue permits RespText, RespScalar, RespAggregate, R
      */
     static RespValue parse(String notation) {
         return new NotationParser(notation).value();
+    }
+
+    /**
+     * {@return a copy of a reply that another client, such as Jedis or Lettuce, has returned as Java objects}
+     * A {@code byte[]}, {@code CharSequence} (as UTF-8) or {@code BigDecimal} gives a bulk string, a {@code BigInteger}
+     * a big number, and another {@code Number} an integer or a double. A {@code Map} or a non-empty collection of
+     * {@code Map.Entry} gives a map, a {@code Set} a set, and another {@code Collection} an array.
+     *
+     * @param value one of these types, a {@code Boolean} or null; the same applies to each element
+     * @throws IllegalArgumentException for another type, a cycle, or nesting beyond {@link RespLimits#DEFAULT}
+     */
+    static RespValue ofJava(@Nullable Object value) {
+        return JavaValues.convert(value);
     }
 }

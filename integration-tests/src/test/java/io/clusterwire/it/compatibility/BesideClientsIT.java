@@ -1,0 +1,158 @@
+package io.clusterwire.it.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.clusterwire.it.support.Live;
+import io.clusterwire.it.support.LiveServers;
+import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.check.CheckReport;
+import io.clusterwire.nodes.check.CheckReport.State;
+import io.clusterwire.nodes.check.ClusterCheck;
+import io.clusterwire.nodes.reply.ReplyReader;
+import io.clusterwire.nodes.text.NodesTextReader;
+import io.clusterwire.resp.RespValue;
+import io.clusterwire.testing.Programs;
+import io.clusterwire.testkit.ClusterExtension;
+import io.clusterwire.testkit.TestCluster;
+import io.clusterwire.testkit.TestNode;
+import io.lettuce.core.ClientOptions;
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.api.sync.RedisCommands;
+import io.lettuce.core.protocol.ProtocolVersion;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Protocol;
+import redis.clients.jedis.RedisClusterClient;
+import redis.clients.jedis.RedisProtocol;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Reads and checks the topology through Jedis and Lettuce, as in <em>Read and write topology</em>. */
+@Live
+class BesideClientsIT {
+    @RegisterExtension
+    static final ClusterExtension LIVE = LiveServers.extension(3, 0);
+
+    @BeforeAll
+    static void requireServers() {
+        assumeTrue(Programs.servers().size() == 1 && !Programs.servers().contains("java"), "one kind of real server");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, ip", "3, ip", "2, unknown-endpoint", "3, unknown-endpoint"})
+    void shouldReadTheRepliesOfJedis(int protocol, String endpoint) {
+        TestNode node = showing(endpoint);
+        var config = DefaultJedisClientConfig.builder()
+                .protocol(protocol == 2 ? RedisProtocol.RESP2 : RedisProtocol.RESP3)
+                .timeoutMillis(60_000);
+        try (Jedis jedis = new Jedis(new HostAndPort(node.host(), node.port()), config.build())) {
+            Object reply = jedis.sendCommand(Protocol.Command.CLUSTER, "SHARDS");
+            ClusterView view = ReplyReader.viewOfShards(ReplyReader.SHARDS.read(RespValue.ofJava(reply)));
+
+            assertThat(view)
+                    .isEqualTo(ReplyReader.viewOfShards(ReplyReader.SHARDS.read(node.call("CLUSTER", "SHARDS"))));
+            assertThat(jedis.clientInfo()).contains("resp=" + protocol);
+            assertReplies(
+                    node,
+                    jedis.sendCommand(Protocol.Command.CLUSTER, "SLOTS"),
+                    reply,
+                    jedis.sendCommand(Protocol.Command.CLUSTER, "NODES"),
+                    jedis.sendCommand(Protocol.Command.CLUSTER, "INFO"),
+                    jedis.sendCommand(Protocol.Command.CLUSTER, "LINKS"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, ip", "3, ip", "2, unknown-endpoint", "3, unknown-endpoint"})
+    void shouldReadTheRepliesOfLettuce(int protocol, String endpoint) {
+        TestNode node = showing(endpoint);
+        try (RedisClient client = RedisClient.create(RedisURI.create(node.host(), node.port()))) {
+            client.setOptions(ClientOptions.builder()
+                    .protocolVersion(protocol == 2 ? ProtocolVersion.RESP2 : ProtocolVersion.RESP3)
+                    .build());
+            RedisCommands<String, String> lettuce = client.connect().sync();
+            List<Object> reply = lettuce.clusterShards();
+            ClusterView view = ReplyReader.viewOfShards(ReplyReader.SHARDS.read(RespValue.ofJava(reply)));
+
+            assertThat(view)
+                    .isEqualTo(ReplyReader.viewOfShards(ReplyReader.SHARDS.read(node.call("CLUSTER", "SHARDS"))));
+            assertThat(lettuce.clientInfo()).contains("resp=" + protocol);
+            assertReplies(
+                    node,
+                    lettuce.clusterSlots(),
+                    reply,
+                    lettuce.clusterNodes(),
+                    lettuce.clusterInfo(),
+                    lettuce.clusterLinks());
+        }
+    }
+
+    /** With {@code unknown-endpoint}, CLUSTER SLOTS has nulls, and maps that are not empty. */
+    private static TestNode showing(String endpoint) {
+        TestNode node = LIVE.cluster().node(0);
+        node.text("CONFIG", "SET", "cluster-preferred-endpoint-type", endpoint);
+        return node;
+    }
+
+    private static void assertReplies(
+            TestNode node, Object slots, Object shards, Object nodes, Object info, Object links) {
+        assertThat(ReplyReader.SLOTS.read(RespValue.ofJava(slots)))
+                .hasSize(3)
+                .isEqualTo(ReplyReader.SLOTS.read(node.call("CLUSTER", "SLOTS")));
+        assertThat(ReplyReader.SHARDS.read(RespValue.ofJava(shards)))
+                .hasSize(3)
+                .isEqualTo(ReplyReader.SHARDS.read(node.call("CLUSTER", "SHARDS")));
+        assertThat(ReplyReader.NODES
+                        .read(RespValue.ofJava(nodes))
+                        .myself()
+                        .orElseThrow()
+                        .id())
+                .isEqualTo(node.id());
+        assertThat(RespValue.ofJava(info).text()).startsWith("cluster_state:");
+        assertThat(ReplyReader.LINKS.read(RespValue.ofJava(links))).isNotEmpty();
+    }
+
+    @Test
+    void shouldReportAnOutageAndItsEnd() {
+        try (TestCluster cluster =
+                        LiveServers.builder().primaries(3).replicas(1).start();
+                RedisClusterClient client = RedisClusterClient.create(cluster.addresses(HostAndPort::new))) {
+            cluster.await("OK", () -> health(client) == State.OK);
+            TestNode primary = cluster.primaryOf(0);
+            TestNode replica = primary.replicas().get(0);
+            replica.kill();
+            cluster.await("DEGRADED", () -> health(client) == State.DEGRADED);
+            primary.kill();
+            cluster.await("DOWN", () -> health(client) == State.DOWN);
+            primary.start();
+            replica.start();
+            cluster.await("OK again", () -> health(client) == State.OK);
+            cluster.nodes().forEach(TestNode::kill);
+            assertThat(health(client)).isEqualTo(State.DOWN);
+        }
+    }
+
+    private static State health(RedisClusterClient client) {
+        Map<String, ClusterView> views = new TreeMap<>();
+        client.getClusterNodes().forEach((address, pool) -> {
+            try (Jedis node = new Jedis(pool.getResource())) {
+                views.put(address, NodesTextReader.NODES.parse(node.clusterNodes()));
+            } catch (JedisException e) {
+                // The other nodes report a failed node.
+            }
+        });
+        return views.isEmpty()
+                ? CheckReport.State.DOWN
+                : ClusterCheck.standard().check(views).state();
+    }
+}
