@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * decoder read the forms of RESP2 and RESP3.
  */
 abstract class Children {
+    private static final String ONLY_PAIRS = " A flat list is grouped only in pairs: read triples with listOf(VALUE).";
+
     private final RespType type;
     private final boolean isStreamed;
     private final int size;
@@ -133,15 +135,18 @@ abstract class Children {
 
     static int requireElement(int index, int size) {
         if (index >= size) {
-            throw new IllegalStateException("The reply has an array of " + size
-                    + " elements where the decoder expects at least " + (index + 1L) + ".");
+            // Two elements may be a part of a flat list, and no array of their own.
+            throw new IllegalStateException("The reply has " + (size == 2 ? "a pair of" : "an array of " + size)
+                    + " elements where the decoder expects at least " + (index + 1L) + "."
+                    + (size == 2 ? ONLY_PAIRS : ""));
         }
         return Objects.checkIndex(index, size);
     }
 
     static void requireEven(int count, ReplyDecoder<?> decoder) {
         if (count % 2 != 0) {
-            throw mismatch("an odd number of elements", decoder);
+            IllegalStateException odd = mismatch("an odd number of elements", decoder);
+            throw decoder.isListOfArrays ? new IllegalStateException(odd.getMessage() + ONLY_PAIRS) : odd;
         }
     }
 }

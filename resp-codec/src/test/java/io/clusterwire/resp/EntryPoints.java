@@ -58,6 +58,7 @@ final class EntryPoints {
             tupleOf(VALUE, BYTES, STRING.map(String::length), (a, b, c) -> Arrays.<Object>asList(a, b, c)),
             listOf(tupleOf(STRING, VALUE, (a, b) -> Arrays.<Object>asList(a, b))),
             mapOf(STRING, STRING.map(String::length)),
+            listOf(tupleOf(STRING, VALUE, BYTES, (a, b, c) -> Arrays.<Object>asList(a, b, c))),
             mapOf(STRING, STRING),
             mapOf(BYTES, VALUE),
             mapOf(VALUE, VALUE),

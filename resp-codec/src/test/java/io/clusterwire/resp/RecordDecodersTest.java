@@ -7,6 +7,7 @@ import static io.clusterwire.resp.ReplyDecoder.STRING;
 import static io.clusterwire.resp.ReplyDecoder.arrayOf;
 import static io.clusterwire.resp.ReplyDecoder.listOf;
 import static io.clusterwire.resp.ReplyDecoder.mapOf;
+import static io.clusterwire.resp.ReplyDecoder.tupleOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -149,5 +150,19 @@ class RecordDecodersTest {
         listOf(BYTES).decode(value).get(0)[0] = 'x';
         assertThat(second.decode(value)).containsExactly('a');
         assertThat(ValueConverter.OWNED.convert(value, second)).isEqualTo(new byte[] {'a'});
+    }
+
+    @Test
+    void shouldExplainThatAFlatListHasNoTriples() {
+        ReplyDecoder<List<String>> triples = listOf(tupleOf(STRING, LONG, STRING, (a, b, c) -> a + b + c));
+        for (String flat : List.of("*6 $1 a :1 $1 x $1 b :2 $1 y", "*6 :1 :2 :3 :4 :5 :6", "*3 $1 a :1 $1 x")) {
+            for (ReplyDecoder<?> decoder : List.of(triples, listOf(arrayOf(row -> row.get(2, STRING))))) {
+                assertThatIllegalStateException()
+                        .isThrownBy(() -> decoder.decode(wire(flat)))
+                        .withMessageContaining("A flat list is grouped only in pairs")
+                        .withMessageNotContaining("array of 2");
+            }
+        }
+        assertThat(triples.decode(wire("*2 *3 +a :1 +x _"))).containsExactly("a1x", null);
     }
 }
