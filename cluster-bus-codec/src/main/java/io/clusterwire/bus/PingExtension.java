@@ -1,5 +1,6 @@
 package io.clusterwire.bus;
 
+import io.clusterwire.slot.internal.Escaped;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,6 +143,22 @@ public final class PingExtension {
      */
     public long priority() {
         return Bytes.u32(frame.bytes, require(Integer.BYTES));
+    }
+
+    /** {@return one line for a log, in an unspecified format} It omits secret and unknown bytes. */
+    @Override
+    public String toString() {
+        if (length == 0 || end != frame.end() || end > frame.bytes.length || Bytes.i32(frame.bytes, start) != length) {
+            return "no extension";
+        }
+        BusBytes view = new BusBytes(frame); // The view of the accessors may be in use.
+        Object content = switch (form()) {
+            case TEXT -> view.pointText(payloadStart(), payloadLength());
+            case ID, FORGOTTEN_NODE -> view.pointId(payloadStart());
+            case PORT -> port();
+            case SECRET, UNKNOWN -> isPriority() ? priority() : payloadLength() + " bytes";
+        };
+        return (name() == null ? "type " + type() : name()) + ": " + Escaped.of(content.toString());
     }
 
     int payloadStart() {

@@ -7,6 +7,8 @@ import io.clusterwire.slot.NodeId;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -151,5 +153,45 @@ class PingExtensionTest {
         assertThat(extension.next()).isTrue();
         assertThat(extension.form()).isEqualTo(PingExtension.Form.UNKNOWN);
         assertThat(extension.name()).isEqualTo("shard-id");
+    }
+
+    @Test
+    void shouldPrintEachFormOnOneLine() {
+        PingExtension extension = frame(ping -> ping.text(ExtensionType.HOSTNAME, "a\nb")
+                        .id(ExtensionType.SHARD_ID, Frames.OTHER)
+                        .forgottenNode(Frames.OTHER, 60)
+                        .port(ExtensionType.CLIENT_PORT, 65535)
+                        .priority(7)
+                        .payload(999, bytes(1)))
+                .extensions();
+        assertThat(extension).hasToString("no extension");
+        List<String> lines = new ArrayList<>();
+        while (extension.next()) {
+            BusBytes payload = extension.payload();
+            byte[] before = payload.toByteArray();
+            lines.add(extension.toString());
+            assertThat(payload.toByteArray()).isEqualTo(before);
+        }
+        assertThat(lines)
+                .containsExactly(
+                        "hostname: a\\x0ab",
+                        "shard-id: " + Frames.OTHER,
+                        "forgotten-node: " + Frames.OTHER,
+                        "client-port: 65535",
+                        "replica-priority: 7",
+                        "type 999: 8 bytes");
+        assertThat(extension).hasToString("no extension");
+    }
+
+    @Test
+    void shouldPrintNeitherASecretNorAFrameThatIsGone() {
+        BusFrame frame = frame(ping -> ping.id(ExtensionType.INTERNAL_SECRET, SECRET));
+        PingExtension extension = frame.extensions();
+        extension.next();
+        assertThat(extension).hasToString("internal-secret: 40 bytes");
+        frame.buffer().setZero(frame.index(), frame.length());
+        assertThat(extension).hasToString("no extension");
+        frame.clear();
+        assertThat(extension).hasToString("no extension");
     }
 }

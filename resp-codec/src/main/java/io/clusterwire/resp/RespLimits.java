@@ -202,4 +202,11 @@ public final class RespLimits {
         }
         return value;
     }
+
+    /** {@return all limits, in an unspecified format} */
+    @Override
+    public String toString() {
+        return "bulk=%s elements=%s depth=%s line=%s number=%s doubleLine=%s inline=%s arguments=%s reply=%s"
+                .formatted(bulk, elements, depth, line, number, doubleLine, inline, arguments, reply);
+    }
 }

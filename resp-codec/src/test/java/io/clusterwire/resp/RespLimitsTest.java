@@ -51,4 +51,10 @@ class RespLimitsTest {
                 .isThrownBy(() -> change.apply(least - 1))
                 .withMessage("%s: %d (expected: %d or more)", name, least - 1, least);
     }
+
+    @Test
+    void shouldPrintItsLimits() {
+        assertThat(RespLimits.DEFAULT.withBulk(7).withDepth(8).withReply(90).toString())
+                .contains("bulk=7 ", "depth=8 ", "doubleLine=8192 ", "inline=65536 ", "reply=90");
+    }
 }
