@@ -43,6 +43,17 @@ final class RespGuide {
         return greeting;
     }
 
+    static void pipeline(Socket socket, ReplyStream replies, List<String> keys, List<RespValue> values)
+            throws IOException {
+        ByteBuf out = Unpooled.buffer();
+        RespWriter writer = new RespWriter().wrap(out);
+        keys.forEach(key -> writer.command("GET", key));
+        out.readBytes(socket.getOutputStream(), out.readableBytes()); // one write
+        for (int i = 0; i < keys.size(); i++) {
+            values.add(replies.read()); // an error is a value, so no reply stays unread
+        }
+    }
+
     static @Nullable Map<String, @Nullable Double> scores(byte[] reply) {
         ReplyDecoder<Map<String, @Nullable Double>> scores =
                 ReplyDecoder.mapOf(ReplyDecoder.STRING, ReplyDecoder.DOUBLE);

@@ -4,17 +4,22 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterwire.resp.ReplyStream;
 import io.clusterwire.resp.RespException;
 import io.clusterwire.resp.RespReader;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -105,5 +110,28 @@ class RespGuideTest {
 
     private static ByteBuf bytes(String text) {
         return Unpooled.copiedBuffer(text, UTF_8);
+    }
+
+    @Test
+    void shouldPipelineWithOneWriteAndReadOnAfterAnError() throws IOException {
+        List<String> writes = new ArrayList<>();
+        OutputStream out = new ByteArrayOutputStream() {
+            @Override
+            public synchronized void write(byte[] bytes, int from, int length) {
+                writes.add(new String(bytes, from, length, UTF_8));
+            }
+        };
+        ReplyStream replies = new ReplyStream(new ByteArrayInputStream(wire("-WRONGTYPE " + "$1 v ".repeat(999))));
+        List<RespValue> values = new ArrayList<>();
+        try (Socket socket = new Socket() {
+            @Override
+            public OutputStream getOutputStream() {
+                return out;
+            }
+        }) {
+            RespGuide.pipeline(socket, replies, Collections.nCopies(1000, "k"), values);
+        }
+        assertThat(writes).containsExactly("*2\r\n$3\r\nGET\r\n$1\r\nk\r\n".repeat(1000));
+        assertThat(values).hasSize(1000).startsWith(RespText.error("WRONGTYPE")).endsWith(RespText.bulk("v"));
     }
 }

@@ -3,6 +3,9 @@ package io.clusterwire.examples.guide;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.slot.SlotHash;
+import io.clusterwire.slot.SlotSet;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -28,5 +31,18 @@ class SlotGuideTest {
     void shouldCombineSetsAndRoute() {
         assertThat(SlotGuide.uncovered()).hasToString("5461-6999 7001-10922");
         assertThat(SlotGuide.route()).isEqualTo("b:6379, c:6379");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"''", "0", "1 7-8 63-64", "16383", "0-16383"})
+    void shouldConvertToABitSetAndBack(String ranges) {
+        SlotSet slots = SlotSet.parse(ranges);
+        byte[] bitmap = new byte[SlotSet.BITMAP_LENGTH];
+        slots.copyBitmap(bitmap, 0);
+        BitSet bits = BitSet.valueOf(bitmap);
+        SlotSet again = SlotSet.ofBitmap(Arrays.copyOf(bits.toByteArray(), SlotSet.BITMAP_LENGTH), 0);
+
+        assertThat(bits.stream()).hasSize(slots.size()).allMatch(slots::contains);
+        assertThat(again).isEqualTo(slots);
     }
 }
