@@ -1,5 +1,6 @@
 #!/bin/sh
 # Compares ClusterClient and the example BlockingClient with Jedis and Lettuce on loopback: CPU time, throughput and latency.
-# Usage: clients.sh [--short] [--gets | --mixed] SERVER, the path of valkey-server or redis-server.
+# Usage: clients.sh [--short] [--gets] [--mixed] [--pipeline] [--connections] SERVER
+# SERVER is the path of valkey-server or redis-server.
 set -eu
 exec "$(dirname "$0")/run-class.sh" io.clusterwire.benchmarks.clients.CompareClients "$@"

@@ -2,10 +2,12 @@ package io.clusterwire.benchmarks.clients;
 
 import io.clusterwire.benchmarks.Figures;
 import io.clusterwire.testkit.TestCluster;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -25,10 +27,13 @@ import java.util.stream.Stream;
  */
 final class CompareClients {
     private static final String USAGE = """
-            Usage: clients.sh [--short] [--gets | --mixed] SERVER
+            Usage: clients.sh [--short] [--gets] [--mixed] [--pipeline] [--connections] SERVER
             Starts SERVER (the path of valkey-server or redis-server, 7.0 or later) on loopback and compares clients.
-            --gets measures only GETs on one primary, and --mixed only calls of several kinds on three primaries.
-            Both together take about five minutes, with --short about one.""";
+              --gets         GETs on one primary
+              --mixed        calls of several kinds on three primaries
+              --pipeline     the codec alone on one socket
+              --connections  large and small SETs from 32 threads, with 1 and 8 connections to one primary
+            The default is the first three. They take about five minutes, and --short takes a quarter of the time.""";
 
     private static final int WARM_UPS = 3;
     private static final int SAMPLES = 5;
@@ -42,8 +47,11 @@ final class CompareClients {
             return;
         }
         long millis = rest.remove("--short") ? 220 : 850;
-        boolean gets = !rest.remove("--mixed");
-        boolean mixed = !gets || !rest.remove("--gets");
+        boolean isDefault = rest.size() == 1;
+        boolean gets = rest.remove("--gets") || isDefault;
+        boolean mixed = rest.remove("--mixed") || isDefault;
+        boolean pipeline = rest.remove("--pipeline") || isDefault;
+        boolean connections = rest.remove("--connections");
         if (rest.size() != 1 || rest.get(0).startsWith("-")) {
             System.err.println(USAGE);
             System.exit(64);
@@ -62,7 +70,23 @@ final class CompareClients {
                     compare(loads, pool, millis);
                 }
             }
-        } catch (IllegalStateException | UncheckedIOException e) {
+            if (pipeline) {
+                try (TestCluster cluster = start(rest.get(0), 1);
+                        SocketLoads loads = new SocketLoads(
+                                cluster.node(0).host(), cluster.node(0).port())) {
+                    compare(loads.all(), pool, millis);
+                }
+            }
+            if (connections) {
+                try (TestCluster cluster = start(rest.get(0), 1);
+                        MixedLoads loads = new MixedLoads(cluster.node(0).port())) {
+                    List<MixedLoads.Kind> kinds =
+                            new ArrayList<>(loads.sets(cluster.node(0).port(), 1));
+                    kinds.addAll(loads.sets(cluster.node(0).port(), 8));
+                    compareKinds(kinds, pool, millis, () -> 0);
+                }
+            }
+        } catch (IllegalStateException | IOException | UncheckedIOException e) {
             System.err.println("the comparison failed: " + e.getMessage());
             System.exit(1);
         } finally {
@@ -102,19 +126,32 @@ final class CompareClients {
         List<MixedLoads.Kind> kinds = new ArrayList<>(loads.near());
         int near = kinds.size();
         kinds.add(loads.distant());
+        double[] medians = compareKinds(kinds, pool, millis, loads::foreignCpuNanos);
+        double product = Arrays.stream(medians, 0, near).reduce(1, (a, b) -> a * b);
+        System.out.printf(
+                Locale.ROOT,
+                "%nGeometric mean of the first %d ratios: %s%n",
+                near,
+                Figures.of(Math.pow(product, 1.0 / near)));
+    }
+
+    /** Prints a row for each kind, and returns their median ratios. */
+    private static double[] compareKinds(
+            List<MixedLoads.Kind> kinds, ExecutorService pool, long millis, LongSupplier foreignCpuNanos)
+            throws InterruptedException, ExecutionException {
         List<Load> all = kinds.stream()
                 .flatMap(kind -> Stream.of(kind.clusterwire(), kind.jedis()))
                 .toList();
-        Map<Load, List<Load.Sample>> samples = measure(all, pool, millis, loads::foreignCpuNanos);
+        Map<Load, List<Load.Sample>> samples = measure(all, pool, millis, foreignCpuNanos);
         System.out.println(
                 "\n| call | CPU us | Jedis, CPU us | ratio | 1000 calls/s | Jedis |\n|---|---:|---:|---:|---:|---:|");
-        double product = 1;
+        double[] medians = new double[kinds.size()];
         for (int i = 0; i < kinds.size(); i++) {
             List<Load.Sample> own =
                     Objects.requireNonNull(samples.get(kinds.get(i).clusterwire()));
             List<Load.Sample> peer =
                     Objects.requireNonNull(samples.get(kinds.get(i).jedis()));
-            product *= i < near ? ratios(peer, own)[SAMPLES / 2] : 1;
+            medians[i] = ratios(peer, own)[SAMPLES / 2];
             System.out.printf(
                     Locale.ROOT,
                     "| %s | %s | %s | %s | %s | %s |%n",
@@ -125,11 +162,7 @@ final class CompareClients {
                     Figures.of(sorted(own, Load.Sample::perSecond)[SAMPLES / 2] / 1000),
                     Figures.of(sorted(peer, Load.Sample::perSecond)[SAMPLES / 2] / 1000));
         }
-        System.out.printf(
-                Locale.ROOT,
-                "%nGeometric mean of the first %d ratios: %s%n",
-                near,
-                Figures.of(Math.pow(product, 1.0 / near)));
+        return medians;
     }
 
     private static void compare(List<Load> loads, ExecutorService pool, long millis)

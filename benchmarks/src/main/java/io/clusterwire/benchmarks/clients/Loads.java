@@ -23,8 +23,8 @@ import redis.clients.jedis.Response;
 final class Loads implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
     private static final int THREADS = 64;
-    private static final String VALUE = "value:0123456789";
-    private static final String[] KEYS = IntStream.range(0, 256)
+    static final String VALUE = "value:0123456789";
+    static final String[] KEYS = IntStream.range(0, 256)
             .mapToObj(i -> "key:" + (100_000_000_000L + i))
             .toArray(String[]::new);
 
@@ -116,7 +116,7 @@ final class Loads implements AutoCloseable {
         replies.forEach(reply -> check(reply.toCompletableFuture().join()));
     }
 
-    private static void check(String reply) {
+    static void check(String reply) {
         if (!VALUE.equals(reply)) {
             throw new IllegalStateException("GET returned " + reply + " (expected: " + VALUE + ")");
         }

@@ -6,6 +6,7 @@ import static io.clusterwire.resp.ReplyDecoder.STRING;
 import static io.clusterwire.resp.ReplyDecoder.mapOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterwire.client.ClientOptions;
 import io.clusterwire.netty.client.ClusterClient;
 import io.clusterwire.resp.ReplyDecoder;
 import java.util.ArrayList;
@@ -50,6 +51,7 @@ final class MixedLoads implements AutoCloseable {
     private final ClusterClient oursDistant;
     private final RedisClusterClient jedis;
     private final RedisClusterClient jedisDistant;
+    private final List<ClusterClient> further = new ArrayList<>();
     private final String digest;
 
     MixedLoads(int port) {
@@ -125,6 +127,29 @@ final class MixedLoads implements AutoCloseable {
         return kinds;
     }
 
+    /** Returns large and small SETs through a client with so many connections to each node. */
+    List<Kind> sets(int port, int connections) {
+        ClusterClient client = ClusterClient.builder(HOST + ":" + port)
+                .options(ClientOptions.DEFAULT.withConnections(connections))
+                .connect();
+        further.add(client);
+        String suffix = ", withConnections(" + connections + ")";
+        return List.of(
+                kind(
+                        "SET 100 kB" + suffix,
+                        "large:",
+                        key -> "OK"
+                                .equals(client.call(STRING, List.of("SET", key, LARGE))
+                                        .join()),
+                        key -> "OK".equals(jedis.set(bytes(key), LARGE))),
+                kind(
+                        "SET 230 B" + suffix,
+                        "small:",
+                        key -> "OK"
+                                .equals(client.call(STRING, "SET", key, SMALL).join()),
+                        key -> "OK".equals(jedis.set(key, SMALL))));
+    }
+
     Kind distant() {
         return script("the same, with a round trip of 1 ms", oursDistant, jedisDistant);
     }
@@ -162,6 +187,7 @@ final class MixedLoads implements AutoCloseable {
 
     @Override
     public void close() {
+        further.forEach(ClusterClient::close);
         ours.close();
         oursDistant.close();
         jedis.close();
