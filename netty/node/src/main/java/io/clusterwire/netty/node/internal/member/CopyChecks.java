@@ -227,35 +227,10 @@ public final class CopyChecks {
     }
 
     private boolean canCopy(ClusterNode replica, Peer peer, ClusterView view) {
-        if (peer.kind == Kind.STORE || primaryKind() == Kind.SERVER) {
-            return true;
-        } else if (peer.isLinked != null) {
-            return peer.isLinked;
-        } else if (peer.kind == Kind.SERVER && primaryKind() == Kind.STORE) {
-            return false;
-        }
-        for (String line : peer(primary).info) {
-            if (line.startsWith("empty_replicas:")) {
-                return !line.contains(replica.id().toString());
-            }
-        }
-        // Address translation can hide who has sent a refused handshake. But no copy is ahead of its primary.
-        boolean isAnonymous = peer.kind == Kind.UNKNOWN && (peer.failures > 0 || !peer.info.isEmpty());
-        int lead = Long.compareUnsigned(replica.replicationOffset(), store.offset());
-        if (isAnonymous && hasUnmatchedRefusal && lead > 0) {
-            return false;
-        }
-        boolean isCurrent = lead == 0 && store.offset() != 0;
-        if (isAnonymous && isListedByPrimary(view.myself().orElseThrow())) {
-            return isCurrent || isListedByPrimary(replica);
-        }
-        return record.canCopy(replica.id()) || (isAnonymous && isCurrent);
-    }
-
-    /** A primary of an earlier release reports no record, but lists only the replicas that are not on its record. */
-    private boolean isListedByPrimary(ClusterNode replica) {
-        String address = ":ip=" + replica.host() + ",port=" + replica.portOrTlsPort() + ",";
-        return peer(primary).info.stream().anyMatch(line -> line.contains(address));
+        ClusterNode self = view.myself().orElseThrow();
+        boolean wasAsked = peer.failures > 0 || !peer.info.isEmpty();
+        return new CopyEvidence(primaryKind(), peer(primary).info, hasUnmatchedRefusal, self, store.offset())
+                .canCopy(replica, peer.kind, peer.isLinked, wasAsked, record.canCopy(replica.id()));
     }
 
     private void askIfDue(ClusterNode node, Peer peer) {
