@@ -21,7 +21,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Runs seeded sequences of operators' actions in a cluster of stores and servers. Whenever no move is open, each
- * confirmed key must be readable, no slot may redirect in a circle, and no pause may be left.
+ * confirmed key must be readable, no slot may redirect in a circle, and no pause may be left. Every third seed starts
+ * with a store that has two replicas, and a server that has lost its replica.
  *
  * <p>{@code -Dsearch.seeds=N} runs N seeds from {@code -Dsearch.first}, and {@code -Dsearch.threads} of them at a time.
  * {@code -Dsearch.log=true} shows the logs of the nodes. The seed decides the actions; the threads add timing.
@@ -47,6 +48,12 @@ class OperatorSearchIT {
     void keepsTheKeysInAKnownSequenceAmongServers(Script script) {
         LiveServers.builder();
         assertThat(run(1, null, script)).isNull();
+    }
+
+    @Test
+    void keepsASpareReplicaInItsShardInOneProcess() {
+        assertThat(run(1, ServerVersion.parse("valkey-9.1.0"), Script.FAILOVERS_BESIDE_ORPHANED_SERVER))
+                .isNull();
     }
 
     private void search(long seeds, LongFunction<ServerVersion> rules) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.it.node.ModelStore.Kind;
 import io.clusterwire.it.node.SearchCluster.Node;
+import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.slot.HashTag;
 import io.clusterwire.testing.PlainClient;
 import java.io.IOException;
@@ -25,6 +26,8 @@ final class OperatorSequence {
     private static final int KEYS = 3;
     /** The node timeout while the operator waits for an election, in milliseconds. */
     private static final int SHORT_TIMEOUT = 3000;
+    /** A spare replica migrates to a primary that has had no replica for this long. */
+    private static final int MIGRATION_DELAY_MILLIS = 5000;
 
     private interface Condition {
         boolean holds(Node node) throws IOException;
@@ -35,6 +38,7 @@ final class OperatorSequence {
     private final Random random;
     private final Map<String, String> confirmed = new TreeMap<>();
     private final Set<Node> votedOut = new HashSet<>();
+    private final boolean startsWithOrphan;
     private int writes;
     private Node down;
 
@@ -47,6 +51,7 @@ final class OperatorSequence {
     OperatorSequence(SearchCluster cluster, long seed) {
         this.cluster = cluster;
         random = new Random(seed * 0x9E3779B97F4A7C15L);
+        startsWithOrphan = seed % 3 == 0;
     }
 
     /** Sequences that have lost keys, or left a slot without service. */
@@ -56,7 +61,8 @@ final class OperatorSequence {
         DRAINED_SERVERS,
         DRAINED_SERVERS_THAT_REFUSE_READS,
         DRAINED_SERVERS_THAT_REFUSE_QUESTIONS,
-        DRAINED_STORE
+        DRAINED_STORE,
+        FAILOVERS_BESIDE_ORPHANED_SERVER
     }
 
     /** @param script null for random actions */
@@ -66,6 +72,8 @@ final class OperatorSequence {
         }
         if (script != null) {
             play(script, cluster.nodes);
+        } else if (startsWithOrphan) {
+            orphanServer(cluster.nodes);
         }
         for (int i = 0; script == null && i < ACTIONS; i++) {
             int before = history.size();
@@ -115,7 +123,28 @@ final class OperatorSequence {
                 play(Script.DRAINED_SERVERS, nodes);
             }
             case DRAINED_STORE -> drain(nodes.get(0), nodes.get(4));
+            case FAILOVERS_BESIDE_ORPHANED_SERVER -> {
+                orphanServer(nodes);
+                failOver(nodes.get(0), nodes.get(1));
+                failOver(nodes.get(1), nodes.get(0));
+            }
         }
+    }
+
+    /** A store gets a spare replica, and a server loses its only replica. */
+    private void orphanServer(List<Node> nodes) throws Exception {
+        Node lost = nodes.get(5);
+        history.add(nodes.get(3) + " replicates " + nodes.get(0) + ", and " + lost + " is lost");
+        assertThat(nodes.get(3).ask("CLUSTER REPLICATE " + nodes.get(0).id)).isEqualTo("+OK");
+        lost.lose();
+        setNodeTimeout(SHORT_TIMEOUT);
+        for (Node node : cluster.up()) {
+            cluster.await(
+                    "failure", () -> node.view().node(lost.id).orElseThrow().hasFlag(ClusterNode.FAIL));
+        }
+        cluster.settle();
+        setNodeTimeout(SearchCluster.NODE_TIMEOUT);
+        Thread.sleep(MIGRATION_DELAY_MILLIS);
     }
 
     /** Does nothing if the action that it draws is not possible now. */
@@ -348,19 +377,39 @@ final class OperatorSequence {
         if (replica == null || primary.self().slotCount() == 0 || primary == cluster.anchor()) {
             return false;
         }
+        failOver(primary, replica);
+        return true;
+    }
+
+    private void failOver(Node primary, Node replica) throws Exception {
         history.add("fail over from " + primary + " to " + replica);
         // Redis votes for the replicas of one primary only once in two node timeouts.
         boolean isBarred = votedOut.contains(primary) && cluster.anchor().kind == Kind.REDIS;
+        List<Node> spares = spareStores();
         setNodeTimeout(isBarred ? SHORT_TIMEOUT : SearchCluster.NODE_TIMEOUT);
         int[] polls = {0};
         cluster.await("failover", () -> {
             if (polls[0]++ % 50 == 0) {
                 replica.ask("CLUSTER FAILOVER"); // Again, because a voter refuses in its first seconds.
+                if (replica.kind == Kind.STORE
+                        && primary.view().replicasOf(primary.id).size() > 1) {
+                    replica.ask("CLIENT PAUSE 500"); // The others learn late that their new primary is a store.
+                }
             }
             return replica.primary() == null;
         });
         elected(primary, replica);
-        return true;
+        assertThat(spareStores()).as("the stores outside of shards").isSubsetOf(spares);
+    }
+
+    private List<Node> spareStores() throws IOException {
+        List<Node> spares = new ArrayList<>();
+        for (Node node : cluster.up()) {
+            if (node.kind == Kind.STORE && node.primary() == null && node.self().slotCount() == 0) {
+                spares.add(node);
+            }
+        }
+        return spares;
     }
 
     private void elected(Node primary, Node successor) throws Exception {

@@ -84,6 +84,16 @@ final class SearchCluster implements AutoCloseable {
             bind();
         }
 
+        /** Ends a server, or its stand-in, for the rest of the run. */
+        void lose() throws IOException {
+            if (store == null) {
+                servers.node(nodes.indexOf(this) - 4).kill();
+                isDown = true;
+            } else {
+                end(false);
+            }
+        }
+
         void start() throws IOException {
             node.start(null);
             isDown = false;

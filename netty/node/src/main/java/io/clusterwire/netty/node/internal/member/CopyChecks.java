@@ -156,8 +156,9 @@ public final class CopyChecks {
     private boolean check(NodeCore core) {
         followPrimary();
         ClusterView view = core.state().view();
+        // After a failover, the kind of the primary is unknown, and the core would migrate without a further delay.
         Set<NodeId> orphans =
-                new HashSet<>(primaryKind() == Kind.STORE ? core.state().migrationCandidates() : Set.of());
+                new HashSet<>(primaryKind() != Kind.SERVER ? core.state().migrationCandidates() : Set.of());
         for (ClusterNode node : view.nodes()) {
             boolean isReplica = Objects.equals(node.primaryId(), primary);
             if (node.isMyself() || !(isReplica || primary.equals(node.id()) || orphans.contains(node.id()))) {
