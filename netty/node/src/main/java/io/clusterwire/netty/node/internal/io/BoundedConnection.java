@@ -3,9 +3,10 @@ package io.clusterwire.netty.node.internal.io;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.ssl.NotSslRecordException;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -15,7 +16,7 @@ import javax.net.ssl.SSLException;
 
 /** A connection whose unhandled input and unsent output count against a {@link MemoryBudget}. */
 @SuppressWarnings("FutureReturnValueIgnored") // A connection that fails is closed.
-public abstract class BoundedConnection extends ChannelInboundHandlerAdapter {
+public abstract class BoundedConnection extends ChannelDuplexHandler {
     /** About what Netty needs for a queued write, beside its bytes. */
     private static final int WRITE_OVERHEAD = 256;
     /** The direct memory that a paced connection needs for its output. */
@@ -182,13 +183,25 @@ public abstract class BoundedConnection extends ChannelInboundHandlerAdapter {
                 if (done.isSuccess()) {
                     writeBacklog();
                     sent();
-                } else {
-                    Network.abort(channel);
                 }
             });
-        } else if (!write.isSuccess()) {
-            Network.abort(channel);
         }
+    }
+
+    /** Also sees the writes of a store. Without direct memory, Netty only fails a write, and sends the later ones. */
+    @Override
+    public final void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+        context.write(message, promise.unvoid().addListener(done -> {
+            if (!done.isSuccess() && channel.isOpen()) {
+                exceptionCaught(context, done.cause());
+            }
+        }));
+    }
+
+    /** The fields of CLIENT INFO about buffers. Arguments stay in the input, and there is no fixed output buffer. */
+    public final String describeBuffers() {
+        return "qbuf=" + in.readableBytes() + " qbuf-free=" + in.writableBytes() + " argv-mem=0 obl=0 oll="
+                + (pendingWrites + backlog.size()) + " omem=" + unsent + " tot-mem=" + memory;
     }
 
     public final long unsent() {

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** The memory that some connections may use together. Above the limit, the one that uses most is closed. */
 public final class MemoryBudget {
@@ -14,6 +15,8 @@ public final class MemoryBudget {
     private static final long DIRECT_LIMIT = readDirectLimit();
     /** Netty rounds sizes up by as much as a quarter, and reads and writes need two of its chunks of 4 MiB. */
     private static final long DIRECT_SHARE = DIRECT_LIMIT / 5 * 4 - (8 << 20);
+    /** The bytes of all paced connections: the clients and buses of a JVM share its direct memory. */
+    private static final AtomicLong PACED_BYTES = new AtomicLong();
 
     private final long limit;
     private final Set<BoundedConnection> connections = new HashSet<>();
@@ -39,7 +42,7 @@ public final class MemoryBudget {
     }
 
     boolean fitsDirectMemory(int moreBytes) {
-        return used + moreBytes <= DIRECT_SHARE;
+        return PACED_BYTES.get() + moreBytes <= DIRECT_SHARE;
     }
 
     /** The size of the largest request, reply or frame. While a buffer grows, it exists twice. */
@@ -57,12 +60,19 @@ public final class MemoryBudget {
 
     void remove(BoundedConnection connection) {
         if (connections.remove(connection)) {
-            used -= connection.memory();
+            count(-connection.memory());
+        }
+    }
+
+    private void count(long bytes) {
+        used += bytes;
+        if (exceedsDirectMemory()) {
+            PACED_BYTES.addAndGet(bytes);
         }
     }
 
     void changed(long bytes) {
-        used += bytes;
+        count(bytes);
         while (used > limit) {
             BoundedConnection largest =
                     Collections.max(connections, Comparator.comparingLong(BoundedConnection::memory));

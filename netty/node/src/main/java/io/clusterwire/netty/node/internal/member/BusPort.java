@@ -7,6 +7,7 @@ import io.clusterwire.netty.node.internal.io.Network;
 import io.clusterwire.netty.node.internal.io.NodeLog;
 import io.clusterwire.node.NodeCore;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -112,9 +113,10 @@ final class BusPort {
     void send() {
         Link link = links.get(core.link());
         if (link != null) {
-            ByteBuf frame = link.channel().alloc().buffer();
+            boolean isPaced = budget.exceedsDirectMemory(); // The size of the frame then decides where it waits.
+            ByteBuf frame = isPaced ? Unpooled.buffer() : link.channel().alloc().buffer();
             core.writeTo(frame);
-            link.send(frame);
+            link.send(isPaced ? link.buffer(frame.readableBytes()).writeBytes(frame) : frame);
         }
     }
 
@@ -138,6 +140,7 @@ final class BusPort {
         Link(int number, Channel channel) {
             super(channel, BusPort.this.budget, BusPort.this.log);
             this.number = number;
+            pace(BusPort.this.budget.exceedsDirectMemory());
         }
 
         @Override
