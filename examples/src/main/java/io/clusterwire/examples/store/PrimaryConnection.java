@@ -12,6 +12,7 @@ import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespValueReader;
 import io.clusterwire.resp.RespWriter;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
@@ -79,7 +80,15 @@ final class PrimaryConnection {
                 out.command(2).argument("AUTH").argument(node.primaryPassword());
             }
             out.command(1).argument("COPYMAP");
-            context.writeAndFlush(bytes);
+            context.writeAndFlush(bytes, context.voidPromise()); // A failure goes to exceptionCaught.
+        }
+
+        /** Collects input on the heap, because a value can exceed the direct memory. */
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object bytes) throws Exception {
+            ByteBuf onHeap = Unpooled.copiedBuffer((ByteBuf) bytes);
+            ((ByteBuf) bytes).release();
+            super.channelRead(context, onHeap);
         }
 
         @Override

@@ -11,12 +11,17 @@ import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.resp.RespWriter;
 import io.clusterwire.slot.SlotHash;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufInputStream;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.handler.stream.ChunkedStream;
+import io.netty.handler.stream.ChunkedWriteHandler;
 import io.netty.util.concurrent.Future;
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -45,9 +50,31 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicatedStore implements MigratingStore, ReplicatingStore {
     private static final long TICK_MILLIS = 500;
     /** A replica that leaves more bytes of the stream unread is disconnected, and starts again. */
-    private static final long MAX_UNSENT = 64 << 20;
+    private static final long MAX_UNSENT =
+            Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 4);
 
-    private record Replica(Channel channel, long maxUnsent) {}
+    private record Replica(Channel channel, AtomicLong unsent, long maxUnsent) {
+        /** A channel copies each write into direct memory, which can be small. So it gets the bytes in chunks. */
+        void send(ByteBuf onHeap) {
+            long size = onHeap.readableBytes() + 256L; // With the objects of a queued write.
+            if (unsent.addAndGet(size) > maxUnsent) {
+                disconnect(unsent + " bytes are unsent");
+            }
+            channel.writeAndFlush(new ChunkedStream(new ByteBufInputStream(onHeap)))
+                    .addListener(done -> {
+                        unsent.addAndGet(-size);
+                        if (!done.isSuccess() && channel.isOpen()) {
+                            disconnect(done.cause().toString());
+                        }
+                    });
+        }
+
+        private void disconnect(String reason) {
+            System.getLogger(ReplicatedStore.class.getName())
+                    .log(Level.WARNING, "disconnects the replica " + channel.remoteAddress() + ": " + reason);
+            channel.close();
+        }
+    }
 
     private final List<Replica> replicas = new ArrayList<>();
     private MapStore data = new MapStore();
@@ -126,8 +153,10 @@ public final class ReplicatedStore implements MigratingStore, ReplicatingStore {
             }
         }
         out.command(2).argument("SYNCED").argument(offset);
-        replicas.add(new Replica(channel, copy.readableBytes() + MAX_UNSENT));
-        channel.writeAndFlush(copy);
+        channel.pipeline().addLast(new ChunkedWriteHandler());
+        Replica replica = new Replica(channel, new AtomicLong(), copy.readableBytes() + MAX_UNSENT);
+        replicas.add(replica);
+        replica.send(copy);
     }
 
     private static void writeSet(RespWriter out, byte[] key, StoredValue value) {
@@ -142,13 +171,11 @@ public final class ReplicatedStore implements MigratingStore, ReplicatingStore {
 
     private void send(Consumer<RespWriter> message) {
         replicas.removeIf(replica -> !replica.channel.isActive());
-        for (Replica replica : replicas) {
-            ByteBuf bytes = replica.channel.alloc().buffer();
+        if (!replicas.isEmpty()) {
+            ByteBuf bytes = Unpooled.buffer();
             message.accept(new RespWriter().wrap(bytes));
-            replica.channel.writeAndFlush(bytes);
-            if (replica.channel.bytesBeforeWritable() > replica.maxUnsent) {
-                replica.channel.close();
-            }
+            bytes.capacity(bytes.readableBytes());
+            replicas.forEach(replica -> replica.send(bytes.duplicate()));
         }
     }
 
