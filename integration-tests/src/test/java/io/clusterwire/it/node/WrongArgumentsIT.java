@@ -42,6 +42,7 @@ class WrongArgumentsIT {
         cluster meet ! 1 2; cluster myid; cluster myshardid; cluster nodes; cluster replicas ID; cluster slaves ID
         cluster replicate ID; cluster reset soft; cluster saveconfig; cluster set-config-epoch 1; cluster setslot 1 importing ID
         cluster setslot 1 stable timeout 1; cluster setslot 1 node ID; cluster shards; cluster slots
+        script exists a b; script flush sync
         """;
 
     private static final List<String> DAMAGE = List.of("x", "", "-1", "1.5", "99999999999999999999");
@@ -72,7 +73,8 @@ class WrongArgumentsIT {
     }
 
     private static Set<String> requests() {
-        Set<String> requests = new LinkedHashSet<>(List.of("sync x", "psync x", "psync x y", "function dump x"));
+        Set<String> requests = new LinkedHashSet<>(
+                List.of("sync x", "psync x", "psync x y", "function dump x", "script load", "script load x y"));
         for (String command : COMMANDS.strip().split("; |\n", -1)) {
             List<String> words = List.of(command.split(" ", -1));
             requests.addAll(List.of(command, command + " x", command + " x y"));

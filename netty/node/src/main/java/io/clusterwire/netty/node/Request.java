@@ -121,7 +121,7 @@ public final class Request {
         node.replyLater(call, reply);
     }
 
-    /** Replies with the servers' error for an unknown command. */
+    /** Replies with the servers' error for an unknown command. The node answers SCRIPT LOAD, EXISTS and FLUSH. */
     public void replyUnknown() {
         node.replyUnknown(call);
     }
@@ -140,6 +140,7 @@ public final class Request {
      * Marks the client as a replica of this node. Its requests then need no reply, later tasks of the event loop may write to its {@link #channel}, and it is
      * closed by {@link NettyNode#isolate} instead of {@link NettyNode#closeClients}. The store must observe the channel's writability itself.
      * No pause stops its further requests, except for those that write keys or change slots.
+     * If a write to the channel fails, the node logs the cause and closes the channel.
      */
     public void markReplica() {
         node.markReplica(call);

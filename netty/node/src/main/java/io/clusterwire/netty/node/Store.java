@@ -112,7 +112,7 @@ public interface Store extends SlotKeys {
     /**
      * Adds to the reply to INFO, or changes it. Afterwards the node adds the servers' fields to the section
      * {@code Replication}: those of the link unless it has {@code master_link_status}, and those of the replicas unless
-     * it has {@code connected_slaves}.
+     * it has {@code connected_slaves}. It also adds the counts of commands and connections that {@code Stats} lacks.
      *
      * @param sections the fields by section, such as {@code Replication}; all maps are modifiable
      */

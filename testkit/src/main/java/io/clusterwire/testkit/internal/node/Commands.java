@@ -83,6 +83,7 @@ final class Commands {
             cluster|migration cluster|slot-stats cluster|syncslots
             command|getkeysandflags command|help command|list config|help pubsub|help
             function|delete function|flush function|help function|kill function|load function|stats
+            script|debug script|help script|kill script|show
             """.strip().split("\\s+", -1));
 
     /** The node knows these commands, but executes them for some arguments only, or for none. */

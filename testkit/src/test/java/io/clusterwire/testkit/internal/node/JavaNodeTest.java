@@ -230,6 +230,8 @@ class JavaNodeTest {
         for (String command : List.of(
                 "HSET b f v",
                 "EVAL x 0",
+                "EVALSHA " + client.call("SCRIPT LOAD x") + " 0",
+                "SCRIPT KILL",
                 "SETBIT b 1 1",
                 "CLIENT TRACKING on",
                 "CLUSTER SLOT-STATS x",

@@ -105,6 +105,10 @@ public final class ClientConnection extends BoundedConnection implements Pauses.
         return session.isReplica;
     }
 
+    public boolean isBlocked() {
+        return state == State.PAUSED || state == State.AWAITING_REPLY;
+    }
+
     private void enter(State next) {
         if (state != State.CLOSING) {
             state = next;
@@ -118,6 +122,7 @@ public final class ClientConnection extends BoundedConnection implements Pauses.
 
     @Override
     protected boolean handle(ByteBuf input) {
+        session.activeAtMillis = System.currentTimeMillis();
         boolean needsMore = false;
         try {
             while (!needsMore
@@ -210,6 +215,7 @@ public final class ClientConnection extends BoundedConnection implements Pauses.
             replyStart = outerStart;
             replies.end();
         }
+        context.executedCommands += state == State.AWAITING_REPLY ? 0 : 1; // A late reply comes here again.
         handler.executed(request);
     }
 

@@ -10,6 +10,8 @@ import java.util.concurrent.Executor;
 
 /** What the client connections of a node have in common. */
 public final class ClientContext {
+    public long admittedClients;
+    public long executedCommands;
     final MemoryBudget budget;
     final ReplyBuffer.Pool buffers;
     /** Reads back what a store has written. */

@@ -20,7 +20,7 @@ import java.util.Set;
 public final class ClientRegistry {
     private static final String TOO_MANY = "ERR max number of clients reached";
 
-    private final ClientContext context;
+    public final ClientContext context;
     private final NodeState state;
     private final Network network;
     private final int maxClients;
@@ -54,6 +54,7 @@ public final class ClientRegistry {
         client.open();
         if (connections.size() < maxClients) {
             connections.add(client);
+            context.admittedClients++;
             channel.closeFuture().addListener(done -> connections.remove(client));
         } else {
             client.error(TOO_MANY);

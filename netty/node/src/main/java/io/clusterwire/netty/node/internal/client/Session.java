@@ -6,6 +6,7 @@ public final class Session {
     public String library = "";
     public String libraryVersion = "";
     public String lastCommand = "NULL";
+    public long activeAtMillis = System.currentTimeMillis();
     /** Whether the client has sent the password, or none was required when it connected. */
     public boolean isAuthenticated;
     /** Whether the client has sent READONLY: it reads from replicas. */

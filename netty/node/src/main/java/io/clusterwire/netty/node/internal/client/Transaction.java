@@ -59,6 +59,10 @@ public final class Transaction {
         return isOpen;
     }
 
+    public int size() {
+        return queue.size();
+    }
+
     public boolean isRunning() {
         return isRunning;
     }

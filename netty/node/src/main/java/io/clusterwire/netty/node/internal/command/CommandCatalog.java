@@ -33,6 +33,7 @@ public final class CommandCatalog {
         CONNECTION(ConnectionCommands.COMMANDS),
         CLIENT(ClientCommands.COMMANDS),
         SERVER(ServerCommands.COMMANDS),
+        SCRIPTS(ScriptCommands.COMMANDS),
         CHANNELS(ChannelCommands.COMMANDS),
         TRANSACTION(Transaction.COMMANDS),
         CLUSTER("cluster -2 loading"),
@@ -81,7 +82,10 @@ public final class CommandCatalog {
         // MULTI itself.
         boolean lendsMulti = !declared.isEmpty()
                 && declared.stream().noneMatch(command -> command.name().equals("multi"));
+        boolean lendsScript = !declared.isEmpty()
+                && declared.stream().noneMatch(command -> command.name().matches("script(\\|load)?"));
         OWN.stream()
+                .filter(entry -> entry.group != Group.SCRIPTS || lendsScript)
                 .filter(entry -> entry.group != Group.TRANSACTION
                         || store.hasTransactions()
                         || (lendsMulti && !entry.description.name().endsWith("watch")))

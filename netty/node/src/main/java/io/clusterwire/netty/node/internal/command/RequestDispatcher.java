@@ -83,7 +83,7 @@ public final class RequestDispatcher implements RequestHandler {
         handshakes = new ReplicaHandshakes(checks, catalog);
         storeCommands = new StoreCommands(store, member, keys, handshakes, clients, version);
         cluster = new ClusterRequests(member, store);
-        ServerInfo info = new ServerInfo(member, store, settings, checks, clients.connections());
+        ServerInfo info = new ServerInfo(member, store, settings, checks, clients);
         handlers.put(Group.STORE, storeCommands::execute);
         handlers.put(
                 Group.CONNECTION,
@@ -92,6 +92,7 @@ public final class RequestDispatcher implements RequestHandler {
                 Group.CLIENT,
                 new ClientCommands(clients.connections(), subscriptions, member.pauses(), version)::execute);
         handlers.put(Group.SERVER, new ServerCommands(info, settings, catalog, store)::execute);
+        handlers.put(Group.SCRIPTS, storeCommands.scripts::execute);
         handlers.put(Group.VALUES, values::execute);
         handlers.put(Group.CHANNELS, new ChannelCommands(member, subscriptions)::execute);
         handlers.put(Group.CLUSTER, cluster::execute);

@@ -1,6 +1,7 @@
 package io.clusterwire.netty.node.internal.command;
 
 import io.clusterwire.netty.node.internal.client.ClientConnection;
+import io.clusterwire.netty.node.internal.client.ClientRegistry;
 import io.clusterwire.netty.node.internal.io.NodeLog;
 import io.clusterwire.netty.node.internal.member.CopyChecks;
 import io.clusterwire.netty.node.internal.member.Member;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.IntStream;
 
 /** The text of INFO, with the fields that tools and clients read. */
@@ -22,10 +22,10 @@ final class ServerInfo {
     private final Backend store;
     private final Settings settings;
     private final CopyChecks checks;
-    private final Set<ClientConnection> clients;
+    private final ClientRegistry clients;
     private final long started = Member.now();
 
-    ServerInfo(Member member, Backend store, Settings settings, CopyChecks checks, Set<ClientConnection> clients) {
+    ServerInfo(Member member, Backend store, Settings settings, CopyChecks checks, ClientRegistry clients) {
         this.checks = checks;
         this.member = member;
         this.store = store;
@@ -61,10 +61,7 @@ final class ServerInfo {
         Map<String, Map<String, Object>> sections = new LinkedHashMap<>();
         sections.put("Server", server());
         sections.put(
-                "Clients",
-                Map.of(
-                        "connected_clients",
-                        clients.stream().filter(client -> !client.isReplica()).count()));
+                "Clients", Map.of("connected_clients", clients.connections().size() - clients.countReplicas()));
         sections.put("Memory", Map.of("used_memory", jvm.totalMemory() - jvm.freeMemory()));
         sections.put("Persistence", Map.of("loading", store.isLoading() ? 1 : 0));
         sections.put("Replication", Map.of("role", member.isPrimary() ? "master" : "slave"));
@@ -72,7 +69,15 @@ final class ServerInfo {
         sections.put("Keyspace", keys == 0 ? Map.of() : Map.of("db0", "keys=" + keys + ",expires=0,avg_ttl=0"));
         sections.replaceAll((name, fields) -> new LinkedHashMap<>(fields));
         member.commits().info(Objects.requireNonNull(sections.get("Persistence")));
+        long blocked = clients.connections().stream()
+                .filter(ClientConnection::isBlocked)
+                .count();
+        Objects.requireNonNull(sections.get("Clients")).put("blocked_clients", blocked);
         store.info(sections);
+        Map<String, Object> stats = new LinkedHashMap<>(sections.getOrDefault("Stats", Map.of()));
+        stats.putIfAbsent("total_connections_received", clients.context.admittedClients);
+        stats.putIfAbsent("total_commands_processed", clients.context.executedCommands);
+        sections.put("Stats", stats);
         sections.computeIfPresent("Replication", (name, ofStore) -> {
             Map<String, Object> fields = new LinkedHashMap<>(ofStore);
             ReplicationReport.addInfo(member, store, fields);

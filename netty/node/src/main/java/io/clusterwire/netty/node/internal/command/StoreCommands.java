@@ -16,6 +16,7 @@ import java.util.concurrent.CompletionStage;
 final class StoreCommands implements Backend.Services {
     private static final int MAX_QUOTED = 128;
 
+    final ScriptCommands scripts = new ScriptCommands();
     private final Backend store;
     private final Member member;
     private final LateReplies late;
@@ -57,6 +58,10 @@ final class StoreCommands implements Backend.Services {
         ValueCommands.requireDatabase(request);
         store.execute(request, this);
         request.client().requireOneReply(request);
+        if (request.name().equals("config|resetstat")) {
+            clients.context.admittedClients = 0;
+            clients.context.executedCommands = 0;
+        }
     }
 
     /** Executes a request, and removes its reply if that is an error. */
@@ -86,7 +91,10 @@ final class StoreCommands implements Backend.Services {
 
     @Override
     public void replyUnknown(Call request) {
-        request.reply().error(NodeLog.oneLine(unknown(request)));
+        request.client().requireRunning(request);
+        if (!(request.name().equals("script") && scripts.execute(request))) {
+            request.reply().error(NodeLog.oneLine(unknown(request)));
+        }
     }
 
     @Override
