@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
+import io.clusterwire.testkit.internal.control.Cluster;
 import io.clusterwire.testkit.internal.control.SlotMover;
 import java.util.List;
 import java.util.stream.Stream;
@@ -13,13 +14,15 @@ import java.util.stream.Stream;
  * Errors and thread safety are those of {@link TestCluster}.
  *
  * <p>Redis forgets the move when its source or target fails over, and clients then miss the moved keys. {@link #moveKeys} opens the move again, and
- * {@link #finish} completes it.
+ * {@link #finish} completes it. Both have no effect if the kit has ended the move, by a reset or before
+ * {@code @AfterAll}.
  */
 public final class HeldMove {
     private final TestCluster cluster;
     private final int slot;
     private final TestNode source;
     private final TestNode target;
+    private volatile boolean isFinished;
 
     HeldMove(TestCluster cluster, int slot, TestNode target, String... keys) {
         this.cluster = cluster;
@@ -46,7 +49,8 @@ public final class HeldMove {
      * @throws IllegalArgumentException if one has another slot
      */
     public void moveKeys(String... keys) {
-        cluster.cluster.run(control -> SlotMover.continuing(control, slot).hold(slot, bytes(keys)));
+        List<byte[]> moved = bytes(keys);
+        proceed(control -> SlotMover.continuing(control, slot).hold(slot, moved));
     }
 
     /**
@@ -55,7 +59,15 @@ public final class HeldMove {
      * <p>A Valkey 9.1 target that returned only afterwards could take its shard back with old data.
      */
     public void finish() {
-        cluster.cluster.run(control -> SlotMover.continuing(control, slot).move(SlotSet.of(slot)));
+        proceed(control -> {
+            SlotMover.continuing(control, slot).move(SlotSet.of(slot));
+            isFinished = true;
+        });
+    }
+
+    /** After this object has finished the move, the step throws. */
+    private void proceed(Cluster.Action step) {
+        cluster.cluster.run(isFinished || cluster.cluster.heldMoves.containsKey(slot) ? step : control -> {});
     }
 
     private List<byte[]> bytes(String... keys) {

@@ -236,11 +236,14 @@ public final class TestCluster implements AutoCloseable {
 
     /**
      * Ends a node and makes the reachable ones forget it. Before that, its slots and replicas go to the primary with the fewest slots.
+     * No effect if a reset has removed it.
      *
      * @param node not an unreachable one that still owns slots, nor a primary with an unreachable replica
      */
     public void remove(TestNode node) {
-        cluster.run(control -> Membership.remove(control, cluster.own(node.node)));
+        if (!cluster.dropped.contains(node.node)) {
+            cluster.run(control -> Membership.remove(control, cluster.own(node.node)));
+        }
     }
 
     /** Waits until every slot has a reachable primary, and the reachable members agree, serve, replicate, and know that the others have failed. */

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A node of a {@link TestCluster}. The object stays the same through restarts and changes of role, and so does the address, except at {@link #restartAtNewPort}. Errors and thread safety are those of the
  * cluster; methods that ask the node throw {@link IllegalStateException} while it is down or frozen.
+ *
+ * <p>A clean-up may end a fault that the kit has already ended, by a reset or before {@code @AfterAll}. It has no
+ * effect on a node that a reset has removed.
  */
 public final class TestNode {
     final Node node;
@@ -169,12 +172,16 @@ public final class TestNode {
 
     /** Starts a node that is down, as {@link #restart} does, but returns as soon as it replies: for a cluster that cannot agree. */
     public void start() {
-        fault(control -> node.start());
+        endFault(control -> {
+            if (!owner.cluster.revived.remove(node) || !node.isRunning()) {
+                node.start();
+            }
+        });
     }
 
     /** Kills the node if it runs, and starts it with its id and every write that it has confirmed. Returns when it has its role again, or follows its successor. */
     public void restart() {
-        fault(control -> {
+        endFault(control -> {
             node.kill();
             node.start();
             control.settle("the return of " + node);
@@ -236,7 +243,7 @@ public final class TestNode {
 
     /** Ends {@link #startLoading}. Returns when the node has its role again, or follows its successor. */
     public void finishLoading() {
-        fault(control -> {
+        endFault(control -> {
             node.load(false);
             control.settle("the return of " + node);
         });
@@ -254,7 +261,7 @@ public final class TestNode {
 
     /** Ends {@link #freeze}. Returns when the node has its role again, or follows its successor. */
     public void resume() {
-        fault(control -> {
+        endFault(control -> {
             node.freeze(false);
             node.requireResponsive();
             control.settle("the return of " + node);
@@ -310,10 +317,10 @@ public final class TestNode {
      * follows its successor.
      */
     public void heal() {
-        if (node.proxy.isPresent() && proxy().heal() && !node.isIsolated()) {
+        if (node.proxy.isPresent() && !owner.cluster.dropped.contains(node) && proxy().heal() && !node.isIsolated()) {
             return; // The next reset need not restart the nodes.
         }
-        fault(control -> {
+        endFault(control -> {
             node.isolate(false);
             control.settle("the return of " + node);
         });
@@ -344,7 +351,7 @@ public final class TestNode {
      * loading node.
      */
     public void resumeReplication() {
-        fault(control -> {
+        endFault(control -> {
             node.pauseReplication(false);
             control.settle(node + " to catch up");
         });
@@ -376,7 +383,17 @@ public final class TestNode {
      * @param primary a reachable one
      */
     public void replicate(TestNode primary) {
-        fault(control -> Membership.join(control, node, primary.node));
+        endFault(control -> {
+            if (!owner.cluster.rejoined.remove(node) || slots().isEmpty()) {
+                Membership.join(control, node, primary.node);
+            }
+        });
+    }
+
+    private void endFault(Cluster.Action action) {
+        if (!owner.cluster.dropped.contains(node)) {
+            fault(action);
+        }
     }
 
     private void fault(Cluster.Action action) {

@@ -2,12 +2,18 @@ package io.clusterwire.testkit;
 
 import static io.clusterwire.testkit.ClusterExtensionTest.pass;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterwire.testing.PlainClient;
+import java.io.IOException;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What {@code @AfterAll} methods find. Each test names the releases whose programs it protects. */
 class AfterAllTest {
@@ -51,12 +57,138 @@ class AfterAllTest {
         pass(1, AfterHeldMove.class);
     }
 
+    /** Each injects a fault, and returns the clean-up. Node 1 owns the key {@code a}, and node 3 is its replica. */
+    @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
+    enum Fault {
+        HELD_MOVE(cluster -> {
+            HeldMove move = cluster.holdMove("a");
+            return () -> {
+                move.moveKeys("{a}2");
+                move.finish();
+                move.finish();
+            };
+        }),
+        CRASH(cluster -> {
+            cluster.node(3).kill();
+            return () -> {
+                cluster.node(3).start();
+                assertThatThrownBy(cluster.node(3)::start).hasMessageContaining("is running");
+            };
+        }),
+        LOST_DISK(cluster -> {
+            TestNode successor = cluster.node(1).failOver();
+            cluster.node(1).restartWithoutDisk();
+            return () -> cluster.node(1).replicate(successor);
+        }),
+        ADDED_NODE(cluster -> {
+            TestNode added = cluster.addReplica(cluster.node(1));
+            added.pauseReplication();
+            added.isolate();
+            added.startLoading();
+            added.freeze();
+            return () -> {
+                added.resume();
+                added.finishLoading();
+                added.heal();
+                added.resumeReplication();
+                added.restart();
+                cluster.remove(added);
+                assertThatThrownBy(added::kill).hasMessageContaining("was removed");
+            };
+        });
+
+        final Function<TestCluster, Runnable> inject;
+
+        Fault(Function<TestCluster, Runnable> inject) {
+            this.inject = inject;
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theMethodMayEndItsOwnFault(Fault fault) {
+        CleaningUp.fault = fault;
+        pass(1, CleaningUp.class);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aCleanUpMayFollowAReset(Fault fault) {
+        try (TestCluster cluster = TestCluster.builder().primaries(2).start()) {
+            Runnable cleanUp = fault.inject.apply(cluster);
+            cluster.reset();
+            cleanUp.run();
+            assertThat(cluster.primaryOf("a")).isSameAs(cluster.node(1));
+        }
+    }
+
+    @Test
+    void asIn5f9fee3ATestCannotContinueAMoveThatItHasFinished() {
+        try (TestCluster cluster =
+                TestCluster.builder().primaries(2).replicas(0).start()) {
+            HeldMove move = cluster.holdMove("a");
+            move.finish();
+            assertThatThrownBy(move::finish).hasMessageContaining("has ended");
+            assertThatThrownBy(() -> move.moveKeys("a")).hasMessageContaining("has ended");
+        }
+    }
+
+    @Test
+    void theMethodFindsTheDataAndNoFaultOfAProxy() {
+        pass(1, AfterFailedCommand.class);
+    }
+
     private static String setting(TestCluster cluster, String name) {
         return cluster.node(0).call("CONFIG", "GET", name).toString();
     }
 
     private static ClusterBuilder oneShard() {
         return TestCluster.builder().primaries(1);
+    }
+
+    @Disabled("run by the enclosing class")
+    static class CleaningUp {
+        @RegisterExtension
+        static final ClusterExtension REDIS =
+                new ClusterExtension(TestCluster.builder().primaries(2));
+
+        static Fault fault;
+        static Runnable cleanUp;
+        static TestCluster used;
+
+        @Test
+        void test(TestCluster cluster) {
+            used = cluster;
+            cluster.node(1).text("MSET", "a", "1", "{a}2", "2");
+            cleanUp = fault.inject.apply(cluster);
+        }
+
+        @AfterAll
+        static void check() {
+            cleanUp.run();
+            assertThat(used.primaryOf("a").text("DEL", "a", "{a}2")).isEqualTo("2");
+        }
+    }
+
+    @Disabled("run by the enclosing class")
+    static class AfterFailedCommand {
+        @RegisterExtension
+        static final ClusterExtension REDIS = new ClusterExtension(oneShard().proxied());
+
+        static TestNode node;
+
+        @Test
+        void test(TestCluster cluster) {
+            node = cluster.node(0);
+            node.text("SET", "a", "left");
+            node.failCommand("GET", "ERR no");
+        }
+
+        @AfterAll
+        static void check() throws IOException {
+            assertThat(PlainClient.ask(node.address(), "GET a")).isEqualTo("left");
+            node.heal();
+        }
     }
 
     abstract static class Closer {

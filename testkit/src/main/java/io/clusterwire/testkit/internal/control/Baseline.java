@@ -156,8 +156,16 @@ public final class Baseline {
     private void restart() {
         isDisturbed = true;
         cluster.heldMoves.clear();
+        noteFaults();
+        cluster.dropped.addAll(cluster.nodes());
+        formation.founders.forEach(cluster.dropped::remove);
         cluster.run(formation::restart);
         establish();
+    }
+
+    private void noteFaults() {
+        cluster.nodes().stream().filter(node -> !node.isRunning()).forEach(cluster.revived::add);
+        cluster.rejoined.addAll(FaultRecovery.strays(cluster));
     }
 
     private void resetWithData() {
@@ -183,6 +191,7 @@ public final class Baseline {
     /** Ends all faults. Returns the test's configurations, which it undoes first because they could prevent that. */
     private Map<Node, Configuration> recover(Control control) throws IOException {
         Map<Node, Configuration> ofTest = new HashMap<>();
+        noteFaults();
         boolean hadFault = isDisturbed || !healthyNodes().equals(cluster.nodes());
         for (Node node : cluster.nodes()) {
             node.skipBaseline(false);

@@ -23,13 +23,18 @@ public final class Cluster implements AutoCloseable {
      * The nodes of the target shard, for each slot whose move is held. After a failover, Redis has no IMPORTING state
      * for the move, and hides the keys that have arrived.
      */
-    final Map<Integer, List<NodeId>> heldMoves = new ConcurrentHashMap<>();
+    public final Map<Integer, List<NodeId>> heldMoves = new ConcurrentHashMap<>();
 
     /** A slot of each node that had one at its last report: it leads to the successor of a node that does not reply. */
     final Map<Node, Integer> lastSlots = new ConcurrentHashMap<>();
 
     /** The nodes that have lost their disk. Others may meet them at any time, so they count as members only once they have a role. */
     final Set<NodeId> strays = ConcurrentHashMap.newKeySet();
+
+    /** The nodes that the kit has started, given a role or removed after a test, whose clean-up may still follow. */
+    public final Set<Node> revived = ConcurrentHashMap.newKeySet(),
+            rejoined = ConcurrentHashMap.newKeySet(),
+            dropped = ConcurrentHashMap.newKeySet();
 
     final History history = new History();
 
