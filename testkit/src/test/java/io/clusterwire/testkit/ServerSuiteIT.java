@@ -128,7 +128,7 @@ class ServerSuiteIT extends SuiteContract {
     }
 
     @Test
-    void theRecipeForAnErrorReplyWorksUntilTheReset() {
+    void aMemoryLimitAndAnAclRuleLastUntilTheReset() {
         try (TestCluster cluster = builder().primaries(1).replicas(0).start()) {
             TestNode node = cluster.primaryOf("name");
             node.text("CONFIG", "SET", "maxmemory", "1", "maxmemory-policy", "noeviction");

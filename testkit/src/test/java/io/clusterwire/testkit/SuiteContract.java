@@ -277,7 +277,7 @@ abstract class SuiteContract {
     }
 
     @Test
-    void theRecipesForASlowNodeAndAnExpiredKeyWork() {
+    void aNodeCanBePausedAndAKeyCanExpireEarly() {
         try (TestCluster cluster = builder().primaries(1).replicas(0).start()) {
             TestNode node = cluster.primaryOf("name");
             node.text("SET", "name", "Ada", "EX", "3600");
