@@ -1,6 +1,8 @@
 package io.clusterwire.netty.node;
 
+import io.clusterwire.netty.node.internal.rdb.Payload;
 import java.nio.ByteBuffer;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -99,6 +101,38 @@ public final class StoredValue {
      */
     public static StoredValue ofSortedSet(Map<ByteBuffer, Double> scores) {
         return collection(Type.SORTED_SET, scores, scores.size());
+    }
+
+    /**
+     * {@return the value in a dump; it does not expire} Beyond the size of the dump, the value may need an eighth of
+     * the maximum heap, as for RESTORE by default, and 1 GiB in all. Each element counts 64 bytes more than its length.
+     *
+     * @param dump from {@link #toDump}, or the reply to DUMP of Valkey or of Redis 7.0 or later; not changed or kept
+     * @throws IllegalArgumentException if the dump is malformed, lacks its checksum, needs more memory, or has an
+     *     unsupported type, such as a stream or a hash with a field that expires
+     */
+    public static StoredValue ofDump(byte[] dump) {
+        long limit = Math.min(dump.length + Runtime.getRuntime().maxMemory() / 8, 1 << 30);
+        try {
+            return Payload.read(dump, (int) limit, true);
+        } catch (CommandException e) {
+            throw new IllegalArgumentException(String.valueOf(e.getMessage()).substring("ERR ".length()), e);
+        }
+    }
+
+    /**
+     * {@return a new array with the value in the servers' DUMP format, without the expiry} It has a checksum. Servers
+     * accept it in RESTORE, and {@link #ofDump} of later releases reads it.
+     *
+     * @throws IllegalArgumentException if the collection has become empty or a score is NaN: no reader accepts that
+     */
+    public byte[] toDump() {
+        if ((content instanceof Map<?, ?> map && map.isEmpty())
+                || (type == Type.SORTED_SET && asSortedSet().containsValue(Double.NaN))
+                || (content instanceof Collection<?> elements && elements.isEmpty())) {
+            throw new IllegalArgumentException("the " + type + " is empty, or has a score that is not a number");
+        }
+        return Payload.write(this);
     }
 
     /**

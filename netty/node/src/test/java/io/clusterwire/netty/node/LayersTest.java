@@ -27,7 +27,7 @@ class LayersTest {
             "internal/command",
             "");
     /** Public types that depend only on each other, so that all layers can use them. */
-    private static final Set<String> VALUES = Set.of("CommandDescription", "CommandException", "Glob", "StoredValue");
+    private static final Set<String> VALUES = Set.of("CommandDescription", "CommandException", "Glob");
 
     private static final Map<String, Integer> LAYERS = new HashMap<>();
     private static final Map<String, Set<String>> USES = new HashMap<>();
@@ -40,6 +40,9 @@ class LayersTest {
                 String folder = SOURCES.relativize(file.getParent()).toString().replace('\\', '/');
                 assertThat(BOTTOM_UP).contains(folder);
                 LAYERS.put(name, VALUES.contains(name) ? -1 : BOTTOM_UP.indexOf(folder));
+                if (name.equals("StoredValue")) { // It exposes its codec, and so belongs to that layer.
+                    LAYERS.put(name, BOTTOM_UP.indexOf("internal/rdb"));
+                }
                 String code = Files.readString(file).replaceAll("(?s)/\\*.*?\\*/|\"[^\"\\n]*\"|//[^\\n]*", "");
                 USES.put(name, new HashSet<>(List.of(code.split("\\W+", -1))));
             }

@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -118,6 +119,53 @@ class PayloadTest {
         assertThatThrownBy(() -> read(bytes(hex), 1000))
                 .isInstanceOf(CommandException.class)
                 .hasMessageContaining(reason);
+    }
+
+    /** Users have stored such bytes. Never change or remove a sample. */
+    @ParameterizedTest
+    @CsvSource({
+        "STRING, 000161 0900 6f0cbe57dbb01e05, 'a'",
+        "LIST, 010201610162 0900 e25ac1b2818579f4, '[a, b]'",
+        "SET, 02010161 0900 b264b8b2105479dc, '[a]'",
+        "HASH, 040101660176 0900 7d00129ae5006d4d, '{f=v}'",
+        "SORTED_SET, 0501016d000000000000f83f 0900 561cdbf1cef68ace, '{m=1.5}'"
+    })
+    void shouldKeepStoredDumpsAndRefuseDamagedOnes(StoredValue.Type type, String hex, String expected) {
+        byte[] dump = bytes(hex);
+        StoredValue value = StoredValue.ofDump(dump);
+        assertThat(value.type()).isEqualTo(type);
+        assertThat(content(value)).isEqualTo(expected);
+        assertThat(value.expiresAt()).isEqualTo(StoredValue.NO_EXPIRY);
+        assertThat(value.withExpiry(5).toDump()).isEqualTo(dump);
+        for (int i = 0; i < dump.length; i++) {
+            byte[] changed = dump.clone();
+            changed[i] ^= 1;
+            byte[] prefix = Arrays.copyOf(dump, i);
+            for (byte[] damaged : List.of(changed, prefix, Arrays.copyOf(prefix, dump.length))) {
+                assertThatThrownBy(() -> StoredValue.ofDump(damaged)).isInstanceOf(IllegalArgumentException.class);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"15 00, stream", "01 80 7fffffff, elements", "00 c3 02 80 7fffffff 0061, at most"})
+    void shouldRefuseADumpWithItsReason(String hex, String reason) {
+        assertThatThrownBy(() -> StoredValue.ofDump(sealed(bytes(hex), 12)))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageStartingWith("Bad data format")
+                .hasMessageContaining(reason);
+    }
+
+    @Test
+    void shouldWriteNoDumpThatCannotBeRead() {
+        StoredValue list = read(bytes("01 01 0161"), 1000);
+        list.asList().clear();
+        StoredValue hash = read(bytes("04 01 0166 0176"), 1000);
+        hash.asHash().clear();
+        StoredValue scores = StoredValue.ofSortedSet(Map.of(ByteBuffer.allocate(1), Double.NaN));
+        for (StoredValue value : List.of(list, hash, scores)) {
+            assertThatThrownBy(value::toDump).isInstanceOf(IllegalArgumentException.class);
+        }
     }
 
     @Test
