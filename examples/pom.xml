@@ -74,6 +74,11 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2-mvstore</artifactId>
+      <version>2.5.252</version>
+    </dependency>
+    <dependency>
       <groupId>io.clusterwire</groupId>
       <artifactId>clusterwire-test-support</artifactId>
       <scope>test</scope>
@@ -87,6 +92,25 @@
 
   <build>
     <plugins>
+      <plugin>
+        <!-- Lists the bundled libraries with their licences in THIRD-PARTY.txt. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
+        <version>2.7.1</version>
+        <configuration>
+          <includedScopes>compile,runtime</includedScopes>
+          <excludedGroups>io[.]clusterwire</excludedGroups>
+          <outputDirectory>${project.build.outputDirectory}/META-INF</outputDirectory>
+        </configuration>
+        <executions>
+          <execution>
+            <id>licences</id>
+            <goals>
+              <goal>add-third-party</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>

@@ -8,6 +8,8 @@ import io.clusterwire.testkit.TestCluster;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,6 +48,14 @@ class JarIT {
             Run help = run("", command, "--help");
             assertThat(help.status()).isZero();
             assertThat(help.out()).contains("Usage: clusterwire-examples " + command, "Example:");
+        }
+    }
+
+    @Test
+    void theJarNamesTheLicenceOfH2() throws IOException {
+        try (FileSystem jar = FileSystems.newFileSystem(Path.of("target/clusterwire-examples.jar"))) {
+            assertThat(Files.readString(jar.getPath("META-INF/THIRD-PARTY.txt")))
+                    .containsPattern("MPL 2.0.*h2-mvstore");
         }
     }
 
