@@ -1,5 +1,7 @@
 #!/bin/sh
-# Compares the CPU time of the example MapStore on NettyNode with that of a server, for SET and GET under valkey-benchmark.
-# Usage: node.sh SERVER, the path of valkey-server or redis-server. The benchmark program must be beside it.
+# Compares stores on NettyNode with a server, for SET and GET under valkey-benchmark.
+# Usage: node.sh SERVER [STORE...]
+# SERVER is the path of valkey-server or redis-server. The benchmark program must be beside it.
+# STORE is MapStore or EmptyStore for the CPU time, or DiskStore for the throughput with fsync (default: all).
 set -eu
 exec "$(dirname "$0")/run-class.sh" io.clusterwire.benchmarks.node.CompareNodes "$@"
