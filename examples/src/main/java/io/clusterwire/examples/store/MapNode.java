@@ -31,6 +31,7 @@ public final class MapNode {
             useTls(builder, Path.of(arguments[4]), Path.of(arguments[5]), Path.of(arguments[6]));
         }
         try (NettyNode node = builder.start()) {
+            Runtime.getRuntime().addShutdownHook(new Thread(node::close)); // SIGTERM and Ctrl+C
             node.meet("127.0.0.1", portToMeet);
             System.out.println("node " + node.id() + " at port " + port);
             node.ended().join();

@@ -3,6 +3,7 @@ package io.clusterwire.it.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.examples.node.NodeHost;
 import io.clusterwire.examples.store.MapNode;
 import io.clusterwire.examples.store.MapStore;
 import io.clusterwire.it.support.LiveServers;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -89,6 +91,39 @@ class MapNodeIT {
                         "the node to serve",
                         () -> cli("-c -p " + serverPort + " GET " + key).equals("mine"));
             }
+        }
+    }
+
+    /** Exits with 0 if {@link MapNode#main} returns after a signal, which it does only when its node has ended. */
+    static final class Terminated {
+        public static void main(String[] arguments) throws IOException {
+            CompletableFuture<Integer> status = new CompletableFuture<>();
+            Runtime runtime = Runtime.getRuntime();
+            runtime.addShutdownHook(new Thread(() -> runtime.halt(
+                    status.completeOnTimeout(1, 30, TimeUnit.SECONDS).join())));
+            MapNode.main(arguments);
+            status.complete(0);
+        }
+    }
+
+    @Test
+    void shouldCloseTheNodeAtSigterm() throws Exception {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        String port = "" + NodeHost.freeAddress().getPort();
+        Path log = folder.resolve("log");
+        List<String> command = new ArrayList<>(List.of(java, "-cp", System.getProperty("java.class.path")));
+        command.addAll(List.of(Terminated.class.getName(), port, port, "valkey-9.1.0", folder.toString()));
+        Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            PlainClient.await(() -> !process.isAlive() || Files.readString(log).contains(" at port "));
+            process.destroy();
+            assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(process.exitValue()).as(Files.readString(log)).isZero();
+        } finally {
+            process.destroyForcibly();
         }
     }
 
