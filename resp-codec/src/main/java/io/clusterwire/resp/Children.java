@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * decoder read the forms of RESP2 and RESP3.
  */
 abstract class Children {
-    private static final String ONLY_PAIRS = " A flat list is grouped only in pairs: read triples with listOf(VALUE).";
+    private static final String ONLY_PAIRS = " If it is a flat list, it is grouped only in pairs: use listOf(VALUE).";
 
     private final RespType type;
     private final boolean isStreamed;

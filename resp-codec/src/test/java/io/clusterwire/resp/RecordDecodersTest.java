@@ -159,10 +159,13 @@ class RecordDecodersTest {
             for (ReplyDecoder<?> decoder : List.of(triples, listOf(arrayOf(row -> row.get(2, STRING))))) {
                 assertThatIllegalStateException()
                         .isThrownBy(() -> decoder.decode(wire(flat)))
-                        .withMessageContaining("A flat list is grouped only in pairs")
+                        .withMessageContaining("grouped only in pairs")
                         .withMessageNotContaining("array of 2");
             }
         }
         assertThat(triples.decode(wire("*2 *3 +a :1 +x _"))).containsExactly("a1x", null);
+        assertThatIllegalStateException()
+                .isThrownBy(() -> triples.decode(wire("*1 *2 +a :1")))
+                .withMessageContaining("expects at least 3. If it is a flat list");
     }
 }
