@@ -44,6 +44,7 @@ class FailFastIT {
     @BeforeAll
     static void start() {
         cluster = LiveServers.builder()
+                .proxied()
                 .primaries(2)
                 .replicas(1)
                 .nodeTimeout(Duration.ofSeconds(30))
@@ -114,9 +115,9 @@ class FailFastIT {
     @Test
     void shouldFallBackToTheDatabaseWhileANodeIsSilent() {
         connect(ReadRule.PRIMARY);
-        node.freeze();
+        node.delayReplies(Duration.ofHours(1));
         checkOutage();
-        node.resume();
+        node.heal();
         node.text("SET", "{a}new", "cached");
         cluster.await("a reply", () -> !failsFast(client.call(LONG_WAIT, "GET", "a")));
         assertThat(read("{a}new")).isEqualTo("cached");
@@ -137,7 +138,7 @@ class FailFastIT {
     @Test
     void shouldReadFromTheReplicaOfASilentNode() {
         connect(ReadRule.REPLICA_PREFERRED);
-        node.freeze();
+        node.delayReplies(Duration.ofHours(1));
         awaitRefusals();
         assertThat(client.call(LONG_WAIT, STRING, "GET", "a").join()).isEqualTo("cached");
     }
