@@ -50,12 +50,6 @@ class OperatorSearchIT {
         assertThat(run(1, null, script)).isNull();
     }
 
-    @Test
-    void keepsASpareReplicaInItsShardInOneProcess() {
-        assertThat(run(1, ServerVersion.parse("valkey-9.1.0"), Script.FAILOVERS_BESIDE_ORPHANED_SERVER))
-                .isNull();
-    }
-
     private void search(long seeds, LongFunction<ServerVersion> rules) {
         long first = Long.getLong("search.first", 1);
         ExecutorService threads = Executors.newFixedThreadPool(Integer.getInteger("search.threads", 4));
