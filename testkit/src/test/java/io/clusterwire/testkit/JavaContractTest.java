@@ -21,6 +21,14 @@ class JavaContractTest extends ClusterContract {
     }
 
     @Test
+    void aResetForgetsScripts(TestCluster cluster) {
+        String digest = cluster.node(0).text("SCRIPT", "LOAD", "return 1");
+        cluster.reset();
+        assertThat(cluster.node(0).call("SCRIPT", "EXISTS", digest))
+                .isEqualTo(cluster.node(0).call("SCRIPT", "EXISTS", "0".repeat(40)));
+    }
+
+    @Test
     void aCommandThatIsMissingNamesTheOtherBackEnd(TestCluster cluster) {
         assertThatThrownBy(() -> cluster.primaryOf("key").text("HSET", "key", "a", "1"))
                 .hasMessageContaining("TestCluster.builder().servers()");

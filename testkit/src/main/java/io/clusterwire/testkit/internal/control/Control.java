@@ -62,7 +62,7 @@ public final class Control implements AutoCloseable {
     List<RespValue> sendOptional(Node node, List<List<String>> commands) throws IOException {
         List<List<String>> known = commands.stream()
                 .filter(command ->
-                        !(node instanceof InProcessNode) || command.get(0).matches("CLIENT|CONFIG"))
+                        !(node instanceof InProcessNode) || command.get(0).matches("CLIENT|CONFIG|SCRIPT"))
                 .toList();
         return send(node, known);
     }
