@@ -290,7 +290,8 @@ public final class Liveness {
                 return true;
             }
         }
-        return false;
+        // A read that has failed fast would otherwise wait here.
+        return link.node().hasRefusedReadAfter(link.silence().since());
     }
 
     /** Asks the node of a silent connection for a sign of life on another connection, once for each silence. */

@@ -43,6 +43,7 @@ public final class Node {
     private int openLinks;
     private int losses;
     private int calls;
+    private long readRefusedAt = Long.MIN_VALUE;
     private @Nullable String zone;
     private @Nullable NodeId id;
 
@@ -121,12 +122,17 @@ public final class Node {
                 && (call.handler() == null || call.handler() != waiter.handler())) {
             boolean blocks = waiter.traits().isBlocking() && waiter.state() == CallState.WRITTEN;
             if (health.isSilent() || !(waiter.isAbandoned() || blocks)) {
+                readRefusedAt = call.traits().isPlainRead() ? now : readRefusedAt;
                 return false;
             }
         }
         waiter = call;
         call.admittedBy = this;
         return true;
+    }
+
+    public boolean hasRefusedReadAfter(long time) {
+        return readRefusedAt > time;
     }
 
     void countCalls(int change) {
