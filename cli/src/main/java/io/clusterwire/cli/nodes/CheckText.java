@@ -153,7 +153,9 @@ final class CheckText {
                         .anyMatch(finding -> finding.code().equals(Finding.SUSPECTED)
                                 && finding.severity() == Finding.Severity.ERROR)
                 ? "a primary with slots does not reply, and has not been declared failed"
-                : "all slots are served, but there are problems";
+                : report.findings().anyMatch(finding -> finding.severity() == Severity.ERROR)
+                        ? "there are errors, and clients may be unable to use some slots"
+                        : "all slots are served, but there are problems";
     }
 
     /** Whether an excerpt lacks the owners of some slots. */

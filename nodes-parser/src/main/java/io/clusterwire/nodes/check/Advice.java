@@ -9,6 +9,11 @@ final class Advice {
             "Such a node is running: it has replied to the collect script. Check the network between the bus ports."
                     + " If the node or the network has just returned, collect again after a few node timeouts.";
 
+    static final String DEAD_TARGET = "If no replica has replaced the target, start it with all its files."
+            + " Otherwise it can return with old data and take slots back, so repair any stranded keys first."
+            + " If the slots are still open then, send CLUSTER BUMPEPOCH to the source, and to the target's"
+            + " successor until that replies BUMPED. Then start the target, and check again.";
+
     private Advice() {}
 
     /** The advice for a finding that has no commands. It must not promise a step of the repair script. */

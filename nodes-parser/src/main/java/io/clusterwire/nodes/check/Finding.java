@@ -73,7 +73,7 @@ public record Finding(
     public static final String SLOTS_ON_REPLICA = "slots-on-replica";
     /** Several members of one view own the same slots. */
     public static final String SLOT_CLAIMED_TWICE = "slot-claimed-twice";
-    /** A slot is being moved, or a move was interrupted. Detail: {@link #DETAIL_DIRECTION}. */
+    /** A slot is being moved; an error if the target is down. Detail: {@link #DETAIL_DIRECTION}. */
     public static final String OPEN_SLOT = "open-slot";
     /** Several primaries have the same epoch other than 0. Detail: {@link #DETAIL_EPOCH}. */
     public static final String EPOCH_COLLISION = "epoch-collision";
@@ -205,10 +205,17 @@ public record Finding(
         return steps.isEmpty() ? this : new Finding(code, severity, nodes, slots, message, details, steps);
     }
 
+    boolean isMoveToDeadNode() {
+        return code.equals(OPEN_SLOT) && severity == Severity.ERROR;
+    }
+
     /** {@return what to do about findings of this code, in one or a few sentences; empty for nothing} */
     public String advice() {
         if (details.containsKey(HealthCheck.REPLIED)) {
             return Advice.REPLIED;
+        }
+        if (isMoveToDeadNode()) {
+            return Advice.DEAD_TARGET;
         }
         if (details.containsKey(DETAIL_HEALTHY_REPLICAS)) {
             return Advice.withoutReplica(code, !repair.isEmpty());

@@ -2,8 +2,11 @@ package io.clusterwire.nodes.check;
 
 import io.clusterwire.nodes.ClusterInfo;
 import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.ClusterNode.OpenSlot;
 import io.clusterwire.nodes.check.Finding.Severity;
 import io.clusterwire.nodes.dump.Trouble;
+import io.clusterwire.nodes.internal.ShellScript;
+import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,16 +21,28 @@ import org.jspecify.annotations.Nullable;
 final class ServiceCheck {
     private static final Pattern ADDRESS = Pattern.compile("(?:^|\\s)\\[?([^\\s\\[\\]]+?)]?(:[0-9]{1,5})\\b");
     private static final Pattern REFUSAL = Pattern.compile("\\b(?:BUSY|LOADING)\\b|max number of clients");
-    private static final String COLLECTED = "Could not connect to node at ";
 
     private final List<ViewFacts> views;
     private final Set<String> reported = new HashSet<>();
     private final SlotSet.Builder refused = SlotSet.builder();
+    private final Map<NodeId, SlotSet> arriving = new HashMap<>();
     private @Nullable Map<String, ClusterNode> members;
 
     /** A check of the views that show the present state. */
     ServiceCheck(List<ViewFacts> views) {
         this.views = views;
+        for (ViewFacts facts : views) {
+            ClusterNode self = facts.view.myself().orElse(null);
+            for (OpenSlot open : self == null ? List.<OpenSlot>of() : self.migrating()) {
+                SlotSet slots = SlotSet.ofRange(open.slots().first(), open.slots().last());
+                arriving.merge(open.node(), slots.intersect(self.slots()), SlotSet::union);
+            }
+        }
+    }
+
+    /** The slots for which clients are redirected to a node, with MOVED or ASK. */
+    private SlotSet slotsSentTo(ClusterNode node) {
+        return node.slots().union(arriving.getOrDefault(node.id(), SlotSet.EMPTY));
     }
 
     /** Whether a line says that a node runs and refuses clients. */
@@ -49,7 +64,7 @@ final class ServiceCheck {
                 if (reported.add(address)) {
                     reportRefusal(address, refusal.group(), findings);
                 }
-            } else if (trouble.text().startsWith(COLLECTED)) {
+            } else if (trouble.text().startsWith(ShellScript.NO_ANSWER)) {
                 reportSilence(member(address), trouble, findings);
             }
         }
@@ -57,7 +72,7 @@ final class ServiceCheck {
 
     private void reportRefusal(String address, String reply, Findings findings) {
         ClusterNode node = member(address);
-        SlotSet slots = node == null ? SlotSet.EMPTY : node.slots();
+        SlotSet slots = node == null ? SlotSet.EMPTY : slotsSentTo(node);
         refused.addAll(slots);
         String cause = switch (reply) {
             case "BUSY" ->
@@ -76,20 +91,20 @@ final class ServiceCheck {
                 message);
     }
 
-    /** The slots of such a primary are not known to be down, nor to be served. */
+    /** Other machines may reach such a primary, so its slots are not counted. NOPERM concerns only the script. */
     private void reportSilence(@Nullable ClusterNode node, Trouble trouble, Findings findings) {
         if (node != null
-                && node.slotRangeCount() > 0
+                && !slotsSentTo(node).isEmpty()
                 && views.stream()
                         .flatMap(facts -> facts.view.node(node.id()).stream())
-                        .allMatch(line -> ViewFacts.isHealthy(line) && !line.isMyself())) {
-            String message = "The input reports: \"" + trouble.text() + "\". That primary owns "
-                    + Findings.slots(node.slots()) + ". Check that the node runs and that this machine reaches it.";
+                        .allMatch(ViewFacts::isHealthy)) {
+            String message = "The input reports: \"" + trouble.text() + "\". Clients are sent there for "
+                    + Findings.slots(slotsSentTo(node)) + ". Check that the node runs and that this machine reaches it.";
             findings.add(
-                    Severity.WARNING,
+                    trouble.text().contains("NOPERM") ? Severity.WARNING : Severity.ERROR,
                     Finding.REPORTED_TROUBLE,
                     List.of(node.id()),
-                    node.slots(),
+                    slotsSentTo(node),
                     message,
                     Map.of(Finding.DETAIL_LINE, trouble.line()));
         }

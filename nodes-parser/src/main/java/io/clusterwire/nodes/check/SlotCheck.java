@@ -140,6 +140,16 @@ final class SlotCheck {
         String message = sentence(slots, "is", "are") + "being moved from "
                 + (leaving ? name(node) + " to " + peer : peer + " to " + name(node)) + ".";
         Map<String, @Nullable Object> details = Map.of(Finding.DETAIL_DIRECTION, direction);
-        findings.add(WARNING, Finding.OPEN_SLOT, List.of(node.id(), open.node()), slots, message, details);
+        boolean lost = leaving && node.slots().intersects(slots) && isDown(open.node());
+        message += lost ? " The target is down: moved keys and new keys cannot be used." : "";
+        List<NodeId> nodes = List.of(node.id(), open.node());
+        findings.add(lost ? ERROR : WARNING, Finding.OPEN_SLOT, nodes, slots, message, details);
+    }
+
+    /** A node that has printed a view serves its clients, whatever flags others list. */
+    private boolean isDown(NodeId id) {
+        ClusterNode node = facts.view.node(id).orElse(null);
+        return node != null
+                && (node.hasFlag(ClusterNode.NOADDR) || (!ViewFacts.isHealthy(node) && !ownLines.containsKey(id)));
     }
 }

@@ -24,7 +24,7 @@ final class StateSummary {
 
     /** Adds a view and the findings about it. */
     void add(ViewFacts facts, List<Finding> findings) {
-        OptionalInt count = slotsNotServed(facts);
+        OptionalInt count = slotsNotServed(facts, findings);
         if (count.orElse(-1) > notServed.orElse(-1)) {
             notServed = count;
         }
@@ -36,12 +36,14 @@ final class StateSummary {
         }
     }
 
-    private OptionalInt slotsNotServed(ViewFacts facts) {
+    private OptionalInt slotsNotServed(ViewFacts facts, List<Finding> findings) {
         ClusterInfo info = facts.info();
         if (!facts.view.nodes().isEmpty()) {
+            SlotSet.Builder lost = SlotSet.builder().addAll(facts.slotsNotServed().union(disowned));
+            findings.stream().filter(Finding::isMoveToDeadNode).forEach(move -> lost.addAll(move.slots()));
             return facts.format() == TopologyFormat.CLUSTER_SUMMARY
                     ? countedSlots(facts)
-                    : OptionalInt.of(facts.slotsNotServed().union(disowned).size());
+                    : OptionalInt.of(lost.build().size());
         }
         if (info == null || info.number("cluster_slots_ok").isEmpty()) {
             return OptionalInt.empty();
