@@ -1,3 +1,18 @@
+has_new_epoch() {
+    send "$1" CLUSTER BUMPEPOCH
+    [ "${reply%% *}" = BUMPED ]
+}
+
+# raise_epochs HOLDER: after find_owner. A crashed target can have saved a slot and a new epoch that no other node
+# knows. At its return it would take that slot from the owner, and with an equal epoch its shard from the holder.
+raise_epochs() {
+    flagged 'fail|fail[?]|noaddr' "$(say "$view" | awk '$3 ~ /master/ && NF == 8')" || return 0
+    rehearse "$owner" 'CLUSTER BUMPEPOCH'
+    rehearse "$1" 'CLUSTER BUMPEPOCH'
+    send "$owner" CLUSTER BUMPEPOCH
+    await "${1#*@} has a new epoch" has_new_epoch "$1" # It takes none while it believes that it has the greatest.
+}
+
 # send_back HOLDER SLOTS: after find_owner, moves the keys of its slots to the owner. The holder can use them only while
 # it imports the slots.
 send_back() {
@@ -11,6 +26,7 @@ send_back() {
         fi
     done
     [ -z "$cancelled" ] || say "  ${owner#*@} moves slots $cancelled to a node that is down: cancelling that"
+    raise_epochs "$1"
     mark_slots "$owner" "$cancelled" STABLE
     for returning in $(groups_of "$group_slots" "$(slots_of "$2" outside "$waiting")"); do
         require_service "$1" "$owner"
