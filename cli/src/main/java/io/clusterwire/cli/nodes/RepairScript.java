@@ -2,6 +2,7 @@ package io.clusterwire.cli.nodes;
 
 import io.clusterwire.cli.console.EscapedText;
 import io.clusterwire.nodes.check.Diagnosis;
+import io.clusterwire.nodes.check.Finding;
 import io.clusterwire.nodes.check.Finding.RepairStep.Risk;
 import io.clusterwire.nodes.internal.ShellScript;
 import io.clusterwire.nodes.internal.ShellWords;
@@ -87,7 +88,11 @@ final class RepairScript {
             top.append('\n');
         }
         boolean losing = actions.stream().anyMatch(action -> action.risk() == Risk.DATA_LOSS);
-        return script.write(top + USAGE, "run_steps " + actions.size() + " " + (losing ? Risk.DATA_LOSS : Risk.OUTAGE));
+        String start = "run_steps " + actions.size() + " " + (losing ? Risk.DATA_LOSS : Risk.OUTAGE);
+        if (diagnosis.report().findings().anyMatch(each -> each.details().containsKey(Finding.DETAIL_RESTART_RISK))) {
+            start += "\n[ \"$gone\" = yes ] || say \"$restart_advice\"";
+        }
+        return script.write(top + USAGE, start);
     }
 
     private static String word(String text) {

@@ -89,6 +89,10 @@ visit() {
         enqueue "${member#*@}"
     done
     probes=''
+    call_unless_hung "$1" INFO server && case $reply in
+        *valkey_version:*) note server valkey ;;
+        *redis_version:*) note server redis ;;
+    esac
     record "$1" cluster_state '^cluster_state:' CLUSTER INFO
     record "$1" replication '^role:' INFO replication
     # Only its replicas still have the address of a primary that lost its nodes.conf.

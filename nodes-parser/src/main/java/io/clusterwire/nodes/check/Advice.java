@@ -14,6 +14,11 @@ final class Advice {
             + " If the slots are still open then, send CLUSTER BUMPEPOCH to the source, and to the target's"
             + " successor until that replies BUMPED. Then start the target, and check again.";
 
+    private static final String BEFORE_START = " If it is a Valkey primary that a replica has replaced during a slot migration,"
+            + " first run sed -i.bak 's/.[[][0-9]*-<-[0-9a-f]*]//g' nodes.conf there, or it can take its shard back"
+            + " with old data. Do not run that at a primary that has not been replaced: it would lose the keys that it"
+            + " has imported.";
+
     private Advice() {}
 
     /** The advice for a finding that has no commands. It must not promise a step of the repair script. */
@@ -46,6 +51,12 @@ final class Advice {
                         : "");
     }
 
+    static String ofFailedMember(boolean mayImport) {
+        return "Start the node." + (mayImport ? BEFORE_START : "")
+                + " Remove the node from the cluster only if it is gone permanently."
+                + " A replica whose primary is down too can have the last copy of the keys.";
+    }
+
     /** The advice for a code; empty if there is nothing to do, or for an unknown code. */
     static String of(String code) {
         return switch (code) {
@@ -60,11 +71,7 @@ final class Advice {
             case Finding.NOT_SERVING -> "No replica is elected while such a node still replies on the cluster bus.";
             case Finding.STRANDED_KEYS ->
                 "A cancelled slot migration leaves such keys. A restart deletes them, and on Valkey a failover does too. If no tool is moving slots now, the script of --repair moves them to the owners of their slots.";
-            case Finding.FAILED_MEMBER ->
-                "Start the node. If it is a Valkey primary that a replica has replaced during a slot migration, first run sed -i.bak 's/.[[][0-9]*-<-[0-9a-f]*]//g' nodes.conf there, or it can take its shard back with old data."
-                        + " Do not run that at a primary that has not been replaced: it would lose the keys that it has imported."
-                        + " Remove the node from the cluster only if it is gone permanently."
-                        + " A replica whose primary is down too can have the last copy of the keys.";
+            case Finding.FAILED_MEMBER -> ofFailedMember(false);
             case Finding.SUSPECTED -> "Check that the node runs, and that the network reaches its bus port.";
             case Finding.NO_ADDRESS ->
                 "Another node replies at its former address, or it announces none. If it lost its nodes.conf, it is"

@@ -136,6 +136,8 @@ public record Finding(
 
     /** The {@code Integer} 0, if no replica can replace the primaries of a {@link #FAILED_PRIMARY} or {@link #QUORUM_LOST}; otherwise absent. */
     public static final String DETAIL_HEALTHY_REPLICAS = "healthyReplicas";
+    /** {@code "importing"} if a {@link #FAILED_MEMBER} may be a Valkey primary with such slots; otherwise absent. */
+    public static final String DETAIL_RESTART_RISK = "restartRisk";
     /** The {@code NodeId} that a stray node probably had; absent if the cluster has forgotten it. */
     public static final String DETAIL_FORMER_ID = "formerId";
     /** The host or zone whose loss the cluster would not survive, a {@code String}. */
@@ -213,6 +215,9 @@ public record Finding(
     public String advice() {
         if (details.containsKey(HealthCheck.REPLIED)) {
             return Advice.REPLIED;
+        }
+        if (details.containsKey(DETAIL_RESTART_RISK)) {
+            return Advice.ofFailedMember(true);
         }
         if (isMoveToDeadNode()) {
             return Advice.DEAD_TARGET;

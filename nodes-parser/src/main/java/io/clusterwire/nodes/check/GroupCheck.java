@@ -95,9 +95,12 @@ final class GroupCheck {
         group.current.stream()
                 .filter(facts -> !facts.observation.replication().isEmpty())
                 .forEach(facts -> facts.view.myself().ifPresent(node -> collected.add(node.id())));
+        boolean redis = group.current.stream().anyMatch(facts -> facts.server().equals("redis"))
+                && group.current.stream().noneMatch(facts -> facts.server().equals("valkey"));
         found.forEach((facts, findings) -> {
             for (Finding finding : repairs.addTo(facts, findings.sorted())) {
-                checks.add(HealthCheck.noteReplies(named ? finding.in(facts.name) : finding, collected));
+                Finding noted = redis ? finding : HealthCheck.noteRestartRisk(finding, facts);
+                checks.add(HealthCheck.noteReplies(named ? noted.in(facts.name) : noted, collected));
             }
         });
         checks.sort(Findings.MOST_SEVERE_FIRST);

@@ -105,6 +105,14 @@ final class HealthCheck {
                 : finding;
     }
 
+    /** Adds {@link Finding#DETAIL_RESTART_RISK} if a finding is about a failed member that is no replica. */
+    static Finding noteRestartRisk(Finding finding, ViewFacts facts) {
+        boolean primary = finding.code().equals(Finding.FAILED_MEMBER)
+                && !finding.nodes().isEmpty()
+                && facts.view.node(finding.nodes().get(0)).orElseThrow().role() != NodeRole.REPLICA;
+        return primary ? finding.withDetail(Finding.DETAIL_RESTART_RISK, SlotCheck.IMPORTING) : finding;
+    }
+
     void run() {
         checkQuorum();
         for (ClusterNode node : facts.view.nodes()) {

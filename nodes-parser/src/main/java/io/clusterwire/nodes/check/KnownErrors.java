@@ -22,6 +22,9 @@ final class KnownErrors {
                             + " Compare the two copies (at the target, send ASKING first), delete the outdated one, and finish the move with a larger"
                             + " --cluster-timeout. --cluster-replace overwrites the target's copy."),
             new Entry(
+                    "a program is missing|-cli\\W*: (?:(?:command )?not found|No such file)",
+                    "No node was asked. Install that program, or name another one, such as --cli valkey-cli."),
+            new Entry(
                     "DEBUG command not allowed",
                     "The tool could not compare the two copies of a key that exists at both nodes. Compare them yourself; you need not enable DEBUG."),
             new Entry(

@@ -329,6 +329,13 @@ final class ViewFacts {
                 : dump.context().info();
     }
 
+    /** {@code redis} or {@code valkey}, from the collect script or a field of Redis 8.4; empty if unknown. */
+    String server() {
+        ClusterInfo info = info();
+        boolean redis = info != null && info.get("cluster_slot_migration_active_tasks") != null;
+        return observation.usage().getOrDefault("server", redis ? "redis" : "");
+    }
+
     /** Whether the text says that the cluster is down. */
     boolean isReportedDown() {
         ClusterInfo info = info();

@@ -58,6 +58,7 @@ call() {
             reply="no reply within $time_limit s"
             say "$called" >>"$hung"
             ;;
+        127) reply="a program is missing, see --cli: $(head -n 1 "$errors" | LC_ALL=C tr -cd ' -~')" ;;
         *)
             # A node that refuses the connection says why in its reply to AUTH.
             reply=$({ say "$reply"; cat "$errors"; sed -n 's/^AUTH failed: //p' "$errors"; } |

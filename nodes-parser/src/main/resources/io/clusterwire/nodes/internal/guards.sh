@@ -2,7 +2,7 @@
 reply_limit=${REPLY_SECONDS:-15}
 wait_limit=${WAIT_SECONDS:-600}
 place=start allowed=yes can_skip=no quiet=no
-obstacles='' other_way='' obstacle_status=1 input=unknown importer='' ongoing=''
+obstacles='' other_way='' obstacle_status=1 input=unknown importer='' ongoing='' importer_advice='' migrator=''
 trap 'say "interrupted. Run the script again to continue$ongoing" >&2; exit 130' HUP INT TERM
 
 newline='
@@ -15,8 +15,10 @@ restart_advice="A Valkey primary that a replica has replaced can take its shard 
 # stop TEXT: ends a step or a plan, and lists the obstacles that are known by now.
 stop() {
     if [ "$allowed" = yes ]; then
+        [ -z "$ongoing" ] || call_unless_hung "$migrator" PING \
+            || ongoing="$newline  If $called has crashed, its atomic migration has ended. Collect and check again"
         say "stopped at $place: $*$obstacles${obstacles:+$other_way}$ongoing" >&2
-        [ -z "$importer" ] || call_unless_hung "$importer" PING || say "  $called is down. $restart_advice" >&2
+        [ -z "$importer" ] || call_unless_hung "$importer" PING || say "  $called is down. $importer_advice" >&2
     else
         say "  not possible now: $*$obstacles${obstacles:+$other_way}"
     fi

@@ -40,6 +40,9 @@ report_progress() {
 
 # move_each_key SOURCE TARGET SLOTS: moves slots that the source owns with MIGRATE, in groups.
 move_each_key() {
+    inspect "$2"
+    importer_advice="If a replica replaces it, collect, check and repair before you start it."
+    [ "$server" = Redis ] || importer_advice="$importer_advice$newline  $restart_advice"
     look "$1"
     keyspace "$1"
     size=$((group_keys * $(count_of "$(owned "$me")") / (keys + 1) + 1)) importer=$2

@@ -90,9 +90,10 @@ count_denials() {
 }
 
 # note_migration: after inspecting the target, sets what the script says if it ends during an atomic migration.
+# Sets $migrator to the node that runs it.
 note_migration() {
-    ongoing="$(cli_text_at "$target") CLUSTER MIGRATION CANCEL ALL"
-    [ "$server" = Redis ] || ongoing="$(cli_text_at "$source") CLUSTER CANCELSLOTMIGRATIONS"
+    ongoing="$(cli_text_at "$target") CLUSTER MIGRATION CANCEL ALL" migrator=$target
+    [ "$server" = Redis ] || ongoing="$(cli_text_at "$source") CLUSTER CANCELSLOTMIGRATIONS" migrator=$source
     ongoing="$newline  The servers continue the atomic migration without this script. To cancel it:$newline      $ongoing"
 }
 

@@ -66,7 +66,7 @@ step() {
 
 # if_gone FUNCTION WORD...: runs a repair whose condition only the operator knows.
 if_gone() {
-    [ "$gone" = yes ] || postpone "start the missing node, or add --gone if it will never return.$newline  $restart_advice"
+    [ "$gone" = yes ] || postpone "start the missing node, or add --gone if it will never return"
     "$@"
 }
 
