@@ -78,7 +78,8 @@ final class ProbeCheck {
                         .put(node, reason);
             }
         });
-        if (node.slotRangeCount() > 0 || (node.primaryId() == null && !node.importing().isEmpty())) {
+        if (node.slotRangeCount() > 0
+                || (node.primaryId() == null && !node.importing().isEmpty())) {
             checkDisk(node, fields);
             checkMemory(node, fields);
             checkReplicas(node, fields);
@@ -138,7 +139,9 @@ final class ProbeCheck {
                 "Primary " + NodeNames.name(node) + (certain ? " refuses" : " may refuse") + " writes with " + cause;
         Severity severity = certain ? Severity.ERROR : Severity.WARNING;
         SlotSet.Builder slots = SlotSet.builder().addAll(node.slots());
-        node.importing().forEach(open -> slots.addRange(open.slots().first(), open.slots().last()));
+        node.importing()
+                .forEach(open ->
+                        slots.addRange(open.slots().first(), open.slots().last()));
         found.add(
                 new Finding(WRITES_REFUSED, severity, List.of(node.id()), slots.build(), message, Map.of(), List.of()));
     }

@@ -9,15 +9,15 @@ final class Advice {
             "Such a node is running: it has replied to the collect script. Check the network between the bus ports."
                     + " If the node or the network has just returned, collect again after a few node timeouts.";
 
-    static final String DEAD_TARGET = "If no replica has replaced the target, start it with all its files."
-            + " Otherwise it can return with old data and take slots back, so repair any stranded keys first."
+    static final String DEAD_TARGET = "If no replica can replace the target, start it with all its files."
+            + " A replaced target can take slots back with old data, so repair any stranded keys before its start."
             + " If the slots are still open then, send CLUSTER BUMPEPOCH to the source, and to the target's"
             + " successor until that replies BUMPED. Then start the target, and check again.";
 
-    private static final String BEFORE_START = " If it is a Valkey primary that a replica has replaced during a slot migration,"
-            + " first run sed -i.bak 's/.[[][0-9]*-<-[0-9a-f]*]//g' nodes.conf there, or it can take its shard back"
-            + " with old data. Do not run that at a primary that has not been replaced: it would lose the keys that it"
-            + " has imported.";
+    static final String BEFORE_START = " A Valkey primary that was replaced during a slot migration can take its shard"
+            + " back with old data. Before you start it, send CLUSTER BUMPEPOCH to the migration's source, and to its"
+            + " own successor until that replies BUMPED. Then run sed -i.bak 's/.[[][0-9]*-<-[0-9a-f]*]//g' nodes.conf"
+            + " in its folder, but never at a primary that has not been replaced: that would lose its imported keys.";
 
     private Advice() {}
 
@@ -51,12 +51,6 @@ final class Advice {
                         : "");
     }
 
-    static String ofFailedMember(boolean mayImport) {
-        return "Start the node." + (mayImport ? BEFORE_START : "")
-                + " Remove the node from the cluster only if it is gone permanently."
-                + " A replica whose primary is down too can have the last copy of the keys.";
-    }
-
     /** The advice for a code; empty if there is nothing to do, or for an unknown code. */
     static String of(String code) {
         return switch (code) {
@@ -71,7 +65,9 @@ final class Advice {
             case Finding.NOT_SERVING -> "No replica is elected while such a node still replies on the cluster bus.";
             case Finding.STRANDED_KEYS ->
                 "A cancelled slot migration leaves such keys. A restart deletes them, and on Valkey a failover does too. If no tool is moving slots now, the script of --repair moves them to the owners of their slots.";
-            case Finding.FAILED_MEMBER -> ofFailedMember(false);
+            case Finding.FAILED_MEMBER ->
+                "Start the node. Remove the node from the cluster only if it is gone permanently."
+                        + " A replica whose primary is down too can have the last copy of the keys.";
             case Finding.SUSPECTED -> "Check that the node runs, and that the network reaches its bus port.";
             case Finding.NO_ADDRESS ->
                 "Another node replies at its former address, or it announces none. If it lost its nodes.conf, it is"
@@ -113,6 +109,8 @@ final class Advice {
             case Finding.LOOPBACK_ADDRESS ->
                 "Other machines cannot reach these nodes, and clients cannot follow redirections. Set cluster-announce-ip at"
                         + " each node, or meet the nodes by addresses that all can reach.";
+            case Finding.PRIVATE_ADDRESS ->
+                "If clients connect from outside that network, set cluster-announce-ip to the node's public address.";
             case Finding.NO_MYSELF -> "The node that printed this view is unknown, and its open slots are not shown.";
             case Finding.MANY_MYSELF -> "The text joins the views of several nodes. Check each view separately.";
             case Finding.EXTRACT ->

@@ -83,6 +83,8 @@ public record Finding(
     public static final String DUPLICATE_ADDRESS = "duplicate-address";
     /** Nodes have loopback addresses, which clients on other machines cannot reach. */
     public static final String LOOPBACK_ADDRESS = "loopback-address";
+    /** A node lists a private address for itself and public ones for all others, as it does behind NAT. */
+    public static final String PRIVATE_ADDRESS = "private-address";
     /** No line has the flag {@code myself}. */
     public static final String NO_MYSELF = "no-myself";
     /** Several members have the flag {@code myself}. */
@@ -217,7 +219,7 @@ public record Finding(
             return Advice.REPLIED;
         }
         if (details.containsKey(DETAIL_RESTART_RISK)) {
-            return Advice.ofFailedMember(true);
+            return Advice.of(code) + Advice.BEFORE_START;
         }
         if (isMoveToDeadNode()) {
             return Advice.DEAD_TARGET;

@@ -31,12 +31,13 @@ final class ServiceCheck {
     /** A check of the views that show the present state. */
     ServiceCheck(List<ViewFacts> views) {
         this.views = views;
-        for (ViewFacts facts : views) {
-            ClusterNode self = facts.view.myself().orElse(null);
-            for (OpenSlot open : self == null ? List.<OpenSlot>of() : self.migrating()) {
-                SlotSet slots = SlotSet.ofRange(open.slots().first(), open.slots().last());
-                arriving.merge(open.node(), slots.intersect(self.slots()), SlotSet::union);
-            }
+        views.forEach(facts -> facts.view.myself().ifPresent(this::addMoves));
+    }
+
+    private void addMoves(ClusterNode source) {
+        for (OpenSlot open : source.migrating()) {
+            SlotSet slots = SlotSet.ofRange(open.slots().first(), open.slots().last());
+            arriving.merge(open.node(), slots.intersect(source.slots()), SlotSet::union);
         }
     }
 
@@ -99,7 +100,8 @@ final class ServiceCheck {
                         .flatMap(facts -> facts.view.node(node.id()).stream())
                         .allMatch(ViewFacts::isHealthy)) {
             String message = "The input reports: \"" + trouble.text() + "\". Clients are sent there for "
-                    + Findings.slots(slotsSentTo(node)) + ". Check that the node runs and that this machine reaches it.";
+                    + Findings.slots(slotsSentTo(node))
+                    + ". Check that the node runs and that this machine reaches it.";
             findings.add(
                     trouble.text().contains("NOPERM") ? Severity.WARNING : Severity.ERROR,
                     Finding.REPORTED_TROUBLE,

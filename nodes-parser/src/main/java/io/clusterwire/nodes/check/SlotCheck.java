@@ -150,6 +150,6 @@ final class SlotCheck {
     private boolean isDown(NodeId id) {
         ClusterNode node = facts.view.node(id).orElse(null);
         return node != null
-                && (node.hasFlag(ClusterNode.NOADDR) || (!ViewFacts.isHealthy(node) && !ownLines.containsKey(id)));
+                && (node.hasFlag(ClusterNode.NOADDR) || (node.hasFlag(ClusterNode.FAIL) && !ownLines.containsKey(id)));
     }
 }

@@ -8,7 +8,8 @@ trap 'say "interrupted. Run the script again to continue$ongoing" >&2; exit 130'
 newline='
 '
 
-restart_advice="A Valkey primary that a replica has replaced can take its shard back with old data. Before you start it, run this in its
+restart_advice="A Valkey target that a replica has replaced can take its shard back with old data. Before you start it,
+  send CLUSTER BUMPEPOCH to the source, and to that replica until it replies BUMPED. Then run this in the target's
   data directory. Do not run it at a primary that has not been replaced: it would lose the keys that it has imported.
       sed -i.bak 's/.[[][0-9]*-<-[0-9a-f]*]//g' nodes.conf"
 
@@ -188,9 +189,9 @@ marked() {
     say "$1" | awk '{ for (i = 9; i <= NF; i++) if ($i ~ /^\[/) printf "%s%d", n++ ? "," : "", substr($i, 2) }'
 }
 
-# migrating_to NODE: the slots that $me has in the MIGRATING state with this target.
+# migrating_to NODE [LINES]: the slots that $me, or these lines, have in the MIGRATING state with this target.
 migrating_to() {
-    say "$me" | tr ' ' '\n' | sed -n "s/^.\(.*\)->-${1%%@*}]/\1/p" | tr '\n' ,
+    say "${2-$me}" | tr ' ' '\n' | sed -n "s/^.\(.*\)->-${1%%@*}]/\1/p" | tr '\n' ,
 }
 
 # slots_of SLOTS in|outside SLOTS: intersection or difference.

@@ -86,7 +86,9 @@ elect() {
     is_replaced "$1" && return
     [ -n "$best" ] || stop "${1#*@} is no replica of $old any more. Collect and check again"
     require_down "$old"
-    if [ -n "$(slots_of "$(owned "$(line_of "$old")")" in "$(owned "$own")")" ]; then
+    # A Valkey replica learns of a hand-over before the source does.
+    served=$(slots_of "$(owned "$own")" outside "$(migrating_to "$old" "$own")")
+    if [ -n "$(slots_of "$(owned "$(line_of "$old")")" in "$served")" ]; then
         within 10 is_replaced "$1" || stop "another node serves slots of $old. Collect and check again"
         return
     fi
