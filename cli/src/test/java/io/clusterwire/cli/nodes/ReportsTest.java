@@ -37,7 +37,27 @@ class ReportsTest {
 
     @Test
     void shouldFindTheReports() throws IOException {
-        assertThat(reports()).hasSize(54);
+        assertThat(reports()).hasSize(58);
+    }
+
+    @ParameterizedTest
+    @MethodSource("reports")
+    void shouldReadAnyRunOfBlanksAndTabsAsOneSeparator(String name) throws IOException {
+        String text = Files.readString(REPORTS.resolve(name + ".txt"));
+        List<Object> expected = verdict(text);
+
+        assertThat(verdict(text.replaceAll("(?<=\\S) (?=\\S)", "\t"))).isEqualTo(expected);
+        for (String run : List.of(" \t", "   ")) {
+            assertThat(verdict(text.replaceAll("(?<=\\S) (?=[0-9a-f]{40})", run)))
+                    .isEqualTo(expected);
+        }
+    }
+
+    private static List<Object> verdict(String text) throws IOException {
+        CliRun run = CliRun.with(text.getBytes(StandardCharsets.UTF_8), "nodes", "check", "--format", "json");
+        JsonNode report = JSON.readTree(run.out());
+        return List.of(
+                run.status(), report.path("summary"), report.path("checks").findValuesAsText("code"));
     }
 
     @ParameterizedTest

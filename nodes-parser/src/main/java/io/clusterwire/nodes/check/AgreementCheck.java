@@ -2,6 +2,7 @@ package io.clusterwire.nodes.check;
 
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.NodeRole;
+import io.clusterwire.nodes.TopologyFormat;
 import io.clusterwire.nodes.check.Finding.Severity;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
@@ -15,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares what views report for each node: role, epoch, health, address, membership. */
@@ -59,7 +61,7 @@ final class AgreementCheck {
         Map<NodeId, Member> members = new HashMap<>();
         for (ViewFacts view : views) {
             for (ClusterNode node : view.view.nodes()) {
-                if (!node.hasFlag(ClusterNode.HANDSHAKE)) {
+                if (!node.hasFlag(ClusterNode.HANDSHAKE) && !ViewFacts.lacksId(node)) {
                     members.computeIfAbsent(node.id(), id -> new Member(node)).add(view, node);
                 }
             }
@@ -129,7 +131,8 @@ final class AgreementCheck {
                 failedIn.add(view.name);
             }
         });
-        if (!failedIn.isEmpty() && failedIn.size() < reports.size()) {
+        Stream<ViewFacts> withHealth = reports.keySet().stream().filter(view -> view.format() != TopologyFormat.SLOTS);
+        if (!failedIn.isEmpty() && failedIn.size() < withHealth.count()) {
             String predicate = "has failed in " + Findings.list(failedIn) + ", and not in the other views.";
             add(Severity.WARNING, Finding.HEALTH_DIFFERS, reports, predicate, Finding.DETAIL_FAILED_IN, failedIn);
         }

@@ -4,6 +4,7 @@ import io.clusterwire.nodes.ClusterInfo;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.dump.Dump;
 import io.clusterwire.nodes.dump.Observation;
+import io.clusterwire.nodes.dump.Trouble;
 import io.clusterwire.nodes.internal.ShellWords;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -119,7 +120,8 @@ public final class ClusterCheck {
         Set<@Nullable ClusterInfo> included = new HashSet<>();
         observations.values().forEach(each -> included.add(each.dump().context().info()));
         observations.forEach((name, each) -> {
-            if (!(each.dump().content() instanceof Dump.Info info && included.contains(info.info()))) {
+            if (!(each.dump().content() instanceof Dump.Info info
+                    && (included.contains(info.info()) || isHistory(each)))) {
                 views.add(new ViewFacts(name, each, words, null));
             }
         });
@@ -131,5 +133,11 @@ public final class ClusterCheck {
             actions.addAll(check.actions());
         }
         return new Diagnosis(reports.size() == 1 ? reports.get(0) : CheckReport.join(reports), words, actions);
+    }
+
+    /** Whether a CLUSTER INFO is outdated, and the text around it reports no other trouble. */
+    private static boolean isHistory(Observation info) {
+        return info.isOutdated()
+                && info.dump().context().troubles().stream().allMatch(line -> line.kind() == Trouble.Kind.CLUSTER_DOWN);
     }
 }

@@ -63,7 +63,9 @@ final class GroupCheck {
             placement.run(findings(placement.facts));
         }
         TroubleCheck troubles = new TroubleCheck(all(group.views), group.views);
-        found.forEach((facts, findings) -> troubles.addUnexplained(facts, detached.contains(facts), findings));
+        Set<ViewFacts> current = new HashSet<>(group.current);
+        found.forEach((facts, findings) ->
+                troubles.addUnexplained(facts, detached.contains(facts), current.contains(facts), findings));
         repairs = new Repairs(
                 group,
                 replication,

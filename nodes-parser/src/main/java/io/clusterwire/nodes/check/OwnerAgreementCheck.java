@@ -7,6 +7,7 @@ import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +27,7 @@ final class OwnerAgreementCheck {
     private final boolean epochsMatter;
     private final Findings findings;
     private final NavigableSet<String> collisions = new TreeSet<>();
+    private final Map<String, NodeId> ids = new HashMap<>();
     private final SlotSet.Builder disowned = SlotSet.builder();
 
     OwnerAgreementCheck(List<ViewFacts> views, boolean epochsMatter, Findings findings) {
@@ -68,18 +70,29 @@ final class OwnerAgreementCheck {
     }
 
     /** The first owner of each run of slots between two bounds. */
-    private static @Nullable NodeId[] owners(ViewFacts facts, int[] bounds) {
+    private @Nullable NodeId[] owners(ViewFacts facts, int[] bounds) {
         @Nullable NodeId[] owners = new NodeId[bounds.length];
         for (ClusterNode node : facts.view.nodes()) {
             for (int i = 0; i < node.slotRangeCount(); i++) {
                 for (int run = Arrays.binarySearch(bounds, node.firstSlot(i)); bounds[run] <= node.lastSlot(i); run++) {
                     if (owners[run] == null) {
-                        owners[run] = node.id();
+                        owners[run] = ViewFacts.lacksId(node) ? idAt(node) : node.id();
                     }
                 }
             }
         }
         return owners;
+    }
+
+    /** The id that other views have for the address of an owner. */
+    private NodeId idAt(ClusterNode owner) {
+        if (ids.isEmpty()) {
+            views.stream()
+                    .flatMap(facts -> facts.view.nodes().stream().filter(node -> node.slotRangeCount() > 0))
+                    .sorted(Comparator.comparing(ViewFacts::lacksId))
+                    .forEach(node -> ids.putIfAbsent(node.host() + ":" + node.portOrTlsPort(), node.id()));
+        }
+        return ids.getOrDefault(owner.host() + ":" + owner.portOrTlsPort(), owner.id());
     }
 
     /** The slots that every owner named by a view denies in its own view: clients are redirected in a loop. */

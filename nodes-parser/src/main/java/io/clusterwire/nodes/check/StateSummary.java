@@ -39,11 +39,12 @@ final class StateSummary {
     private OptionalInt slotsNotServed(ViewFacts facts, List<Finding> findings) {
         ClusterInfo info = facts.info();
         if (!facts.view.nodes().isEmpty()) {
-            SlotSet.Builder lost = SlotSet.builder().addAll(facts.slotsNotServed().union(disowned));
+            SlotSet.Builder lost =
+                    SlotSet.builder().addAll(facts.slotsNotServed().union(disowned));
             findings.stream().filter(Finding::isMoveToDeadNode).forEach(move -> lost.addAll(move.slots()));
             return facts.format() == TopologyFormat.CLUSTER_SUMMARY
                     ? countedSlots(facts)
-                    : OptionalInt.of(lost.build().size());
+                    : OptionalInt.of(Math.max(lost.build().size(), facts.slotsDownByInfo()));
         }
         if (info == null || info.number("cluster_slots_ok").isEmpty()) {
             return OptionalInt.empty();

@@ -3,8 +3,8 @@ package io.clusterwire.nodes.check;
 import io.clusterwire.nodes.ClusterInfo;
 import io.clusterwire.nodes.Endpoint;
 import io.clusterwire.nodes.check.Finding.Severity;
+import io.clusterwire.nodes.dump.Dump;
 import io.clusterwire.nodes.dump.Trouble;
-import io.clusterwire.nodes.internal.ShellScript;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
@@ -23,7 +23,7 @@ final class TroubleCheck {
     private final Set<NodeId> troubled = new HashSet<>();
     private final Set<NodeId> unknownPrimaries = new HashSet<>();
     private final SlotSet open;
-    private final boolean hasNoView;
+    private final boolean hasNoReply;
     private final Set<String> troubledAddresses = new HashSet<>();
 
     /** Knows all other findings of the run. */
@@ -46,7 +46,9 @@ final class TroubleCheck {
             }
         }
         open = slots.build();
-        hasNoView = views.stream().allMatch(facts -> facts.view.nodes().isEmpty());
+        hasNoReply = views.stream()
+                .allMatch(facts -> facts.dump.content() instanceof Dump.Empty
+                        && facts.observation.replication().isEmpty());
         views.stream()
                 .flatMap(facts -> facts.view.nodes().stream())
                 .filter(node -> troubled.contains(node.id()))
@@ -66,10 +68,10 @@ final class TroubleCheck {
     }
 
     /** Adds the lines of one view that nothing explains; equal lines once. */
-    void addUnexplained(ViewFacts facts, boolean stray, Findings findings) {
+    void addUnexplained(ViewFacts facts, boolean stray, boolean current, Findings findings) {
         Set<String> texts = new HashSet<>();
         Set<String> explanations = new HashSet<>();
-        List<Trouble> troubles = troubles(facts);
+        List<Trouble> troubles = troubles(facts, current);
         for (Trouble trouble : troubles) {
             if (troubles.size() > 1 && KnownErrors.isConsequence(trouble.text())) {
                 continue; // The other lines say why.
@@ -84,20 +86,21 @@ final class TroubleCheck {
                 String advice = known.isEmpty() ? advice(trouble.kind()) : explanations.add(known) ? " " + known : "";
                 String message = "The input reports: \"" + KnownErrors.quoted(trouble.text()) + "\"."
                         + (alone ? SlotCheck.ALONE : (down ? counts(info) : "") + advice);
-                boolean collectedNothing = hasNoView && trouble.text().startsWith(ShellScript.NO_ANSWER);
-                Severity severity = collectedNothing ? Severity.ERROR : severity(trouble.kind());
+                boolean unanswered = trouble.kind() == Trouble.Kind.UNREACHABLE
+                        || trouble.text().contains(" did not list its nodes: ");
+                Severity severity = hasNoReply && unanswered ? Severity.ERROR : severity(trouble.kind());
                 findings.add(severity, Finding.REPORTED_TROUBLE, List.of(), SlotSet.EMPTY, message, line(trouble));
             }
         }
     }
 
     /** The lines of the text; a reply without lines can report the state too. */
-    private static List<Trouble> troubles(ViewFacts facts) {
+    private static List<Trouble> troubles(ViewFacts facts, boolean current) {
         List<Trouble> troubles = facts.dump.context().troubles();
         boolean hasLine = troubles.stream().anyMatch(trouble -> trouble.kind() == Trouble.Kind.CLUSTER_DOWN);
-        if (facts.view.nodes().isEmpty()
-                && !facts.isReportedDown()
-                && !counts(facts.info()).isEmpty()) {
+        SlotSet shown = facts.slotsNotServed();
+        boolean onlyInInfo = facts.view.nodes().isEmpty() || (current && facts.slotsDownByInfo() > shown.size());
+        if (onlyInInfo && !facts.isReportedDown() && !counts(facts.info()).isEmpty()) {
             List<Trouble> more = new ArrayList<>(troubles);
             String served =
                     "cluster_slots_ok:" + Objects.requireNonNull(facts.info()).get("cluster_slots_ok");

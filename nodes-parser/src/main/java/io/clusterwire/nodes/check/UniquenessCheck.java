@@ -14,10 +14,17 @@ import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Checks values that must differ between nodes: the address and, of primaries, the config epoch. */
 final class UniquenessCheck {
+    /** The addresses of RFC 1918, RFC 6598 and RFC 4193. */
+    private static final Pattern PRIVATE = Pattern.compile("(?:10|172\\.(?:1[6-9]|2\\d|3[01])|192\\.168"
+            + "|100\\.(?:6[4-9]|[7-9]\\d|1[01]\\d|12[0-7]))\\.[\\d.]++|f[cd]\\w\\w:.*");
+
+    private static final Pattern ROUTABLE = Pattern.compile("(?!(?:0|127|169\\.254)\\.)[\\d.]++|[23]\\w{3}:.*");
+
     private final ViewFacts facts;
     private final Findings findings;
 
@@ -65,6 +72,22 @@ final class UniquenessCheck {
     void checkAddresses() {
         checkSharedAddresses();
         checkLoopback();
+        facts.view.myself().filter(self -> hasAddress(self, PRIVATE)).ifPresent(this::checkPrivate);
+    }
+
+    /** Behind NAT, a node lists the address of its own interface, and the public addresses of the others. */
+    private void checkPrivate(ClusterNode self) {
+        List<ClusterNode> nodes = facts.view.nodes();
+        if (nodes.stream().noneMatch(node -> !node.isMyself() && hasAddress(node, PRIVATE))
+                && nodes.stream().anyMatch(node -> !node.isMyself() && hasAddress(node, ROUTABLE))) {
+            String message = HealthCheck.subject(self)
+                    + " lists a private address for itself, and public ones for the other nodes.";
+            findings.add(Severity.INFO, Finding.PRIVATE_ADDRESS, List.of(self.id()), SlotSet.EMPTY, message);
+        }
+    }
+
+    private static boolean hasAddress(ClusterNode node, Pattern kind) {
+        return kind.matcher(String.valueOf(node.host())).matches();
     }
 
     private void checkSharedAddresses() {

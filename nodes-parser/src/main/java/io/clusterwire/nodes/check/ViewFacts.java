@@ -126,6 +126,11 @@ final class ViewFacts {
         return member;
     }
 
+    /** Whether an address takes the place of the id, as in CLUSTER SLOTS of Redis 3. */
+    static boolean lacksId(ClusterNode node) {
+        return node.id().length() != ID_LENGTH && node.id().toString().contains(":");
+    }
+
     static boolean hasOpenSlots(ClusterNode node) {
         return !node.migrating().isEmpty() || !node.importing().isEmpty();
     }
@@ -313,6 +318,15 @@ final class ViewFacts {
             }
         }
         return covered.minus(served.build()).union(unownedSlots());
+    }
+
+    /** The number of slots without an owner or with a failed one in CLUSTER INFO, which can be newer than the view. */
+    int slotsDownByInfo() {
+        ClusterInfo info = info();
+        long all = SlotHash.SLOT_COUNT;
+        long owned = info == null ? all : info.number("cluster_slots_assigned").orElse(all);
+        long failed = info == null ? 0 : info.number("cluster_slots_fail").orElse(0);
+        return (int) Math.max(0, Math.min(all, all - owned + failed));
     }
 
     /** Whether a tool could not reach a node, which is missing in its listing. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.clusterwire.slot.internal.Words;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +19,12 @@ final class Lines {
     /** So many commands, and lines of each kind of trouble, are kept wherever they are. */
     private static final int MAX_NOTED = 10_000;
 
+    /** In other lines, several blanks can show the nesting of a reply, or an empty field. */
+    private static final EnumSet<LineKind> OF_TOOLS = EnumSet.range(LineKind.INFO, LineKind.TROUBLE);
+
     private static final int LONGEST_COMMAND = 2048;
+    private static final Pattern TABS = Pattern.compile("(?<=\\S) *+\\t[ \\t]*+");
+    private static final Pattern BLANKS = Pattern.compile("(?<=\\S) {2,}+");
     private static final Pattern BEGUN_NODE = Pattern.compile("[0-9a-f]{8,40}+(?: \\S*+)?");
 
     private final Map<String, Section> sections = new LinkedHashMap<>();
@@ -52,7 +58,10 @@ final class Lines {
     }
 
     /** Adds a line of the input, or the lines that are written out in it. */
-    private void addAll(byte[] text, InputLines input) {
+    private void addAll(byte[] raw, InputLines input) {
+        byte[] text = Words.indexOf(raw, 0, raw.length, (byte) '\t') == raw.length
+                ? raw
+                : TABS.matcher(new String(raw, ISO_8859_1)).replaceAll(" ").getBytes(ISO_8859_1);
         LinePrefix prefix = new LinePrefix(text);
         int start = 0;
         do {
@@ -85,6 +94,8 @@ final class Lines {
                 && LinePrefix.isError(text)) {
             text = "[WARNING] Node " + prefix.name() + " did not list its nodes: " + text;
         }
+        String single = text.contains("  ") ? BLANKS.matcher(text).replaceAll(" ") : text;
+        text = !single.equals(text) && OF_TOOLS.contains(LineKind.of(single)) ? single : text;
         LineKind kind = LineKind.of(text);
         String plain = Emphasis.remove(text, kind);
         kind = plain.equals(text) ? kind : LineKind.of(plain);

@@ -9,6 +9,7 @@ import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.dump.NodeReply.Subject;
 import io.clusterwire.nodes.internal.AuxFields;
 import io.clusterwire.nodes.internal.Numbers;
+import io.clusterwire.slot.SlotHash;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -45,6 +46,8 @@ final class Observations {
         final @Nullable NodeReply reply;
         final Map<Subject, Map<String, String>> replies = new EnumMap<>(Subject.class);
         Dump dump;
+        /** Whether it is a CLUSTER INFO about a failure that has ended according to later text. */
+        boolean superseded;
         /** The views before and after it. */
         final List<Entry> neighbours = new ArrayList<>(2);
 
@@ -96,6 +99,7 @@ final class Observations {
     /** Assigns the replies, and returns the observations in the order of the text. */
     List<Observation> join() {
         findNeighbours();
+        findSuperseded();
         Map<Subject, Integer> counts = new EnumMap<>(Subject.class);
         for (Entry entry : entries) {
             if (entry.reply != null) {
@@ -135,12 +139,46 @@ final class Observations {
         }
     }
 
+    /** Finds each CLUSTER INFO with a failure that a healthy INFO or listing of the same node follows. */
+    private void findSuperseded() {
+        Map<List<Object>, Entry> healthy = new HashMap<>();
+        for (int i = entries.size() - 1; i >= 0; i--) {
+            Entry entry = entries.get(i);
+            Source source = entry.source;
+            if (entry.dump.content() instanceof Dump.Info reply
+                    && !String.valueOf(source.queried).contains("$")) {
+                ClusterInfo info = reply.info();
+                long failed = info.number("cluster_slots_fail").orElse(0);
+                // Replies without a prompt can be of several nodes, of which only one has cluster_state:fail.
+                boolean named = source.isKnown() && isDistinct(source);
+                List<Object> node = List.of(source, named ? "" : info.number("cluster_my_epoch"));
+                Entry later = source.isKnown() || (info.isOk() && views > 0) ? healthy.get(node) : null;
+                if (info.isOk() && info.number("cluster_slots_ok").orElse(0) == SlotHash.SLOT_COUNT) {
+                    healthy.put(node, entry);
+                } else if (later != null) {
+                    entry.superseded = views < 2 || later.neighbours.equals(entry.neighbours);
+                } else if (i == 0 && views == 1 && info.isOk() && failed > 0) {
+                    entry.superseded = candidates(entry).anyMatch(Observations::isConnected);
+                }
+            }
+        }
+    }
+
+    private static boolean isConnected(Entry listing) {
+        return listing.dump.content() instanceof Dump.Nodes nodes
+                && nodes.view().nodes().stream()
+                        .allMatch(node ->
+                                node.slotCount() == 0 || node.linkState().equals(ClusterNode.CONNECTED));
+    }
+
     private void joinInfo(Entry entry, ClusterInfo info) {
         // Unreadable lines of nodes next to CLUSTER INFO concern the view.
         List<Problem> unread =
                 entry.dump.problems().stream().filter(UnreadText::isLosing).toList();
         candidates(entry)
-                .filter(view -> view.isNodes() && view.dump.context().info() == null)
+                .filter(view -> !entry.superseded
+                        && view.isNodes()
+                        && view.dump.context().info() == null)
                 .findFirst()
                 .ifPresent(view -> view.dump =
                         view.dump.with(info).with(entry.dump.context().troubles(), unread));
@@ -216,7 +254,7 @@ final class Observations {
                 entry.replies.containsKey(Subject.KEYSPACE) ? OptionalLong.of(UsageReply.keys(usage)) : size,
                 usage,
                 entry.client,
-                entry.source.moment < newest);
+                entry.superseded || entry.source.moment < newest);
     }
 
     private static Dump withZone(Dump dump, String zone) {

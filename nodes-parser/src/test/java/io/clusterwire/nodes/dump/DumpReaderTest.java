@@ -408,7 +408,7 @@ class DumpReaderTest {
         "a\\u20Ag\\n, au20Ag",
         "a\\u001b[0mb\\n, ab",
         "a\\\\\\x41b\\n, aAb",
-        "a\\tb\\n, ab",
+        "a\\tb\\n, a b",
         "a\\rb\\n, ab",
         "a\\qb\\n, aqb"
     })

@@ -1,0 +1,160 @@
+package io.clusterwire.cli.nodes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.cli.CliRun;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Texts on both sides of the line between a pass and an alarm, and the advice that they get. */
+class VerdictTest {
+    private static final String NODES = """
+        <a> 192.0.2.1:1@11 myself,master - 0 0 1 connected 0-99
+        <b> 192.0.2.2:2@12 master - 0 0 2 connected 100-16383
+        <c> 192.0.2.3:3@13 master - 0 0 3 connected
+        """;
+    private static final String MOVING = NODES.replace("0-99", "0-99 [5->-<c>]");
+
+    private static CliRun check(String text) {
+        String whole = text.replaceAll("<([a-e])>", "$1".repeat(40));
+        return CliRun.with(whole.getBytes(UTF_8), "nodes", "check");
+    }
+
+    private static String info(String state, int failed, int epoch) {
+        return "cluster_state:" + state + "\ncluster_slots_assigned:16384\ncluster_slots_ok:" + (16384 - failed)
+                + "\ncluster_slots_fail:" + failed + "\ncluster_my_epoch:" + epoch + "\n\n";
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        master        |                      | 0 | degraded: all slots are served
+        master,fail   |                      | 1 | down: 1 of 16384
+        master,fail?  |                      | 0 | degraded
+        master,noaddr |                      | 1 | down: 1 of 16384
+        master        | 192.0.2.3:3: BUSY    | 1 | down: 1 of 16384
+        master        | 192.0.2.3:3: refused | 1 | degraded: a primary
+        master        | 192.0.2.2:2: refused | 1 | degraded: a primary
+        master        | 192.0.2.2:2: NOPERM  | 0 | degraded: a primary
+        """)
+    void shouldFollowClientsToTheNodeThatTheyAreSentTo(String flags, String silent, int status, String state) {
+        CliRun run = check(MOVING.replace("@13 master", "@13 " + flags)
+                + (silent == null ? "" : "Could not connect to node at " + silent + "\n"));
+
+        assertThat(run.out()).startsWith(state);
+        assertThat(run.status()).isEqualTo(status);
+    }
+
+    @Test
+    void shouldJudgeATargetByItsOwnView() {
+        String target = "\n" + NODES.replace("myself,", "").replace("@13 ", "@13 myself,");
+        String importing = target.replace("3 connected", "3 connected [5-<-<a>]");
+
+        assertThat(check(MOVING + target).out()).startsWith("degraded: there are errors");
+        assertThat(check(MOVING.replace("@13 master", "@13 master,fail") + importing)
+                        .status())
+                .isZero();
+        assertThat(check(MOVING + importing + "# Probes\nmin_slaves_good_slaves:0\n")
+                        .out())
+                .startsWith("down: writes are refused in 1 of");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        nodes failed                  | 1
+        nodes healthy failed          | 1
+        healthy nodes failed          | 1
+        nodes failed other            | 1
+        nodes down healthy            | 1
+        at1 down at2 healthy          | 1
+        failed nodes                  | 0
+        nodes failed failed healthy   | 0
+        failed nodes healthy          | 0
+        nodes failed nodes healthy    | 0
+        at1 down at1 healthy          | 0
+        """)
+    void shouldJudgeTheLastInfoOfEachNode(String parts, int status) {
+        StringBuilder text = new StringBuilder();
+        for (String part : parts.split(" ", -1)) {
+            text.append(
+                    switch (part) {
+                        case "nodes" -> NODES + "\n";
+                        case "failed" -> info("ok", 100, 1);
+                        case "down" -> info("fail", 100, 1);
+                        case "healthy" -> info("ok", 0, 1);
+                        case "other" -> info("ok", 0, 2);
+                        default -> part.replaceAll("at(.)", "192.0.2.$1:$1> CLUSTER INFO\n");
+                    });
+        }
+        CliRun run = check(text.toString());
+
+        assertThat(run.status()).as(run.out()).isEqualTo(status);
+        assertThat(run.out().startsWith("down")).isEqualTo(status == 1);
+    }
+
+    @Test
+    void shouldFailOnlyIfNoNodeAnsweredATool() {
+        String refused = "Could not connect to Valkey at 192.0.2.3:3: Connection refused\n";
+
+        assertThat(check(refused).status()).isOne();
+        assertThat(check(">>> Calling cluster nodes\n192.0.2.3:3: NOAUTH Authentication required.\n")
+                        .status())
+                .isPositive();
+        assertThat(check(refused + info("ok", 0, 1)).status()).isZero();
+    }
+
+    @Test
+    void shouldCompareOwnersWithoutIdsByAddress() {
+        String slots = "\n[[0,%d,[\"192.0.2.1\",1]],[%d,16383,[\"192.0.2.2\",2]]]\n";
+
+        assertThat(check(NODES + slots.formatted(99, 100)).out()).doesNotContain("-differs", "member-missing");
+        assertThat(check(NODES + slots.formatted(98, 99)).out())
+                .containsOnlyOnce("The owner of")
+                .contains("slot 99 ");
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        10.0.0.1, 192.0.2., true
+        172.16.0.1, 192.0.2., true
+        172.31.0.1, 192.0.2., true
+        192.168.0.1, 192.0.2., true
+        100.64.0.1, 192.0.2., true
+        fd00::1, 2001:db8::, true
+        172.15.0.1, 192.0.2., false
+        172.32.0.1, 192.0.2., false
+        10.0.0.1, 192.168.0., false
+        10.0.0.1, 127.0.0., false
+        10.0.0.1, node-, false
+        """)
+    void shouldFindAPrivateAddressAmongPublicOnes(String own, String others, boolean found) {
+        CliRun run = check(NODES.replace("192.0.2.1", own).replace("192.0.2.", others));
+
+        assertThat(run.out().contains("info private-address")).isEqualTo(found);
+        assertThat(run.status()).isZero();
+    }
+
+    @Test
+    void shouldAdviseTheEditOnceAndOnlyForAPrimaryThatMayBeValkey() {
+        String replica = NODES + "<d> 192.0.2.4:4@14 slave,fail <a> 0 0 1 disconnected\n";
+        String primaries = replica.replace("@13 master", "@13 master,fail")
+                + "<e> 192.0.2.5:5@15 master,fail - 0 0 5 disconnected\n";
+
+        assertThat(check(replica).out()).contains("Start the node.").doesNotContain("sed -i");
+        assertThat(check(primaries).out()).containsOnlyOnce("sed -i");
+        assertThat(check(primaries + "# Probes\nserver:valkey\n").out()).containsOnlyOnce("sed -i");
+        assertThat(check(primaries + "# Probes\nserver:redis\n").out()).doesNotContain("sed -i");
+        assertThat(check(primaries + "cluster_state:ok\ncluster_slot_migration_active_tasks:0\n")
+                        .out())
+                .doesNotContain("sed -i");
+    }
+
+    @Test
+    void shouldNotBlameANodeForAMissingProgram() {
+        assertThat(check("Could not connect to node at 192.0.2.1:1: sh: 1: redis-cli: not found\n")
+                        .out())
+                .contains("redis-cli", "--cli valkey-cli")
+                .doesNotContain("Check that the node runs");
+    }
+}
