@@ -61,6 +61,21 @@ final class Census implements AutoCloseable {
         return call(entry, key, "SET " + key + " " + key + ".".repeat(padding)).equals("+OK");
     }
 
+    /** Returns whether a write reaches a node that accepts it. The write changes nothing. */
+    boolean canUse(TestNode entry, int slot) {
+        String key = newKey(0, slot);
+        return call(entry, key, "SET " + key + " unused XX").equals("$-1");
+    }
+
+    /** Sends commands, one on each line, together with SHUTDOWN, and waits until the connection ends. */
+    void shutDownAfter(TestNode node, String commands) throws IOException {
+        try (Socket socket = sockets.createSocket(InetAddress.getLoopbackAddress(), node.port())) {
+            socket.setSoTimeout((int) Operator.LIMIT.toMillis());
+            socket.getOutputStream().write((commands + "\nSHUTDOWN NOSAVE NOW\n").getBytes(ISO_8859_1));
+            socket.getInputStream().readAllBytes();
+        }
+    }
+
     /** Returns the keys that a client cannot read from their database. */
     Set<String> unreadable(TestNode entry, Collection<String> keys) {
         return keys.stream()

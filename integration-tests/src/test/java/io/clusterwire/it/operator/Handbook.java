@@ -30,6 +30,8 @@ final class Handbook {
     }
 
     private static final int MOST_ROUNDS = 8;
+    private static final int MOST_COLLECTIONS = 30;
+    private static final Pattern EDIT = Pattern.compile("sed -i.*? nodes.conf");
     private static final Pattern HEALTHY =
             Pattern.compile("(?s)(ok|degraded): (?!.*\n(error|warning) (?!no-replica\n)).*");
     private static final Pattern KEEPING = Pattern.compile("To keep [^\n]*?(--merge \\S*[0-9])");
@@ -95,6 +97,21 @@ final class Handbook {
         return collect(incidents.running().stream().map(TestNode::toString).toArray(String[]::new));
     }
 
+    /** As {@link #check}, when the cluster has settled. The report must agree with what clients find. */
+    Result checkAgainstClients() throws Exception {
+        ClientView before = ClientView.of(incidents);
+        for (int attempt = 0; attempt < MOST_COLLECTIONS; attempt++) {
+            Result report = check();
+            ClientView after = ClientView.of(incidents);
+            if (after.equals(before)) {
+                after.assertAgreesWith(report);
+                return report;
+            }
+            before = after;
+        }
+        throw new AssertionError("the cluster does not settle: " + before);
+    }
+
     /** Collects from these addresses, and returns the report. */
     Result collect(String... addresses) throws Exception {
         dump = run(nodes("collect").out(), addresses).out();
@@ -144,9 +161,63 @@ final class Handbook {
         }
     }
 
+    /**
+     * Repairs without {@code --gone} as far as possible. Returns whether that is enough to start the crashed nodes: no
+     * error is left, except for a move to one of them.
+     */
+    boolean repairForReturn() throws Exception {
+        for (int round = 0; round < MOST_ROUNDS; round++) {
+            String report = checkAgainstClients().out();
+            Result result = repair("--allow", "data-loss");
+            if (result.status() != 0) {
+                if (result.err().matches("(?s).*--(gone|merge|keep).*")) {
+                    return false;
+                }
+                follow(result);
+            } else if (!result.out().contains("  done")) {
+                return !report.matches("(?s).*\nerror (?!open-slot\n).*");
+            }
+            incidents.awaitAgreement();
+        }
+        throw new AssertionError("the repairs do not end: " + transcript);
+    }
+
+    /** Starts the crashed nodes, with the steps that the report of the last dump advises. */
+    void startCrashedNodes() throws Exception {
+        String report = nodes("check").out().replaceAll("\\s+", " ");
+        Matcher edit = EDIT.matcher(report);
+        for (TestNode node : incidents.cluster.nodes()) {
+            if (node.isRunning()) {
+                continue;
+            }
+            if (report.contains("CLUSTER BUMPEPOCH") && incidents.replica(0) != null) {
+                raiseEpochsAbove(node);
+            }
+            if (edit.find(0)) {
+                Result edited = run(
+                        "cd \"$1\" && " + edit.group(), incidents.folder(node).toString());
+                assertThat(edited.status()).as(edited.all()).isZero();
+            }
+        }
+        incidents.cluster.nodes().stream().filter(node -> !node.isRunning()).forEach(incidents::start);
+        incidents.awaitAgreement();
+    }
+
+    private void raiseEpochsAbove(TestNode target) {
+        TestNode source = incidents.sourceOf(target);
+        if (source != null
+                && incidents.partner(target).isRunning()
+                && incidents.partner(target).isPrimary()) {
+            source.text("CLUSTER", "BUMPEPOCH");
+            TestNode successor = incidents.partner(target);
+            incidents.cluster.await(
+                    "a new epoch", () -> successor.text("CLUSTER", "BUMPEPOCH").startsWith("BUMPED"));
+        }
+    }
+
     /** When nothing else is left, the operator permits the search for stranded keys that the report has left out. */
     private boolean isHealthy() throws Exception {
-        String report = check().out();
+        String report = checkAgainstClients().out();
         if (HEALTHY.matcher(report).matches() && report.contains("Not checked: stranded keys")) {
             incidents.permit("+eval", "+eval_ro");
             report = check().out();

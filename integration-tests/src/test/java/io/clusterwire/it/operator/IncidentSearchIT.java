@@ -32,10 +32,13 @@ import org.junit.jupiter.api.io.TempDir;
  * Combines random incidents under writes, and then follows the handbook. Every key that some node held after the incidents, and every write that was
  * acknowledged later, must be readable at the end, unless a script announced that it discards a copy that is not larger than the one it keeps.
  *
+ * <p>Each report must agree with what {@link ClientView clients find}. Crashed nodes are started again after the
+ * repair, as the report advises. In every third seed, the target of a move crashes.
+ *
  * <p>The seed also chooses the {@link Access} of the scripts.
  *
  * <p>{@code -Dincidents.seeds=1-50} chooses the seeds, and {@code -Dincidents.parallel} how many clusters run at once. The default seeds have a lost
- * shard, an intact primary with a stale replica, and a plan over stranded keys.
+ * shard, a crashed target, an intact primary with a stale replica, and a plan over stranded keys.
  */
 @Tag("long")
 class IncidentSearchIT {
@@ -52,14 +55,14 @@ class IncidentSearchIT {
         assertThat(Programs.cli()).isExecutable(); // A skip inside the pool would count as a failed seed.
         Programs.tlsServer();
         List<Callable<String>> runs = new ArrayList<>();
-        for (String range : System.getProperty("incidents.seeds", "2,40,50").split(",", -1)) {
+        for (String range : System.getProperty("incidents.seeds", "2,3,40,50").split(",", -1)) {
             String[] ends = range.split("-", -1);
             for (int i = Integer.parseInt(ends[0]); i <= Integer.parseInt(ends[ends.length - 1]); i++) {
                 int seed = i;
                 runs.add(() -> search(seed));
             }
         }
-        ExecutorService pool = Executors.newFixedThreadPool(Integer.getInteger("incidents.parallel", 3));
+        ExecutorService pool = Executors.newFixedThreadPool(Integer.getInteger("incidents.parallel", 4));
         try {
             List<String> failures = new ArrayList<>();
             for (Future<String> run : pool.invokeAll(runs)) {
@@ -77,12 +80,13 @@ class IncidentSearchIT {
         long start = System.nanoTime();
         List<Access> kinds = List.of(Access.values());
         Access access = kinds.get((seed + seed / 10) % kinds.size());
-        try (Incidents incidents = new Incidents(random.nextInt(5) > 0, random.nextBoolean(), access)) {
+        boolean crash = seed % 3 == 0;
+        try (Incidents incidents = new Incidents(random.nextInt(5) > 0 || crash, random.nextBoolean(), access)) {
             incidents.history.add("access " + access);
             Handbook handbook = new Handbook(incidents, folder.resolve("" + seed));
             String failure = "";
             try {
-                new Run(random, incidents, handbook).run();
+                new Run(random, incidents, handbook).run(crash);
             } catch (Exception | AssertionError e) {
                 Path log = Files.createTempFile(
                         Files.createDirectories(Path.of("target")), "incident-" + seed + "-", ".txt");
@@ -118,7 +122,7 @@ class IncidentSearchIT {
             replicated = incidents.replica(0) != null;
         }
 
-        void run() throws Exception {
+        void run(boolean crash) throws Exception {
             for (int shard = 0; shard < Incidents.SHARDS; shard++) {
                 incidents.fill(shard, 3);
             }
@@ -129,8 +133,12 @@ class IncidentSearchIT {
                 SplittableRandom keys = random.split();
                 Future<?> writing =
                         writer.scheduleWithFixedDelay(() -> write(client, keys), 0, 20, TimeUnit.MILLISECONDS);
-                disturbData();
-                disturbNodes();
+                if (crash) {
+                    new TargetCrash(chance(50), chance(75), chance(75)).happen(incidents, source, target);
+                } else {
+                    disturbData();
+                    disturbNodes();
+                }
                 incidents.settle();
                 writer.submit(acknowledged::clear).get();
                 for (TestNode node : incidents.running()) {
@@ -144,6 +152,10 @@ class IncidentSearchIT {
                 client.close();
             }
             verify(held);
+            if (incidents.hasLostNodes()) { // They were declared gone, and return all the same.
+                handbook.startCrashedNodes();
+                verify(held);
+            }
         }
 
         private void write(Census client, SplittableRandom keys) {
@@ -240,8 +252,11 @@ class IncidentSearchIT {
         /** Some operators plan their reshard again at once, others repair first. */
         private void operate() throws Exception {
             if (random.nextBoolean()) {
-                handbook.check();
+                handbook.checkAgainstClients();
                 reshard();
+            }
+            if (incidents.hasLostNodes() && handbook.repairForReturn()) {
+                handbook.startCrashedNodes();
             }
             handbook.restoreHealth();
             if (random.nextBoolean() && reshard()) {
@@ -271,7 +286,8 @@ class IncidentSearchIT {
                     .orElse(null);
         }
 
-        private void verify(Map<String, Set<String>> held) throws IOException {
+        private void verify(Map<String, Set<String>> census) throws IOException {
+            Map<String, Set<String>> held = new HashMap<>(census);
             Set<String> expected = new TreeSet<>(acknowledged);
             // The counts of the census decide: later writes make even a stale copy the larger one.
             List<String> discarded = ANNOUNCED

@@ -18,8 +18,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -43,6 +45,8 @@ final class Incidents implements AutoCloseable {
     private final List<TestCluster> spares = new ArrayList<>();
     private final Set<TestNode> cutOff = new HashSet<>();
     private final Set<NodeId> gone = new HashSet<>();
+    private final Map<TestNode, Path> folders = new HashMap<>();
+    private final Map<TestNode, TestNode> sources = new HashMap<>();
     private final TestNode[] primaries = new TestNode[SHARDS];
     private final TestNode[] replicas = new TestNode[SHARDS];
     private final int[] firstSlots = new int[SHARDS];
@@ -59,6 +63,7 @@ final class Incidents implements AutoCloseable {
         databases = severalDatabases && hasDatabases() ? DATABASES : 1;
         cluster = servers().primaries(SHARDS).replicas(replicated ? 1 : 0).start();
         census = newClient();
+        cluster.nodes().forEach(node -> folders.put(node, LiveServers.folder(node)));
         for (int shard = 0; shard < SHARDS; shard++) {
             primaries[shard] = cluster.node(shard);
             replicas[shard] = replicated ? cluster.node(SHARDS + shard) : null;
@@ -111,6 +116,20 @@ final class Incidents implements AutoCloseable {
         return replicas[shard];
     }
 
+    /** Returns the other node of a shard. */
+    TestNode partner(TestNode node) {
+        return cluster.node((cluster.nodes().indexOf(node) + SHARDS) % (2 * SHARDS));
+    }
+
+    /** Returns the running primary of the shard from which slots were moving to a node; null if there is none. */
+    TestNode sourceOf(TestNode target) {
+        return Stream.ofNullable(sources.get(target))
+                .flatMap(source -> Stream.of(source, partner(source)))
+                .filter(node -> node.isRunning() && node.isPrimary())
+                .findFirst()
+                .orElse(null);
+    }
+
     int slot(int shard, int index) {
         return firstSlots[shard] + index;
     }
@@ -156,6 +175,7 @@ final class Incidents implements AutoCloseable {
     void interruptMove(int from, int to, int slot, List<String> keys, boolean copy) {
         history.add("move " + keys.size() + " keys of slot " + slot + " from " + primary(from) + " to " + primary(to)
                 + (copy ? ", as copies" : ""));
+        sources.put(primary(to), primary(from));
         setSlot(primary(to), slot, "IMPORTING", primary(from).id().toString());
         setSlot(primary(from), slot, "MIGRATING", primary(to).id().toString());
         for (String key : keys) {
@@ -252,6 +272,24 @@ final class Incidents implements AutoCloseable {
         history.add("kill " + node);
         gone.add(node.id());
         node.kill();
+    }
+
+    /** Ends a node directly after these commands, one on each line. */
+    void killAfter(TestNode node, String commands) throws IOException {
+        census.shutDownAfter(node, commands);
+        kill(node);
+    }
+
+    Path folder(TestNode node) {
+        return folders.get(node);
+    }
+
+    /** Starts a node that has been killed, with its files. */
+    void start(TestNode node) {
+        history.add("start " + node + " again");
+        cutOff.remove(node);
+        node.start();
+        gone.remove(node.id());
     }
 
     /** Starts an empty node, which meets a member if one is given. */

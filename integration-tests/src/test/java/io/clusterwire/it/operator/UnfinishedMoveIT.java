@@ -3,7 +3,6 @@ package io.clusterwire.it.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.testing.Programs;
 import io.clusterwire.testkit.TestNode;
 import java.nio.file.Files;
@@ -15,6 +14,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the commands that reports and scripts print about a move that has not ended. */
 @Tag("long")
@@ -29,7 +30,6 @@ class UnfinishedMoveIT {
             TestNode source = incidents.primary(0);
             TestNode target = incidents.primary(1);
             TestNode heir = incidents.replica(1);
-            Path data = LiveServers.folder(target);
             List<String> keys = new ArrayList<>(incidents.write(0, incidents.slot(1, 0), 2, 0));
             for (int slot = 0; slot < 3; slot++) { // The last slot has no keys.
                 List<String> moved = incidents.write(0, slot, 2 - slot, 0);
@@ -55,15 +55,45 @@ class UnfinishedMoveIT {
             assertThat(source.view().myself().orElseThrow().migrating())
                     .as(repaired.all())
                     .isEmpty();
-            String step = find("sed -i.*? nodes.conf", report);
-            assertThat(repaired.all()).contains(step);
-            assertThat(Files.readString(Path.of("../docs/operators.md"))).contains(step);
-            assertThat(handbook.run("cd \"$1\" && " + step, data.toString()).status())
-                    .isZero();
-            assertThat(Files.readString(data.resolve("nodes.conf"))).doesNotContain("-<-");
-            target.start();
+            if (source.info("valkey_version").isEmpty()) {
+                assertThat(report + repaired.all()).doesNotContain("sed -i");
+            } else {
+                String step = find("sed -i.*? nodes.conf", report);
+                assertThat(repaired.all()).containsOnlyOnce(step);
+                assertThat(Files.readString(Path.of("../docs/operators.md"))).contains(step);
+            }
+            handbook.check();
+            handbook.startCrashedNodes();
             incidents.cluster.await("the former target to be a replica", () -> !target.isPrimary());
             assertThat(incidents.unreadable(keys)).isEmpty();
+        }
+    }
+
+    /** Of two primaries with equal epochs, the one with the smaller id takes a new epoch. Here that is the target. */
+    @ParameterizedTest(name = "with keys: {0}")
+    @ValueSource(booleans = {true, false})
+    void aTargetThatCrashedAtItsFirstSlotTakesNothingBack(boolean withKeys) throws Exception {
+        Programs.cli();
+        try (Incidents incidents = new Incidents(true, false)) {
+            if (incidents.primary(1).id().compareTo(incidents.replica(1).id()) > 0) {
+                incidents.failOver(1);
+                incidents.failOver(2); // The target must not have the greatest epoch.
+            }
+            List<String> keys = new ArrayList<>(incidents.fill(0, 2));
+            keys.addAll(incidents.fill(1, 2));
+            new TargetCrash(true, withKeys, true).happen(incidents, 0, 1);
+            incidents.settle();
+            Handbook handbook = new Handbook(incidents, folder);
+
+            assertThat(handbook.repairForReturn()).as("%s", handbook.transcript).isTrue();
+            handbook.startCrashedNodes();
+
+            assertThat(incidents.unreadable(keys))
+                    .as("%s%s", handbook.transcript, incidents.primary(1).log())
+                    .isEmpty();
+            incidents.cluster.await(
+                    "the former target to be a replica",
+                    () -> !incidents.primary(1).isPrimary());
         }
     }
 
