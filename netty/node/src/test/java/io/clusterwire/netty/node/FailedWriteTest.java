@@ -9,6 +9,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.util.ReferenceCountUtil;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -43,5 +44,22 @@ class FailedWriteTest extends NodeFixture {
 
         awaitLog("no direct memory");
         assertThat(connect(node).call("PING")).isEqualTo("+PONG");
+    }
+
+    @Test
+    void aWriteThatTheStoreCancelsLeavesTheConnectionOpen() throws Exception {
+        NettyNode node = serving(builder(new TestStore() {
+            @Override
+            public void execute(Request request) {
+                Channel channel = request.channel();
+                request.markReplica();
+                channel.eventLoop().execute(() -> {
+                    channel.write(Unpooled.copyInt(1)).cancel(false);
+                    channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[] {':', '2', '\r', '\n'}));
+                });
+            }
+        }));
+
+        assertThat(connect(node).call("feed")).isEqualTo(":2");
     }
 }

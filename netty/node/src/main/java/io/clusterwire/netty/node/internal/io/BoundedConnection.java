@@ -5,6 +5,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.ssl.NotSslRecordException;
@@ -23,6 +24,12 @@ public abstract class BoundedConnection extends ChannelDuplexHandler {
     private static final int PIECE_SIZE = 16 * 1024;
     /** The most that Netty reads at once. */
     public static final int READ_SIZE = 64 * 1024;
+    /** Does what a void promise does by itself. */
+    private static final ChannelFutureListener REPORT_FAILURE = write -> {
+        if (!write.isSuccess() && !write.isCancelled() && write.channel().isOpen()) {
+            write.channel().pipeline().fireExceptionCaught(write.cause());
+        }
+    };
 
     protected final NodeLog log;
     private final Channel channel;
@@ -191,11 +198,7 @@ public abstract class BoundedConnection extends ChannelDuplexHandler {
     /** Also sees the writes of a store. Without direct memory, Netty only fails a write, and sends the later ones. */
     @Override
     public final void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
-        context.write(message, promise.unvoid().addListener(done -> {
-            if (!done.isSuccess() && channel.isOpen()) {
-                exceptionCaught(context, done.cause());
-            }
-        }));
+        context.write(message, promise.isVoid() ? promise : promise.addListener(REPORT_FAILURE));
     }
 
     /** The fields of CLIENT INFO about buffers. Arguments stay in the input, and there is no fixed output buffer. */
