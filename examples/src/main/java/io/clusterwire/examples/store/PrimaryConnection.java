@@ -83,12 +83,13 @@ final class PrimaryConnection {
             context.writeAndFlush(bytes, context.voidPromise()); // A failure goes to exceptionCaught.
         }
 
-        /** Collects input on the heap, because a value can exceed the direct memory. */
+        /** Collects input on the heap if a value can exceed the direct memory. */
         @Override
         public void channelRead(ChannelHandlerContext context, Object bytes) throws Exception {
-            ByteBuf onHeap = Unpooled.copiedBuffer((ByteBuf) bytes);
-            ((ByteBuf) bytes).release();
-            super.channelRead(context, onHeap);
+            ByteBuf read = (ByteBuf) bytes;
+            ByteBuf kept = ReplicatedStore.USES_HEAP ? Unpooled.copiedBuffer(read) : read.retain();
+            read.release();
+            super.channelRead(context, kept);
         }
 
         @Override

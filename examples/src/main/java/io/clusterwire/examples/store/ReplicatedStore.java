@@ -11,17 +11,20 @@ import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.resp.RespWriter;
 import io.clusterwire.slot.SlotHash;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufInputStream;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.handler.stream.ChunkedStream;
-import io.netty.handler.stream.ChunkedWriteHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.concurrent.Future;
+import io.netty.util.internal.PlatformDependent;
 import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -49,30 +52,62 @@ import org.jspecify.annotations.Nullable;
 }) // start() comes first. A failed write closes its channel.
 public final class ReplicatedStore implements MigratingStore, ReplicatingStore {
     private static final long TICK_MILLIS = 500;
+    private static final long HEAP = Runtime.getRuntime().maxMemory();
+    /** A channel keeps unsent bytes in direct memory. If the JVM has little of that, they wait on the heap. */
+    static final boolean USES_HEAP = PlatformDependent.maxDirectMemory() < HEAP / 2;
     /** A replica that leaves more bytes of the stream unread is disconnected, and starts again. */
-    private static final long MAX_UNSENT =
-            Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 4);
+    private static final long MAX_UNSENT = USES_HEAP ? Math.min(64 << 20, HEAP / 4) : 64 << 20;
 
-    private record Replica(Channel channel, AtomicLong unsent, long maxUnsent) {
-        /** A channel copies each write into direct memory, which can be small. So it gets the bytes in chunks. */
-        void send(ByteBuf onHeap) {
-            long size = onHeap.readableBytes() + 256L; // With the objects of a queued write.
-            if (unsent.addAndGet(size) > maxUnsent) {
-                disconnect(unsent + " bytes are unsent");
-            }
-            channel.writeAndFlush(new ChunkedStream(new ByteBufInputStream(onHeap)))
-                    .addListener(done -> {
-                        unsent.addAndGet(-size);
-                        if (!done.isSuccess() && channel.isOpen()) {
-                            disconnect(done.cause().toString());
-                        }
-                    });
+    private static final class Replica extends ChannelInboundHandlerAdapter {
+        private static final int CHUNK_SIZE = 32 * 1024;
+        /** What Netty counts for a queued write, beside its bytes. */
+        private static final int OVERHEAD = 96;
+
+        private final Channel channel;
+        private final long maxUnsent;
+        private final Queue<ByteBuffer> backlog = new ArrayDeque<>();
+        private long backlogBytes;
+
+        Replica(Channel channel, long maxUnsent) {
+            this.channel = channel;
+            this.maxUnsent = maxUnsent;
         }
 
-        private void disconnect(String reason) {
-            System.getLogger(ReplicatedStore.class.getName())
-                    .log(Level.WARNING, "disconnects the replica " + channel.remoteAddress() + ": " + reason);
-            channel.close();
+        /** Does not release the buffer. One on the heap must be unpooled, because the backlog keeps its array. */
+        void send(ByteBuf bytes) {
+            if (USES_HEAP) {
+                backlog.add(bytes.nioBuffer());
+                backlogBytes += bytes.readableBytes() + OVERHEAD;
+                writeBacklog();
+            } else {
+                channel.writeAndFlush(bytes.retainedSlice());
+            }
+            if (channel.isOpen() && backlogBytes + channel.bytesBeforeWritable() > maxUnsent) {
+                System.getLogger(ReplicatedStore.class.getName())
+                        .log(Level.WARNING, "disconnects the replica " + channel.remoteAddress() + ": it lags too far");
+                channel.close();
+            }
+        }
+
+        @Override
+        public void channelWritabilityChanged(ChannelHandlerContext context) {
+            if (channel.isWritable() && !backlog.isEmpty()) {
+                context.executor().execute(this::writeBacklog); // This event can come in the middle of a flush.
+            }
+        }
+
+        private void writeBacklog() {
+            while (channel.isWritable() && !backlog.isEmpty()) {
+                ByteBuffer first = backlog.element();
+                int size = Math.min(first.remaining(), CHUNK_SIZE);
+                channel.write(Unpooled.wrappedBuffer(first.slice(first.position(), size)));
+                backlogBytes -= size;
+                if (!first.position(first.position() + size).hasRemaining()) {
+                    backlog.remove();
+                    backlogBytes -= OVERHEAD;
+                }
+            }
+            channel.flush();
         }
     }
 
@@ -153,8 +188,8 @@ public final class ReplicatedStore implements MigratingStore, ReplicatingStore {
             }
         }
         out.command(2).argument("SYNCED").argument(offset);
-        channel.pipeline().addLast(new ChunkedWriteHandler());
-        Replica replica = new Replica(channel, new AtomicLong(), copy.readableBytes() + MAX_UNSENT);
+        Replica replica = new Replica(channel, copy.readableBytes() + MAX_UNSENT);
+        channel.pipeline().addLast(replica);
         replicas.add(replica);
         replica.send(copy);
     }
@@ -172,10 +207,13 @@ public final class ReplicatedStore implements MigratingStore, ReplicatingStore {
     private void send(Consumer<RespWriter> message) {
         replicas.removeIf(replica -> !replica.channel.isActive());
         if (!replicas.isEmpty()) {
-            ByteBuf bytes = Unpooled.buffer();
+            ByteBuf bytes = USES_HEAP ? Unpooled.buffer() : ByteBufAllocator.DEFAULT.buffer();
             message.accept(new RespWriter().wrap(bytes));
-            bytes.capacity(bytes.readableBytes());
-            replicas.forEach(replica -> replica.send(bytes.duplicate()));
+            if (USES_HEAP) {
+                bytes.capacity(bytes.readableBytes());
+            }
+            replicas.forEach(replica -> replica.send(bytes));
+            bytes.release();
         }
     }
 

@@ -34,6 +34,7 @@ class LittleDirectMemoryIT {
     private final CompletableFuture<Boolean> resumed = new CompletableFuture<>();
     private InetSocketAddress address;
     private PlainClient primary;
+    private int heapMegabytes = 512;
 
     /** Prints its port. */
     static final class Main {
@@ -52,7 +53,7 @@ class LittleDirectMemoryIT {
         Path port = folder.resolve(name + ".port");
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx512m",
+                        "-Xmx" + heapMegabytes + "m",
                         "-XX:MaxDirectMemorySize=" + megabytes + "m",
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
@@ -145,6 +146,24 @@ class LittleDirectMemoryIT {
         replica.call("READONLY");
         PlainClient.await(() -> replica.call("GET large").equals(VALUE.repeat(120)));
         assertThat(log() + Files.readString(folder.resolve("replica.log"))).doesNotContain("MemoryError");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"128, 128, 50000, 1", "512, 10, 100, 250"})
+    void aReplicaMayLagBy64MiB(int heap, int direct, int size, int batch) throws Exception {
+        heapMegabytes = heap;
+        startPrimary(direct);
+        PlainClient replica = connect(address);
+        assertThat(replica.call("COPYMAP")).startsWith("[SET, first, 1");
+
+        for (int i = 0; i < 1000; i++) {
+            primary.write(("SET key " + "x".repeat(size) + "\r\n").repeat(batch));
+            for (int k = 0; k < batch; k++) {
+                assertThat(primary.read()).isEqualTo("+OK");
+            }
+        }
+
+        assertThat(primary.call("CLIENT LIST")).contains("cmd=copymap");
     }
 
     @Test
