@@ -279,10 +279,8 @@ public final class ClusterBuilder {
                 Stream.concat(SERVER_DEFAULTS.stream(), settings.stream()).toList();
         Ports ports = hasFixedPorts() ? Ports.from(firstPort) : Ports.free(origin.ports());
         Setup setup = new Setup(servers, lines, nodeTimeout, password, tls, waitLimit, isProxied);
-        if (isProxied
-                && (tls
-                        || setup.value(".*-announce-(client-)?port|bind-source-addr")
-                                .isPresent())) {
+        String settingsOfProxy = ".*-announce-(client-)?port|bind-source-addr";
+        if (isProxied && (tls || setup.value(settingsOfProxy).isPresent())) {
             throw new IllegalStateException("proxied() cannot be combined with "
                     + (tls ? "tls()" : "bind-source-addr or an announced client port") + ": remove one of them");
         }

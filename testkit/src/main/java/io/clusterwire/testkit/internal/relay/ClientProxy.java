@@ -11,6 +11,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +25,7 @@ public final class ClientProxy {
     /** Servers connect from here, because a replica's first PING looks like that of a client. */
     public static final String SERVER_SOURCE = "127.0.0.2";
 
-    final Map<String, Refusal> refusals = new ConcurrentHashMap<>();
+    final Map<String, String> refusals = new ConcurrentHashMap<>();
     final Set<ProxyLink> links = ConcurrentHashMap.newKeySet();
     volatile long delayNanos;
     private final EventLoopGroup loop;
@@ -91,8 +92,11 @@ public final class ClientProxy {
     }
 
     public void fail(String command, String error) {
-        Refusal refusal = Refusal.of(command, error);
-        refusals.put(refusal.command(), refusal);
+        if (!command.matches("[^\\s|]+([ |][^\\s|]+)?") || error.isBlank()) {
+            throw new IllegalArgumentException("command '" + command + "' with error '" + error
+                    + "' (expected: a name such as SET or CLUSTER SLOTS, and a text such as ERR failed)");
+        }
+        refusals.put(command.toLowerCase(Locale.ROOT).replace(' ', '|'), error.replaceAll("[\r\n]", " "));
     }
 
     /** Also applies to the replies that are held now. */

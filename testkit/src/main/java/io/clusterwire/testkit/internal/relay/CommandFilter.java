@@ -9,25 +9,34 @@ import io.netty.buffer.ByteBuf;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.UUID;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Applies {@link Refusal}s to the bytes of one connection, without I/O. Not thread-safe. */
+/**
+ * Fails commands of one connection, without I/O. The node gets an invalid request in their place, so it keeps the order
+ * of the replies and aborts a transaction. The filter then replaces the text of the error. Not thread-safe.
+ */
 final class CommandFilter {
     /** The start of a request that only replication and MIGRATE send. Its value can still be incomplete. */
     private static final Pattern OF_NODE =
             Pattern.compile("(?i)(\\*\\d+\r\n\\$\\d+\r\n)?(REPLCONF|P?SYNC|RESTORE-ASKING)\\s");
 
+    /** Only a refused EXEC ends a transaction. Before the login, Valkey 9 replies NOAUTH to an unknown command. */
+    private static final Map<String, String> SUBSTITUTES = Map.of("exec", "exec x", "auth", "auth", "hello", "reset x");
+
+    private static final Pattern REFUSED = Pattern.compile("(?:unknown command|arguments for) '([^']+)'");
     private static final int NAME_BYTES = 64;
 
-    private final Map<String, Refusal> refusals;
-    private final Map<String, String> errorsByMarker = new HashMap<>();
+    private final Map<String, String> refusals;
+    private final Map<String, String> errorsBySubstitute = new HashMap<>();
     private final RespRequestReader requests = new RespRequestReader();
     private final RespReader replies = new RespReader();
     private boolean isInReply;
     /** Whether another node has connected. Its bytes pass unchanged and at once. */
     boolean isOfNode;
 
-    CommandFilter(Map<String, Refusal> refusals, boolean isOfNode) {
+    CommandFilter(Map<String, String> refusals, boolean isOfNode) {
         this.refusals = refusals;
         this.isOfNode = isOfNode;
     }
@@ -43,13 +52,15 @@ final class CommandFilter {
                 if (words == RespRequestReader.NEED_MORE) {
                     break;
                 }
-                Refusal refusal = words > 1 ? refusals.get(word(in, 0) + "|" + word(in, 1)) : null;
-                refusal = refusal == null && words > 0 ? refusals.get(word(in, 0)) : refusal;
-                if (refusal == null) {
+                String name = words > 0 ? word(in, 0) : "";
+                String error = refusals.getOrDefault(words > 1 ? name + "|" + word(in, 1) : name, refusals.get(name));
+                if (error == null) {
                     out.writeBytes(in, start, in.readerIndex() - start);
                 } else {
-                    errorsByMarker.put(refusal.marker(), refusal.error());
-                    out.writeCharSequence(refusal.substitute() + "\r\n", UTF_8);
+                    String unknown = "clusterwire-" + UUID.nameUUIDFromBytes(error.getBytes(UTF_8));
+                    String substitute = SUBSTITUTES.getOrDefault(name, unknown);
+                    errorsBySubstitute.put(substitute.split(" ", 2)[0], error);
+                    out.writeCharSequence(substitute + "\r\n", UTF_8);
                 }
             }
         } catch (RespException e) {
@@ -78,15 +89,12 @@ final class CommandFilter {
                 }
                 isInReply = !replies.skip(in);
                 int length = in.readerIndex() - start;
-                String line = isError ? in.toString(start, length, UTF_8) : "";
-                String marker = errorsByMarker.keySet().stream()
-                        .filter(line::contains)
-                        .findAny()
-                        .orElse(null);
-                if (marker == null) {
+                Matcher refused = REFUSED.matcher(isError ? in.toString(start, length, UTF_8) : "");
+                String error = refused.find() ? errorsBySubstitute.get(refused.group(1)) : null;
+                if (error == null) {
                     out.writeBytes(in, start, length);
                 } else {
-                    out.writeCharSequence("-" + errorsByMarker.get(marker) + "\r\n", UTF_8);
+                    out.writeCharSequence("-" + error + "\r\n", UTF_8);
                 }
                 if (isInReply) {
                     return;

@@ -26,14 +26,16 @@ class CommandFilterTest {
 
     @Test
     void onlyTheCommandAndItsErrorChangeHoweverTheBytesAreSplit() {
-        Refusal set = Refusal.of("SET", "OOM no");
+        Map<String, String> refusals = Map.of("set", "OOM no");
+        String substitute = pass("SET\n", 1, new CommandFilter(refusals, false)::requests);
+        assertThat(substitute).matches("clusterwire-\\S+\r\n");
         String requests = request("ECHO " + request("PSYNC") + request("SET a 1")) + "\r\n*0\r\nSETEX a 1 \u00ff\n";
-        String error = "-ERR unknown command '" + set.marker() + "'\r\n";
+        String error = "-ERR unknown command '" + substitute.strip() + "'\r\n";
         String replies = "$" + error.length() + "\r\n" + error + "\r\n*1\r\n" + error + "-ERR other\r\n>1\r\n+a-\r\n";
         for (int size = 1; size < 400; size++) {
-            CommandFilter filter = new CommandFilter(Map.of("set", set), false);
+            CommandFilter filter = new CommandFilter(refusals, false);
             assertThat(pass(requests + request("SET a 1") + "set a 2\n*x\r\nrest", size, filter::requests))
-                    .isEqualTo(requests + (set.substitute() + "\r\n").repeat(2) + "*x\r\nrest");
+                    .isEqualTo(requests + substitute.repeat(2) + "*x\r\nrest");
             assertThat(pass(replies + error + replies + "?rest", size, filter::replies))
                     .isEqualTo(replies + "-OOM no\r\n" + replies + "?rest");
         }
