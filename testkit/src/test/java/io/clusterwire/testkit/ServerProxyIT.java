@@ -7,8 +7,11 @@ import io.clusterwire.testing.PlainClient;
 import io.clusterwire.testing.Programs;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
 class ServerProxyIT extends ProxyContract {
@@ -36,6 +39,16 @@ class ServerProxyIT extends ProxyContract {
             assertThatThrownBy(() -> PlainClient.ask(node.address(), "PING")).isInstanceOf(ConnectException.class);
             return true;
         });
+    }
+
+    @Test
+    void aProgramThatIgnoresTheAnnouncedPortIsRefused(@TempDir Path folder) throws IOException {
+        Path program = Files.writeString(
+                folder.resolve("server"),
+                "#!/bin/sh\nexec '" + Programs.server() + "' \"$@\" --cluster-announce-port 0\n");
+        assertThat(program.toFile().setExecutable(true)).isTrue();
+        ClusterBuilder builder = builder().servers(program).unformed(1).proxied();
+        assertThatThrownBy(() -> builder.start().close()).hasMessageContainingAll("cluster-announce-port", "proxied()");
     }
 
     @Test

@@ -104,6 +104,13 @@ public final class ServerProcess extends Node {
             throw new IOException(
                     program + " at " + this + " ended with status " + started.exitValue() + ":\n" + endOfLog());
         }
+        if (proxy.isPresent()) {
+            try (KitConnection connection = connect()) {
+                if (!connection.ask("CLUSTER", "NODES").text().contains(":" + port() + "@")) {
+                    throw new IOException(program + " ignores cluster-announce-port, which proxied() needs");
+                }
+            }
+        }
         syncRoute();
     }
 
