@@ -218,7 +218,12 @@ public final class ClusterExtension
     public void beforeEach(ExtensionContext context) throws InterruptedException {
         enter(context, false);
         turn.lockInterruptibly();
-        started().ifPresent(this::reset);
+        started().ifPresent(current -> {
+            reset(current);
+            // From here on, start and replicate are calls of this test, not clean-ups of an earlier one.
+            current.cluster.revived.clear();
+            current.cluster.rejoined.clear();
+        });
     }
 
     @Override

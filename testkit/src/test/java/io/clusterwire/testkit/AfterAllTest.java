@@ -10,6 +10,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Disabled;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -134,6 +135,11 @@ class AfterAllTest {
     }
 
     @Test
+    void asIn5f9fee3AnEarlierTestsFaultHidesNoMistake() {
+        pass(2, MistakeAfterFault.class);
+    }
+
+    @Test
     void theMethodFindsTheDataAndNoFaultOfAProxy() {
         pass(1, AfterFailedCommand.class);
     }
@@ -167,6 +173,22 @@ class AfterAllTest {
         static void check() {
             cleanUp.run();
             assertThat(used.primaryOf("a").text("DEL", "a", "{a}2")).isEqualTo("2");
+        }
+    }
+
+    @Disabled("run by the enclosing class")
+    static class MistakeAfterFault {
+        @RegisterExtension
+        static final ClusterExtension REDIS =
+                new ClusterExtension(TestCluster.builder().primaries(2));
+
+        @RepeatedTest(2)
+        void test(TestCluster cluster) {
+            assertThatThrownBy(() -> cluster.node(1).replicate(cluster.node(0))).hasMessageContaining("slots");
+            assertThatThrownBy(cluster.node(2)::start).hasMessageContaining("is running");
+            cluster.node(1).failOver();
+            cluster.node(1).restartWithoutDisk();
+            cluster.node(2).kill();
         }
     }
 
