@@ -12,11 +12,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Runs each disturbance while all clients write at the same rate, and prints a table. Arguments: seconds, then names of clients and disturbances; none for all. */
-final class CompareLaws {
+final class CompareUnderFaults {
     /** At most 500 keys a second, which is 2,500 commands: a rate that every client can keep. */
     private static final long INTERVAL_NANOS = 2_000_000;
 
-    private CompareLaws() {}
+    private CompareUnderFaults() {}
 
     public static void main(String[] arguments) throws Exception {
         int seconds = Integer.parseInt(arguments[0]);
