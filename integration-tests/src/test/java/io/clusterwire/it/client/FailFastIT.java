@@ -13,6 +13,7 @@ import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.netty.client.Batch;
 import io.clusterwire.netty.client.ClusterClient;
 import io.clusterwire.resp.RespValue;
+import io.clusterwire.testing.Programs;
 import io.clusterwire.testkit.HeldMove;
 import io.clusterwire.testkit.TestCluster;
 import io.clusterwire.testkit.TestNode;
@@ -44,6 +45,7 @@ class FailFastIT {
     @BeforeAll
     static void start() {
         cluster = LiveServers.builder()
+                .servers(Programs.server())
                 .proxied()
                 .primaries(2)
                 .replicas(1)
