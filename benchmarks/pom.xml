@@ -111,6 +111,12 @@
       <version>1.7.36</version>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <!-- Its listeners end tests that hang. -->
+      <groupId>io.clusterwire</groupId>
+      <artifactId>clusterwire-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
