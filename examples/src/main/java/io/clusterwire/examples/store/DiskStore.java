@@ -18,18 +18,16 @@ import org.jspecify.annotations.Nullable;
 /** GET, SET and DEL on H2's MVStore. It holds all five types, and confirms a write only when that is on disk. */
 @SuppressWarnings("NullAway.Init") // start() opens the database.
 public final class DiskStore implements MigratingStore {
-    private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(true);
     private final Path data;
     private final Path version; // Of the last commit, because H2 silently opens a damaged file at an older version.
     private final long[] counts = new long[SlotHash.SLOT_COUNT];
     private final Map<Integer, CompletableFuture<?>> commitOfSlot = new HashMap<>();
     private final ExecutorService committer = Executors.newSingleThreadExecutor();
-    private CompletableFuture<?> lastCommit = DONE;
+    private CompletableFuture<?> lastCommit = CompletableFuture.completedFuture(true);
     private volatile boolean isCommitQueued;
     private MVStore database;
-    // (slot, key) -> (checksum: 4 bytes, expiry: 8 bytes, dump)
-    // Both are in Base64, because the recovery of H2 can mistake a text like "chunk:1" for one of its headers.
-    private MVMap<byte[], byte[]> rows;
+    // In Base64, because the recovery of H2 can mistake a text like "chunk:1" for one of its headers.
+    private MVMap<byte[], byte[]> rows; // (slot, key) -> (checksum: 4 bytes, expiry: 8 bytes, dump)
 
     /** Creates a store for one start of a node. Pass the folder of that node, which creates and locks it. */
     public DiskStore(Path folder) {
@@ -46,12 +44,13 @@ public final class DiskStore implements MigratingStore {
             }
         };
         try {
-            long confirmed = Files.exists(version) ? Long.parseLong("0" + Files.readString(version)) : 0;
-            DataUtils.checkArgument(confirmed == 0 || Files.size(data) > 0, "it is empty");
+            ByteBuffer last = ByteBuffer.wrap(Files.exists(version) ? Files.readAllBytes(version) : new byte[8]);
+            DataUtils.checkArgument(last.limit() == 8, "data.version is damaged");
+            DataUtils.checkArgument(Files.notExists(version) || Files.size(data) > 0, "it is empty");
             file.open(data.toString(), false, null);
             var builder = new MVStore.Builder().adoptFileStore(file).autoCommitDisabled();
             database = builder.autoCommitBufferSize(0).open(); // Otherwise put() can commit on the event loop.
-            DataUtils.checkArgument(database.getCurrentVersion() >= confirmed, "it lacks confirmed writes");
+            DataUtils.checkArgument(database.getCurrentVersion() >= last.getLong(), "it lacks confirmed writes");
             // Reuse space early: commits are synced. H2 still keeps five versions, and a read spans at most two.
             database.setRetentionTime(0);
             var types = new MVMap.Builder<byte[], byte[]>().keyType(ByteArrayDataType.INSTANCE);
@@ -61,9 +60,9 @@ public final class DiskStore implements MigratingStore {
                 counts[SlotHash.slot(key(id))]++;
             }
             commit();
-            if (File.separatorChar == '/') { // Windows cannot sync a folder.
-                try (FileChannel folder = FileChannel.open(data.getParent())) {
-                    folder.force(true);
+            for (Path path : File.separatorChar == '/' ? List.of(version, data.getParent()) : List.<Path>of()) {
+                try (FileChannel created = FileChannel.open(path)) { // Windows cannot sync in this way.
+                    created.force(true);
                 }
             }
         } catch (IOException | RuntimeException e) {
@@ -87,18 +86,19 @@ public final class DiskStore implements MigratingStore {
     public void execute(Request request) {
         byte[] key = request.bytes(1);
         StoredValue value = request.name().equals("set") ? null : read(key);
-        RespValue reply;
+        CompletableFuture<?> commit = commitOfSlot.get(request.slot());
         if (request.name().equals("set")) {
             write(key, StoredValue.ofString(request.bytes(2)));
-            reply = RespText.simple("OK");
+            request.replyLater(lastCommit.thenApply(done -> RespText.simple("OK")));
         } else if (request.name().equals("del")) {
             delete(key);
-            reply = RespScalar.of(value == null ? 0 : 1);
-        } else {
-            reply = value == null ? RespScalar.NULL : RespText.bulk(value.asString());
+            request.replyLater(lastCommit.thenApply(done -> RespScalar.of(value == null ? 0 : 1)));
+        } else if (commit == null || (commit.isDone() && !commit.isCompletedExceptionally())) {
+            request.reply().reply(value == null ? RespScalar.NULL : RespText.bulk(value.asString()));
+        } else { // GET waits too, so that it never returns a value that a crash can undo.
+            RespValue reply = value == null ? RespScalar.NULL : RespText.bulk(value.asString());
+            request.replyLater(commit.thenApply(done -> reply));
         }
-        // GET waits too, so that it never returns a value that a crash can undo.
-        request.replyLater(commitOfSlot.getOrDefault(request.slot(), DONE).thenApply(done -> reply));
     }
 
     @Override
@@ -167,7 +167,8 @@ public final class DiskStore implements MigratingStore {
             }
             database.commit();
             database.sync();
-            Files.writeString(version, Long.toString(database.getCurrentVersion()), StandardOpenOption.CREATE);
+            ByteBuffer last = ByteBuffer.allocate(8).putLong(database.getCurrentVersion());
+            Files.write(version, last.array(), StandardOpenOption.CREATE); // In place, so a crash cannot empty it.
         } catch (IOException | RuntimeException e) {
             database.closeImmediately(); // A second sync could succeed without the data, so all later commits fail.
             throw new IllegalStateException("cannot write " + data + ": check the disk, and restart the node", e);

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -222,6 +223,38 @@ class DiskStoreTest {
         Files.writeString(data, whole, ISO_8859_1);
         node = builder().start();
         assertThat(ask("DBSIZE")).isEqualTo(":2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 50})
+    void shouldRefuseAFolderWithBothFilesTruncated(int percent) throws IOException {
+        for (int i = 0; i < 12; i++) {
+            assertThat(ask("SET " + i + " " + "v".repeat(5000))).isEqualTo("+OK");
+        }
+        node.close();
+        for (Path file : List.of(folder.resolve("data.mv"), folder.resolve("data.version"))) {
+            byte[] whole = Files.readAllBytes(file);
+            Files.write(file, Arrays.copyOf(whole, whole.length * percent / 100));
+        }
+        Map<Path, String> before = files();
+        assertThatThrownBy(() -> node = builder().start()).hasMessageContaining("data.version is damaged");
+        assertThat(files()).isEqualTo(before);
+    }
+
+    @Test
+    void shouldOpenABackupOnlyWithoutTheNewerVersion() throws IOException {
+        assertThat(ask("SET a 1")).isEqualTo("+OK");
+        node.close();
+        byte[] backup = Files.readAllBytes(folder.resolve("data.mv"));
+        reopen();
+        store.delete(bytes("a"));
+        store.stop(true);
+        Files.write(folder.resolve("data.mv"), backup);
+        assertThatThrownBy(() -> builder().start()).hasMessageContaining("lacks confirmed writes");
+
+        Files.delete(folder.resolve("data.version"));
+        node = builder().start();
+        assertThat(ask("DBSIZE")).isEqualTo(":1");
     }
 
     private static String base64(String text) {
