@@ -151,10 +151,11 @@ class IncidentSearchIT {
                 assertThat(writer.awaitTermination(2, TimeUnit.MINUTES)).isTrue();
                 client.close();
             }
-            verify(held);
+            TestNode member = incidents.running().get(0); // A forgotten node is no member when it returns.
+            verify(held, member);
             if (incidents.hasLostNodes()) { // They were declared gone, and return all the same.
                 handbook.startCrashedNodes();
-                verify(held);
+                verify(held, member);
             }
         }
 
@@ -286,7 +287,7 @@ class IncidentSearchIT {
                     .orElse(null);
         }
 
-        private void verify(Map<String, Set<String>> census) throws IOException {
+        private void verify(Map<String, Set<String>> census, TestNode member) throws IOException {
             Map<String, Set<String>> held = new HashMap<>(census);
             Set<String> expected = new TreeSet<>(acknowledged);
             // The counts of the census decide: later writes make even a stale copy the larger one.
@@ -303,7 +304,7 @@ class IncidentSearchIT {
                     .forEach(loss -> held.getOrDefault(loss.group(1), new TreeSet<>())
                             .removeIf(key -> SlotSet.parse(loss.group(2)).contains(SlotHash.slot(key))));
             held.values().forEach(expected::addAll);
-            Set<String> lost = incidents.unreadable(expected);
+            Set<String> lost = incidents.unreadable(member, expected);
             assertThat(expected).isNotEmpty();
             assertThat(lost.stream().limit(5))
                     .as("%d of %d keys are lost", lost.size(), expected.size())

@@ -147,8 +147,13 @@ final class Incidents implements AutoCloseable {
 
     /** Returns the keys that a new client cannot read. */
     Set<String> unreadable(Collection<String> keys) throws IOException {
+        return unreadable(running().get(0), keys);
+    }
+
+    /** The same for a client that starts at this node. */
+    Set<String> unreadable(TestNode entry, Collection<String> keys) throws IOException {
         try (Census client = newClient()) {
-            return client.unreadable(running().get(0), keys);
+            return client.unreadable(entry, keys);
         }
     }
 
