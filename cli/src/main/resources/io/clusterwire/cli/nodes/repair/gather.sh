@@ -1,16 +1,19 @@
-has_new_epoch() {
-    send "$1" CLUSTER BUMPEPOCH
-    [ "${reply%% *}" = BUMPED ]
+# bump NODE: fails while the node believes that it has the greatest epoch. $reply can be a refusal.
+bump() {
+    offer "$1" CLUSTER BUMPEPOCH
+    [ "${reply%% *}" != STILL ]
 }
 
 # raise_epochs HOLDER: after find_owner. A crashed target can have saved a slot and a new epoch that no other node
 # knows. At its return it would take that slot from the owner, and with an equal epoch its shard from the holder.
 raise_epochs() {
     flagged 'fail|fail[?]|noaddr' "$(say "$view" | awk '$3 ~ /master/ && NF == 8')" || return 0
-    rehearse "$owner" 'CLUSTER BUMPEPOCH'
-    rehearse "$1" 'CLUSTER BUMPEPOCH'
-    send "$owner" CLUSTER BUMPEPOCH
-    await "${1#*@} has a new epoch" has_new_epoch "$1" # It takes none while it believes that it has the greatest.
+    if ! bump "$owner" || [ "${reply%% *}" = BUMPED ]; then
+        await "${1#*@} has a new epoch" bump "$1"
+    fi
+    [ "${reply%% *}" = BUMPED ] || say "  warning: $called refuses CLUSTER BUMPEPOCH: $reply
+  The primary that is down can take slots back with old data. Before you start it, let a permitted user send
+  that command to ${owner#*@}, and then to ${1#*@} until it replies BUMPED."
 }
 
 # send_back HOLDER SLOTS: after find_owner, moves the keys of its slots to the owner. The holder can use them only while
