@@ -37,12 +37,23 @@ class VerdictTest {
         master        | 192.0.2.3:3: refused | 1 | degraded: a primary
         master        | 192.0.2.2:2: refused | 1 | degraded: a primary
         master        | 192.0.2.2:2: NOPERM  | 0 | degraded: a primary
+        master        | 192.0.2.2:2: NOAUTH  | 0 | degraded: a primary
         """)
     void shouldFollowClientsToTheNodeThatTheyAreSentTo(String flags, String silent, int status, String state) {
         CliRun run = check(MOVING.replace("@13 master", "@13 " + flags)
                 + (silent == null ? "" : "Could not connect to node at " + silent + "\n"));
 
         assertThat(run.out()).startsWith(state);
+        assertThat(run.status()).isEqualTo(status);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"23, 0", "123, 0", "1, 1", "22, 1"})
+    void shouldPassAClusterThatWasCollectedThroughAForwardedPort(String silent, int status) {
+        CliRun run = check("127.0.0.1:9> CLUSTER NODES\n" + NODES
+                + silent.replaceAll("[1-3]", "\nCould not connect to node at 192.0.2.$0:$0: no reply within 5 s\n"));
+
+        assertThat(run.out()).startsWith("degraded: a primary");
         assertThat(run.status()).isEqualTo(status);
     }
 
@@ -73,6 +84,14 @@ class VerdictTest {
         failed nodes healthy          | 0
         nodes failed nodes healthy    | 0
         at1 down at1 healthy          | 0
+        typed down typed healthy      | 0
+        typed down typed other        | 1
+        typed down healthy            | 1
+        unowned nodes                 | 0
+        nodes unowned                 | 1
+        failed failed nodes           | 0
+        failed nodes second           | 0
+        other failed nodes            | 1
         """)
     void shouldJudgeTheLastInfoOfEachNode(String parts, int status) {
         StringBuilder text = new StringBuilder();
@@ -83,6 +102,9 @@ class VerdictTest {
                         case "failed" -> info("ok", 100, 1);
                         case "down" -> info("fail", 100, 1);
                         case "healthy" -> info("ok", 0, 1);
+                        case "second" -> NODES.replace("myself,", "").replace("@12 ", "@12 myself,");
+                        case "unowned" -> info("ok", 0, 1).replace("16384", "16000");
+                        case "typed" -> "$ redis-cli cluster info\n";
                         case "other" -> info("ok", 0, 2);
                         default -> part.replaceAll("at(.)", "192.0.2.$1:$1> CLUSTER INFO\n");
                     });

@@ -21,9 +21,11 @@ import org.jspecify.annotations.Nullable;
 final class ServiceCheck {
     private static final Pattern ADDRESS = Pattern.compile("(?:^|\\s)\\[?([^\\s\\[\\]]+?)]?(:[0-9]{1,5})\\b");
     private static final Pattern REFUSAL = Pattern.compile("\\b(?:BUSY|LOADING)\\b|max number of clients");
+    private static final Pattern LOGIN = Pattern.compile("NOPERM|NOAUTH|WRONGPASS");
 
     private final List<ViewFacts> views;
     private final Set<String> reported = new HashSet<>();
+    private final Set<NodeId> silent = new HashSet<>();
     private final SlotSet.Builder refused = SlotSet.builder();
     private final Map<NodeId, SlotSet> arriving = new HashMap<>();
     private @Nullable Map<String, ClusterNode> members;
@@ -32,6 +34,23 @@ final class ServiceCheck {
     ServiceCheck(List<ViewFacts> views) {
         this.views = views;
         views.forEach(facts -> facts.view.myself().ifPresent(this::addMoves));
+        views.forEach(facts -> facts.dump.context().troubles().forEach(this::addSilence));
+    }
+
+    private void addSilence(Trouble trouble) {
+        Matcher found = ADDRESS.matcher(trouble.text());
+        boolean unanswered = trouble.text().startsWith(ShellScript.NO_ANSWER) && found.find();
+        ClusterNode node = unanswered ? member(found.group(1) + found.group(2)) : null;
+        if (node != null) {
+            silent.add(node.id());
+        }
+    }
+
+    /** Whether the collect script reached most healthy members, which it does not through a forwarded port. */
+    private boolean reachedMost(ViewFacts facts) {
+        List<ClusterNode> healthy =
+                facts.view.nodes().stream().filter(ViewFacts::isHealthy).toList();
+        return 2 * healthy.stream().filter(node -> silent.contains(node.id())).count() < healthy.size();
     }
 
     private void addMoves(ClusterNode source) {
@@ -54,6 +73,7 @@ final class ServiceCheck {
 
     /** Checks the lines of one view about nodes that did not answer. */
     void checkReplies(ViewFacts facts, Findings findings) {
+        boolean inside = !silent.isEmpty() && reachedMost(facts);
         for (Trouble trouble : facts.dump.context().troubles()) {
             Matcher found = ADDRESS.matcher(trouble.text());
             Matcher refusal = REFUSAL.matcher(trouble.text());
@@ -66,7 +86,7 @@ final class ServiceCheck {
                     reportRefusal(address, refusal.group(), findings);
                 }
             } else if (trouble.text().startsWith(ShellScript.NO_ANSWER)) {
-                reportSilence(member(address), trouble, findings);
+                reportSilence(member(address), trouble, inside, findings);
             }
         }
     }
@@ -92,8 +112,8 @@ final class ServiceCheck {
                 message);
     }
 
-    /** Other machines may reach such a primary, so its slots are not counted. NOPERM concerns only the script. */
-    private void reportSilence(@Nullable ClusterNode node, Trouble trouble, Findings findings) {
+    /** Other machines may reach such a primary, so its slots are not counted. Clients may have another login. */
+    private void reportSilence(@Nullable ClusterNode node, Trouble trouble, boolean inside, Findings findings) {
         if (node != null
                 && !slotsSentTo(node).isEmpty()
                 && views.stream()
@@ -103,7 +123,7 @@ final class ServiceCheck {
                     + Findings.slots(slotsSentTo(node))
                     + ". Check that the node runs and that this machine reaches it.";
             findings.add(
-                    trouble.text().contains("NOPERM") ? Severity.WARNING : Severity.ERROR,
+                    inside && !LOGIN.matcher(trouble.text()).find() ? Severity.ERROR : Severity.WARNING,
                     Finding.REPORTED_TROUBLE,
                     List.of(node.id()),
                     slotsSentTo(node),

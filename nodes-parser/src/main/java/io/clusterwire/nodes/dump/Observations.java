@@ -42,7 +42,7 @@ final class Observations {
     /** A listing, or a reply without one, and the replies that were assigned to it. */
     private static final class Entry {
         final Source source;
-        final ClientOptions client;
+        final Invocation invocation;
         final @Nullable NodeReply reply;
         final Map<Subject, Map<String, String>> replies = new EnumMap<>(Subject.class);
         Dump dump;
@@ -52,10 +52,9 @@ final class Observations {
         final List<Entry> neighbours = new ArrayList<>(2);
 
         Entry(Dump dump, Listing listing) {
-            Invocation invocation = listing.line(0).invocation;
+            this.invocation = listing.line(0).invocation;
             this.dump = dump;
             this.source = new Source(listing.notes.origin, listing.notes.queried, invocation.moment());
-            this.client = invocation.client();
             this.reply = listing.reply;
         }
 
@@ -100,6 +99,7 @@ final class Observations {
     List<Observation> join() {
         findNeighbours();
         findSuperseded();
+        findRefuted();
         Map<Subject, Integer> counts = new EnumMap<>(Subject.class);
         for (Entry entry : entries) {
             if (entry.reply != null) {
@@ -139,7 +139,7 @@ final class Observations {
         }
     }
 
-    /** Finds each CLUSTER INFO with a failure that a healthy INFO or listing of the same node follows. */
+    /** Finds each CLUSTER INFO with a failure that a healthy INFO of the same node follows. */
     private void findSuperseded() {
         Map<List<Object>, Entry> healthy = new HashMap<>();
         for (int i = entries.size() - 1; i >= 0; i--) {
@@ -148,27 +148,43 @@ final class Observations {
             if (entry.dump.content() instanceof Dump.Info reply
                     && !String.valueOf(source.queried).contains("$")) {
                 ClusterInfo info = reply.info();
-                long failed = info.number("cluster_slots_fail").orElse(0);
                 // Replies without a prompt can be of several nodes, of which only one has cluster_state:fail.
                 boolean named = source.isKnown() && isDistinct(source);
                 List<Object> node = List.of(source, named ? "" : info.number("cluster_my_epoch"));
-                Entry later = source.isKnown() || (info.isOk() && views > 0) ? healthy.get(node) : null;
+                Entry later = healthy.get(node);
+                boolean sameNode = source.isKnown() || (info.isOk() && views > 0);
                 if (info.isOk() && info.number("cluster_slots_ok").orElse(0) == SlotHash.SLOT_COUNT) {
                     healthy.put(node, entry);
-                } else if (later != null) {
+                } else if (later != null && (sameNode || later.invocation.line() > entry.invocation.line())) {
                     entry.superseded = views < 2 || later.neighbours.equals(entry.neighbours);
-                } else if (i == 0 && views == 1 && info.isOk() && failed > 0) {
-                    entry.superseded = candidates(entry).anyMatch(Observations::isConnected);
                 }
             }
         }
     }
 
-    private static boolean isConnected(Entry listing) {
-        return listing.dump.content() instanceof Dump.Nodes nodes
-                && nodes.view().nodes().stream()
-                        .allMatch(node ->
-                                node.slotCount() == 0 || node.linkState().equals(ClusterNode.CONNECTED));
+    /** Finds the replies at the start of the text that count unserved slots, which the listing after them refutes. */
+    private void findRefuted() {
+        List<Entry> leading =
+                entries.stream().takeWhile(Observations::countsUnservedSlots).toList();
+        // With further replies, their order tells which listing each belongs to.
+        if (!leading.isEmpty() && (views == 1 || leading.size() + views == entries.size())) {
+            List<Entry> served = leading.get(0).neighbours.stream()
+                    .filter(Observations::servesAllSlots)
+                    .toList();
+            leading.forEach(entry -> entry.superseded |= candidates(entry).anyMatch(served::contains));
+        }
+    }
+
+    private static boolean countsUnservedSlots(Entry entry) {
+        return entry.dump.content() instanceof Dump.Info reply
+                && reply.info().isOk()
+                && reply.info().number("cluster_slots_ok").orElse(SlotHash.SLOT_COUNT) < SlotHash.SLOT_COUNT;
+    }
+
+    private static boolean servesAllSlots(Entry listing) {
+        Stream<ClusterNode> connected = ((Dump.Nodes) listing.dump.content())
+                .view().nodes().stream().filter(node -> node.linkState().equals(ClusterNode.CONNECTED));
+        return connected.mapToInt(ClusterNode::slotCount).sum() == SlotHash.SLOT_COUNT;
     }
 
     private void joinInfo(Entry entry, ClusterInfo info) {
@@ -253,7 +269,7 @@ final class Observations {
                 entry.replies.getOrDefault(Subject.REPLICATION, Map.of()),
                 entry.replies.containsKey(Subject.KEYSPACE) ? OptionalLong.of(UsageReply.keys(usage)) : size,
                 usage,
-                entry.client,
+                entry.invocation.client(),
                 entry.superseded || entry.source.moment < newest);
     }
 
