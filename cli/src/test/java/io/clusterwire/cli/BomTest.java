@@ -30,7 +30,7 @@ class BomTest {
 
         List<String> listed = new ArrayList<>();
         for (Element dependency : elements(pom(ROOT.resolve("bom")), "dependency")) {
-            assertThat(child(dependency, "groupId")).isEqualTo("io.clusterwire");
+            assertThat(child(dependency, "groupId")).isEqualTo("${project.groupId}");
             assertThat(child(dependency, "version")).isEqualTo("${project.version}");
             assertThat(dependency.getElementsByTagName("scope").getLength()).isZero();
             listed.add(artifactId(dependency));
