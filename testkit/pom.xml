@@ -24,7 +24,7 @@
       -Djunit.jupiter.execution.parallel.enabled=true
       -Djunit.jupiter.execution.parallel.config.executor-service=WORKER_THREAD_POOL
       -Djunit.jupiter.execution.parallel.config.strategy=fixed
-      -Djunit.jupiter.execution.parallel.config.fixed.parallelism=4
+      -Djunit.jupiter.execution.parallel.config.fixed.parallelism=6
     </argLine>
   </properties>
 

@@ -41,6 +41,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 /** A client that does not support clusters uses one through the proxy. */
 @Live
 @Tag("long")
+@Tag("valkey-only")
 class ProxyIT {
 
     @AutoClose
