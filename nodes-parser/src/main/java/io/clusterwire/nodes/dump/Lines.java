@@ -102,9 +102,7 @@ final class Lines {
         if (kind == LineKind.JSON && writtenOut) {
             kind = LineKind.TEXT; // The value that contains what was written out, not the listing.
         }
-        invocation = kind == LineKind.COMMAND
-                ? invocation.then(CommandLine.of(plain), number)
-                : invocation.after(plain, number);
+        invocation = kind == LineKind.COMMAND ? invocation.then(plain, number) : invocation.after(plain, number);
         Line line = new Line(plain, kind, number, invocation);
         line.verbatim =
                 kind.isUnquoted() && isVerbatim(line) && !previous.text.strip().startsWith("=");

@@ -15,6 +15,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -149,17 +150,34 @@ final class Observations {
                     && !String.valueOf(source.queried).contains("$")) {
                 ClusterInfo info = reply.info();
                 // Replies without a prompt can be of several nodes, of which only one has cluster_state:fail.
-                boolean named = source.isKnown() && isDistinct(source);
-                List<Object> node = List.of(source, named ? "" : info.number("cluster_my_epoch"));
+                List<Object> place = List.of(source, machineOf(entry));
+                List<Object> node = List.of(place, info.number("cluster_my_epoch"));
                 Entry later = healthy.get(node);
+                if (later == null && source.isKnown() && isDistinct(source)) {
+                    // A failover changes the node's epoch. So does a load balancer, but not the current epoch.
+                    Entry next = healthy.get(place);
+                    later = next != null && currentEpoch(next) > currentEpoch(entry) ? next : null;
+                }
                 boolean sameNode = source.isKnown() || (info.isOk() && views > 0);
                 if (info.isOk() && info.number("cluster_slots_ok").orElse(0) == SlotHash.SLOT_COUNT) {
                     healthy.put(node, entry);
+                    healthy.put(place, entry);
                 } else if (later != null && (sameNode || later.invocation.line() > entry.invocation.line())) {
                     entry.superseded = views < 2 || later.neighbours.equals(entry.neighbours);
                 }
             }
         }
+    }
+
+    /** A local address names another node on each machine, which only the whole command line can show. */
+    private static String machineOf(Entry entry) {
+        boolean isLocal = String.valueOf(entry.source.queried).matches("null|(127[.]|localhost|\\[?::1\\b).*");
+        return isLocal ? entry.invocation.text().strip().toLowerCase(Locale.ROOT) : "";
+    }
+
+    private static long currentEpoch(Entry entry) {
+        ClusterInfo info = ((Dump.Info) entry.dump.content()).info();
+        return info.number("cluster_current_epoch").orElse(0);
     }
 
     /** Finds the replies at the start of the text that count unserved slots, which the listing after them refutes. */
