@@ -50,6 +50,9 @@ final class CheckText {
     private static final int SHOWN_NAMES = 6;
 
     private final CheckReport report;
+    /** False for CLUSTER SLOTS alone, which lists a dead primary like a healthy one. */
+    private final boolean showsHealth;
+
     private final Terminal terminal;
     private final Style style;
     private final Paragraph paragraph;
@@ -60,7 +63,8 @@ final class CheckText {
     private final List<Finding> strays;
     private final Set<RepairStep> printed = new HashSet<>();
 
-    CheckText(CheckReport report, Terminal terminal) {
+    CheckText(CheckReport report, boolean showsHealth, Terminal terminal) {
+        this.showsHealth = showsHealth;
         this.strays = report.findings()
                 .filter(finding -> finding.code().equals(Finding.STRAY_NODE))
                 .toList();
@@ -142,20 +146,26 @@ final class CheckText {
     }
 
     /** The slots of a primary that does not reply are not known to be down, nor to be served. */
-    static String degraded(CheckReport report) {
+    static String degraded(CheckReport report, boolean showsHealth) {
         if (report.findings()
                 .anyMatch(finding -> finding.code().equals(Finding.REPORTED_TROUBLE)
                         && !finding.nodes().isEmpty()
                         && !finding.slots().isEmpty())) {
             return "a primary with slots did not reply to the client, although no node reports it as failed";
         }
-        return report.findings()
-                        .anyMatch(finding -> finding.code().equals(Finding.SUSPECTED)
-                                && finding.severity() == Finding.Severity.ERROR)
-                ? "a primary with slots does not reply, and has not been declared failed"
-                : report.findings().anyMatch(finding -> finding.severity() == Severity.ERROR)
-                        ? "there are errors, and clients may be unable to use some slots"
-                        : "all slots are served, but there are problems";
+        List<String> errors = report.findings()
+                .filter(finding -> finding.severity() == Severity.ERROR)
+                .map(Finding::code)
+                .toList();
+        if (!errors.isEmpty()) {
+            return errors.contains(Finding.SUSPECTED)
+                    ? "a primary with slots does not reply, and has not been declared failed"
+                    : "there are errors, and clients may be unable to use some slots";
+        }
+        return showsHealth
+                        && report.findings().noneMatch(finding -> finding.code().equals(Finding.REPORTED_TROUBLE))
+                ? "all slots are served, but there are problems"
+                : "there are problems, and the input does not show that every slot is served";
     }
 
     /** Whether an excerpt lacks the owners of some slots. */
@@ -204,7 +214,7 @@ final class CheckText {
                         ? outage()
                         : (lacksSlots(report) ? "at least " : "") + lost + " of " + SlotHash.SLOT_COUNT
                                 + " slots are not served" + refusal();
-            case DEGRADED -> degraded(report);
+            case DEGRADED -> degraded(report, showsHealth);
             case OK -> "all slots are served" + (has(ProbeCheck.NOT_CHECKED) ? ", but some checks were not made" : "");
             case UNKNOWN -> "the input does not show whether all slots are served";
         };

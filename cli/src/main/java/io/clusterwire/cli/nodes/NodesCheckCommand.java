@@ -9,6 +9,7 @@ import io.clusterwire.nodes.check.CheckReport;
 import io.clusterwire.nodes.check.ClusterCheck;
 import io.clusterwire.nodes.check.Diagnosis;
 import io.clusterwire.nodes.check.Finding.Severity;
+import io.clusterwire.nodes.dump.Dump;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -104,7 +105,9 @@ final class NodesCheckCommand implements Callable<Integer> {
         } else if (format == Format.json) {
             terminal.out().json(json -> ReportJson.write(report, dumps.flaws(), json));
         } else {
-            new CheckText(report, terminal).print();
+            boolean onlySlots = dumps.observations().values().stream()
+                    .allMatch(each -> each.dump().content() instanceof Dump.Slots);
+            new CheckText(report, !onlySlots, terminal).print();
             if (!ProbeCheck.hasProbes(dumps.observations().values())) {
                 terminal.out().line("");
                 new Paragraph(terminal).print(0, UNSHOWN);

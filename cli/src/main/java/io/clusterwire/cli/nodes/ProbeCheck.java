@@ -11,6 +11,7 @@ import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,9 @@ final class ProbeCheck {
     /** For each subject whose probe failed, the reason at each node. */
     private final Map<String, Map<ClusterNode, String>> failed = new TreeMap<>();
 
+    /** The slots that sources migrate, by target. The source sends clients there with ASK. */
+    private final Map<NodeId, SlotSet.Builder> arriving = new HashMap<>();
+
     private ProbeCheck() {}
 
     static CheckReport extend(CheckReport report, Collection<Observation> observations) {
@@ -46,6 +50,11 @@ final class ProbeCheck {
                 .filter(finding -> finding.code().equals(Finding.STRAY_NODE))
                 .forEach(finding -> finding.nodes().stream().limit(1).forEach(latest::remove));
         ProbeCheck check = new ProbeCheck();
+        latest.values().stream()
+                .flatMap(each -> myself(each).migrating().stream())
+                .forEach(open -> check.arriving
+                        .computeIfAbsent(open.node(), id -> SlotSet.builder())
+                        .addRange(open.slots().first(), open.slots().last()));
         latest.values().forEach(check::checkNode);
         check.failed.forEach(check::reportFailed);
 
@@ -67,9 +76,12 @@ final class ProbeCheck {
                 .anyMatch(name -> name.equals("rdb_last_bgsave_status") || name.startsWith(FAILED_PROBE));
     }
 
+    private static ClusterNode myself(Observation observation) {
+        return observation.dump().view().flatMap(ClusterView::myself).orElseThrow();
+    }
+
     private void checkNode(Observation observation) {
-        ClusterNode node =
-                observation.dump().view().flatMap(ClusterView::myself).orElseThrow();
+        ClusterNode node = myself(observation);
         Map<String, String> fields = new LinkedHashMap<>(observation.usage());
         fields.putAll(observation.replication());
         fields.forEach((name, reason) -> {
@@ -78,8 +90,7 @@ final class ProbeCheck {
                         .put(node, reason);
             }
         });
-        if (node.slotRangeCount() > 0
-                || (node.primaryId() == null && !node.importing().isEmpty())) {
+        if (node.slotRangeCount() > 0 || (node.primaryId() == null && arriving.containsKey(node.id()))) {
             checkDisk(node, fields);
             checkMemory(node, fields);
             checkReplicas(node, fields);
@@ -138,12 +149,9 @@ final class ProbeCheck {
         String message =
                 "Primary " + NodeNames.name(node) + (certain ? " refuses" : " may refuse") + " writes with " + cause;
         Severity severity = certain ? Severity.ERROR : Severity.WARNING;
-        SlotSet.Builder slots = SlotSet.builder().addAll(node.slots());
-        node.importing()
-                .forEach(open ->
-                        slots.addRange(open.slots().first(), open.slots().last()));
-        found.add(
-                new Finding(WRITES_REFUSED, severity, List.of(node.id()), slots.build(), message, Map.of(), List.of()));
+        SlotSet slots = node.slots()
+                .union(arriving.getOrDefault(node.id(), SlotSet.builder()).build());
+        found.add(new Finding(WRITES_REFUSED, severity, List.of(node.id()), slots, message, Map.of(), List.of()));
     }
 
     private void reportFailed(String subject, Map<ClusterNode, String> reasons) {

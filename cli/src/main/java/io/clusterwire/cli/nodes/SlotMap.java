@@ -106,7 +106,7 @@ final class SlotMap {
                 .filter(finding -> finding.code().equals(Finding.NO_REPLICA))
                 .forEach(finding -> unreplicated.addAll(finding.nodes()));
         this.state = report.state();
-        this.headline = headline(report);
+        this.headline = headline(report, view);
         this.origin = origin(title, view);
         Arrays.fill(ownerOf, NOBODY);
         view.nodes().stream()
@@ -168,7 +168,7 @@ final class SlotMap {
                         .anyMatch(node -> node.hasFlag(ClusterNode.FAIL) || node.hasFlag(ClusterNode.SUSPECTED));
     }
 
-    private static String headline(CheckReport report) {
+    private static String headline(CheckReport report, ClusterView view) {
         int down = report.slotsNotServed().orElse(0);
         return switch (report.state()) {
             case DOWN ->
@@ -176,7 +176,7 @@ final class SlotMap {
                         ? "down: commands with keys are rejected"
                         : "down: " + (CheckText.lacksSlots(report) ? "at least " : "") + down + " of "
                                 + SlotHash.SLOT_COUNT + " slots are not served";
-            case DEGRADED -> "degraded: " + CheckText.degraded(report);
+            case DEGRADED -> "degraded: " + CheckText.degraded(report, view.format() != TopologyFormat.SLOTS);
             case OK -> "ok: all slots are served";
             case UNKNOWN -> "unknown: the input does not show whether all slots are served";
         };

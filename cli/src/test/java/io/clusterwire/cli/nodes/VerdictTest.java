@@ -57,6 +57,72 @@ class VerdictTest {
         assertThat(run.status()).isEqualTo(status);
     }
 
+    @ParameterizedTest
+    @CsvSource({"192.0.2.3:3, 1", "127.0.0.1:9, 0"})
+    void shouldFailIfOnlyNodesWithoutSlotsAnswerAtTheirAddresses(String third, int status) {
+        String nodes = NODES.replace("myself,", "") + "<d> 192.0.2.4:4@14 slave <a> 0 0 1 connected\n";
+        CliRun run = check("192.0.2.4:4> CLUSTER NODES\n" + nodes.replace("@14 ", "@14 myself,")
+                + third + "> CLUSTER NODES\n" + nodes.replace("@13 ", "@13 myself,")
+                + "Could not connect to node at 192.0.2.1:1: Connection refused\n"
+                + "Could not connect to node at 192.0.2.2:2: Connection refused\n");
+
+        assertThat(run.status()).as(run.out()).isEqualTo(status);
+    }
+
+    /** Another node has the address of b. The proxy of a service can choose the node, and then has no other bus. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        192.0.2.1:1 | 192.0.2.2:2@13 master - 0 0 3 connected 99          | 1
+        192.0.2.2:2 | 192.0.2.2:2@13 myself,slave <b> 0 0 2 connected     | 1
+        192.0.2.9:9 | 192.0.2.2:2@13 myself,slave <b> 0 0 2 connected     | 0
+        192.0.2.2:2 | 192.0.2.2:2@13 slave <b> 0 0 2 connected            | 0
+        192.0.2.1:1 | 192.0.2.2:2@13 master - 0 0 3 disconnected 99       | 0
+        192.0.2.1:1 | 192.0.2.2:2@12 master - 0 0 3 connected 99          | 0
+        192.0.2.1:1 | 192.0.2.2:2@13,c.example master - 0 0 3 connected 99 | 0
+        """)
+    void shouldFailIfTheAddressOfAnOwnerLeadsToAnotherNode(String queried, String other, int status) {
+        String first = "<a> 192.0.2.1:1@11 " + (other.contains("myself") ? "" : "myself,") + "master - 0 0 1 connected";
+        CliRun run = check(queried + "> CLUSTER NODES\n" + first + (other.endsWith(" 99") ? " 0-98" : " 0-99")
+                + "\n<b> 192.0.2.2:2@12 master - 0 0 2 connected 100-16383\n<c> " + other + "\n");
+
+        assertThat(run.out()).contains((status == 1 ? "error" : "warning") + " duplicate-address");
+        assertThat(run.status()).isEqualTo(status);
+    }
+
+    @Test
+    void shouldNotSayThatAllSlotsAreServedIfTheTextCannotShowIt() {
+        String slots = "[[0,99,[\"192.0.2.1\",1,\"<a>\"],[\"192.0.2.3\",3,\"<c>\"]],"
+                + "[100,16383,[\"192.0.2.2\",2,\"<b>\"]]]\n";
+
+        assertThat(check(slots).out()).startsWith("degraded: there are problems, and the input does not show");
+        assertThat(check(MOVING + "Could not connect to Redis at 192.0.2.9:9: Connection refused\n")
+                        .out())
+                .startsWith("degraded: there are problems, and the input does not show");
+    }
+
+    /** A primary and its replica report the same epoch. An epoch changes only with the current epoch. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        $ ssh a redis-cli -p 7000   | $ ssh b redis-cli -p 7000   | 1 | 6 | 1
+        root@redis-0:/# redis-cli   | root@redis-3:/# redis-cli   | 1 | 6 | 1
+        $ redis-cli -s /run/a.sock  | $ redis-cli -s /run/b.sock  | 1 | 6 | 1
+        a@a:~$ redis-cli -p 7000    | a@b:~$ redis-cli -p 7000    | 7 | 7 | 1
+        $ redis-cli -h service      | $ redis-cli -h service      | 2 | 6 | 1
+        127.0.0.1:7000>             | 127.0.0.1:7000>             | 2 | 6 | 1
+        127.0.0.1:7000>             | 127.0.0.1:7000>             | 1 | 6 | 0
+        127.0.0.1:7000>             | 127.0.0.1:7000>             | 7 | 7 | 0
+        $ redis-cli -h 192.0.2.1    | 192.0.2.1:6379>             | 1 | 6 | 0
+        """)
+    void shouldNotLetAnotherNodeHideAFailure(String first, String second, int epoch, int currentEpoch, int status) {
+        String current = "cluster_current_epoch:%d\ncluster_my_epoch";
+        CliRun run = check(first + " cluster info\n"
+                + info("fail", 100, 1).replace("cluster_my_epoch", current.formatted(6))
+                + second + " CLUSTER INFO\n"
+                + info("ok", 0, epoch).replace("cluster_my_epoch", current.formatted(currentEpoch)));
+
+        assertThat(run.status()).as(run.out()).isEqualTo(status);
+    }
+
     @Test
     void shouldJudgeATargetByItsOwnView() {
         String target = "\n" + NODES.replace("myself,", "").replace("@13 ", "@13 myself,");
@@ -69,6 +135,10 @@ class VerdictTest {
         assertThat(check(MOVING + importing + "# Probes\nmin_slaves_good_slaves:0\n")
                         .out())
                 .startsWith("down: writes are refused in 1 of");
+        assertThat(check(NODES + importing + "# Probes\nmin_slaves_good_slaves:0\n")
+                        .out())
+                .as("the source sends no client to the target")
+                .startsWith("degraded");
     }
 
     @ParameterizedTest

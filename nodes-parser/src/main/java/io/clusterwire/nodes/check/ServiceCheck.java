@@ -26,6 +26,7 @@ final class ServiceCheck {
     private final List<ViewFacts> views;
     private final Set<String> reported = new HashSet<>();
     private final Set<NodeId> silent = new HashSet<>();
+    private final Set<NodeId> reached = new HashSet<>();
     private final SlotSet.Builder refused = SlotSet.builder();
     private final Map<NodeId, SlotSet> arriving = new HashMap<>();
     private @Nullable Map<String, ClusterNode> members;
@@ -34,6 +35,8 @@ final class ServiceCheck {
     ServiceCheck(List<ViewFacts> views) {
         this.views = views;
         views.forEach(facts -> facts.view.myself().ifPresent(this::addMoves));
+        views.forEach(facts ->
+                facts.view.myself().filter(facts::hasAnsweredAtItsAddress).ifPresent(node -> reached.add(node.id())));
         views.forEach(facts -> facts.dump.context().troubles().forEach(this::addSilence));
     }
 
@@ -46,11 +49,12 @@ final class ServiceCheck {
         }
     }
 
-    /** Whether the collect script reached most healthy members, which it does not through a forwarded port. */
-    private boolean reachedMost(ViewFacts facts) {
+    /** Whether the collect script reached several or most healthy members, unlike through a forwarded port. */
+    private boolean isInsideNetwork(ViewFacts facts) {
         List<ClusterNode> healthy =
                 facts.view.nodes().stream().filter(ViewFacts::isHealthy).toList();
-        return 2 * healthy.stream().filter(node -> silent.contains(node.id())).count() < healthy.size();
+        return 2 * healthy.stream().filter(node -> silent.contains(node.id())).count() < healthy.size()
+                || reached.size() > 1;
     }
 
     private void addMoves(ClusterNode source) {
@@ -73,7 +77,7 @@ final class ServiceCheck {
 
     /** Checks the lines of one view about nodes that did not answer. */
     void checkReplies(ViewFacts facts, Findings findings) {
-        boolean inside = !silent.isEmpty() && reachedMost(facts);
+        boolean inside = !silent.isEmpty() && isInsideNetwork(facts);
         for (Trouble trouble : facts.dump.context().troubles()) {
             Matcher found = ADDRESS.matcher(trouble.text());
             Matcher refusal = REFUSAL.matcher(trouble.text());

@@ -6,6 +6,7 @@ import io.clusterwire.nodes.NodeRole;
 import io.clusterwire.nodes.check.Finding.Severity;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,8 +102,23 @@ final class UniquenessCheck {
             String message = sharing.size() + " nodes have the address " + address + ": " + shortIds(sharing) + ".";
             Map<String, @Nullable Object> details =
                     Map.of(Finding.DETAIL_ADDRESS, Map.of("host", address.host, "port", address.port));
-            findings.add(Severity.WARNING, Finding.DUPLICATE_ADDRESS, sharing, SlotSet.EMPTY, message, details);
+            Severity severity = misleadsClients(sharing) ? Severity.ERROR : Severity.WARNING;
+            findings.add(severity, Finding.DUPLICATE_ADDRESS, sharing, SlotSet.EMPTY, message, details);
         });
+    }
+
+    /**
+     * Whether the address of an owner leads to another running node. A proxy can tell nodes apart by their host names,
+     * and the shards behind the proxy of a service have no bus ports of their own.
+     */
+    private boolean misleadsClients(Collection<NodeId> sharing) {
+        List<ClusterNode> wanted = sharing.stream()
+                .flatMap(id -> facts.view.node(id).stream())
+                .filter(node -> ViewFacts.isHealthy(node) && node.linkState().equals(ClusterNode.CONNECTED))
+                .filter(node -> node.slotRangeCount() > 0 || facts.hasAnsweredAtItsAddress(node))
+                .toList();
+        return wanted.stream().map(ClusterNode::busPort).distinct().count() > 1
+                && wanted.stream().map(ClusterNode::hostname).distinct().count() < wanted.size();
     }
 
     /** The queried node is ignored: it may have been queried on its own machine. */

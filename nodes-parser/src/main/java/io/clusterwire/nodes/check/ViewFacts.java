@@ -3,6 +3,7 @@ package io.clusterwire.nodes.check;
 import io.clusterwire.nodes.ClusterInfo;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.Endpoint;
 import io.clusterwire.nodes.NodeRole;
 import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.Shard;
@@ -172,6 +173,15 @@ final class ViewFacts {
         return node.isMyself()
                 || (format() == TopologyFormat.CLUSTER_CHECK
                         && node.id().equals(view.nodes().get(0).id()));
+    }
+
+    /** Whether a node printed this view, and was queried at the address that it lists for itself. */
+    boolean hasAnsweredAtItsAddress(ClusterNode node) {
+        Endpoint queried = dump.context().queried();
+        return node.isMyself()
+                && queried != null
+                && Objects.equals(queried.host(), node.host())
+                && queried.port() == node.portOrTlsPort();
     }
 
     boolean isMember(NodeId id) {
