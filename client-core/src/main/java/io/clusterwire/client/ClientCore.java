@@ -601,7 +601,7 @@ public final class ClientCore<C> {
      * wait.
      *
      * @param failures gets the cause of a failure once, however often it repeats
-     * @param recoveries gets a message when resubscribing or the same node works again; none if a node is replaced
+     * @param recoveries gets a message when the same task succeeds at the same node; none if a node is replaced
      */
     public void reportFaults(Consumer<String> failures, Consumer<String> recoveries) {
         parts.connections.faults.report(failures, recoveries);

@@ -171,7 +171,10 @@ public final class Requests {
         boolean waits = waited == null
                 ? (hasOrder && backlog.hasOrdered()) || backlog.delays(scope, need)
                 : (waited.scope != scope || waited.need != need) && backlog.delays(scope, need);
-        if (waits || !unknown.isEmpty()) {
+        Node failing = spreads && scope.isAllData() && waited == null ? primaryThatFailsFast() : null;
+        if (failing != null) {
+            calls.refuse(owner, failing.refusal(), session); // In the backlog, it would wait for that node.
+        } else if (waits || !unknown.isEmpty()) {
             ByteBuf copy = Unpooled.copiedBuffer(in.slice(start, in.readerIndex() - start));
             Backlog.Entry entry = backlog
             .new Entry(
@@ -205,6 +208,15 @@ public final class Requests {
                 dispatcher.start(call, call);
             }
         }
+    }
+
+    private @Nullable Node primaryThatFailsFast() {
+        return options.failsFast()
+                ? cluster.primaries().stream()
+                        .filter(node -> node.failsFast(timers.now()))
+                        .findFirst()
+                        .orElse(null)
+                : null;
     }
 
     private @Nullable Node nodeOf(CallOptions own) {

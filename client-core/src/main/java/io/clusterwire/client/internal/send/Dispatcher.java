@@ -1,6 +1,5 @@
 package io.clusterwire.client.internal.send;
 
-import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.TopologyPolicy;
 import io.clusterwire.client.internal.command.CommandParser;
 import io.clusterwire.client.internal.link.Connections;
@@ -58,14 +57,13 @@ public final class Dispatcher implements SlotOrder.Outlet {
 
     /** Dispatches a new call of the driver, or fails its whole command fast. Returns whether it was dispatched. */
     public boolean start(CoreCall call, Pending command) {
-        Node node = choice.forFailFast(call);
+        Node node = choice.forFailFast(call, order);
         if (node == null || node.admit(call, timers.now())) {
             dispatch(call);
             return true;
         }
         call.keepOrder(false); // It has not entered the order of its slot.
-        Trouble refusal = new Trouble(Reason.OVERLOAD, "not sent, because " + node + " is failing", null, true);
-        endings.abort(command, refusal.after(node.health().trouble()));
+        endings.abort(command, node.refusal());
         return false;
     }
 

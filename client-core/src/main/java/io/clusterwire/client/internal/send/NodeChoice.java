@@ -75,12 +75,16 @@ public final class NodeChoice {
 
     /** {@return the node whose outage fails a call fast; null if there is none} */
     @Nullable
-    Node forFailFast(CoreCall call) {
-        if (!options.failsFast() || call.traits().isPublish() || call.traits().interrupts() || call.isReport()) {
+    Node forFailFast(CoreCall call, SlotOrder order) {
+        if (!options.failsFast() || call.traits().interrupts() || call.isReport()) {
             return null;
         }
+        if (call.traits().isPublish()) { // It goes on to another node, unless the chosen one is silent.
+            Node chosen = choose(call);
+            return chosen != null && chosen.health().isSilent() ? chosen : null;
+        }
         Node node = cluster.nodeOf(call.slot(), call.node());
-        if (node != null && call.mayUseReplica()) {
+        if (node != null && call.mayUseReplica() && !order.waitsForPrimary(call)) {
             for (Node replica :
                     Objects.requireNonNull(cluster.owner(call.slot())).replicas()) {
                 if (!replica.health().keepsFailing(timers.now())) {

@@ -79,6 +79,15 @@ public final class SlotOrder {
         return true;
     }
 
+    /** {@return whether a new read for a replica would wait for an earlier command to the primary} */
+    boolean waitsForPrimary(CoreCall read) {
+        SlotQueue queue = queues[read.slot() + 1];
+        CoreCall next = nextWaiting(read.slot());
+        return read.isOrdered()
+                && ((unanswered[read.slot() + 1] > 0 && (queue == null || queue.connectionKey == null))
+                        || (next != null && !next.mayUseReplica()));
+    }
+
     private boolean hasSeveralKeys(CoreCall call) {
         return call.traits().mayHaveSeveralKeys() && call.keys(parser).count() > 1;
     }

@@ -1,5 +1,6 @@
 package io.clusterwire.client.internal.state;
 
+import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
 import java.net.InetSocketAddress;
@@ -115,16 +116,26 @@ public final class Node {
         return calls;
     }
 
-    /** Accepts a call, unless the node keeps failing and another command will notice the end of that. */
+    /** {@return whether the node keeps failing, and a command waits that will notice the end of that} */
+    public boolean failsFast(long now) {
+        if (waiter == null || !health.keepsFailing(now)) {
+            return false;
+        }
+        boolean blocks = waiter.traits().isBlocking() && waiter.state() == CallState.WRITTEN;
+        return health.isSilent() || !(waiter.isAbandoned() || blocks);
+    }
+
+    /** {@return the failure of a command that has failed fast} */
+    public Trouble refusal() {
+        return new Trouble(Reason.OVERLOAD, "not sent, because " + this + " is failing", null, true)
+                .after(health.trouble());
+    }
+
+    /** Accepts a call, unless it fails fast. The parts of one command may wait together. */
     public boolean admit(CoreCall call, long now) {
-        if (waiter != null
-                && health.keepsFailing(now)
-                && (call.handler() == null || call.handler() != waiter.handler())) {
-            boolean blocks = waiter.traits().isBlocking() && waiter.state() == CallState.WRITTEN;
-            if (health.isSilent() || !(waiter.isAbandoned() || blocks)) {
-                readRefusedAt = call.traits().isPlainRead() ? now : readRefusedAt;
-                return false;
-            }
+        if (waiter != null && failsFast(now) && (call.handler() == null || call.handler() != waiter.handler())) {
+            readRefusedAt = call.traits().isPlainRead() ? now : readRefusedAt;
+            return false;
         }
         waiter = call;
         call.admittedBy = this;
