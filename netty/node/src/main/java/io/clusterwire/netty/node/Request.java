@@ -121,7 +121,10 @@ public final class Request {
         node.replyLater(call, reply);
     }
 
-    /** Replies with the servers' error for an unknown command. The node answers SCRIPT LOAD, EXISTS and FLUSH. */
+    /**
+     * Replies with the servers' error for an unknown command. For a store that declares no commands, the node answers
+     * SCRIPT LOAD, EXISTS and FLUSH instead.
+     */
     public void replyUnknown() {
         node.replyUnknown(call);
     }

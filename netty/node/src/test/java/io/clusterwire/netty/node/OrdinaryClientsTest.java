@@ -60,6 +60,15 @@ class OrdinaryClientsTest extends NodeFixture {
         assertThat(client.call("SCRIPT FLUSH")).startsWith("-ERR");
     }
 
+    /** As in 5f9fee3. An OK would claim that the store has flushed its scripts. */
+    @Test
+    void aStoreThatDeclaresScriptCanRefuseASubcommand() throws Exception {
+        PlainClient client = connect("script -2", false);
+
+        assertThat(client.call("SCRIPT FLUSH")).startsWith("-ERR unknown");
+        assertThat(client.call("SCRIPT EXISTS " + DIGEST)).startsWith("-ERR unknown");
+    }
+
     @Test
     void theNodeRemembersTheLastTenThousandScripts() throws Exception {
         PlainClient client = connect("", false);

@@ -92,7 +92,9 @@ final class StoreCommands implements Backend.Services {
     @Override
     public void replyUnknown(Call request) {
         request.client().requireRunning(request);
-        if (!(request.name().equals("script") && scripts.execute(request))) {
+        // A store that declares SCRIPT has scripts of its own, which the node can neither find nor flush.
+        boolean isScript = request.name().equals("script") && store.commands().isEmpty();
+        if (!(isScript && scripts.execute(request))) {
             request.reply().error(NodeLog.oneLine(unknown(request)));
         }
     }
