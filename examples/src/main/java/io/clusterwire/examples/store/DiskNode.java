@@ -25,8 +25,9 @@ public final class DiskNode {
                 .start()) {
             Runtime.getRuntime().addShutdownHook(new Thread(node::close)); // SIGTERM and Ctrl+C
             boolean isAlone = node.view().nodes().size() == 1;
-            if (isAlone && arguments.length == 3) { // Refused after a restart, when the node has its slots.
-                node.call(core -> core.slotCommands().add(SlotSet.ALL, System.currentTimeMillis()) == null);
+            if (isAlone && arguments.length == 3) { // The node has already taken the slots of its keys.
+                SlotSet free = node.view().covered().complement();
+                node.call(core -> free.isEmpty() || core.slotCommands().add(free, System.currentTimeMillis()) == null);
             } else if (isAlone && node.view().covered().equals(SlotSet.ALL)) {
                 throw new IOException(folder + " has all slots, and would lose keys in a cluster: use a new folder");
             } else if (isAlone) {

@@ -171,7 +171,7 @@ public final class DiskStore implements MigratingStore {
             Files.write(version, last.array(), StandardOpenOption.CREATE); // In place, so a crash cannot empty it.
         } catch (IOException | RuntimeException e) {
             database.closeImmediately(); // A second sync could succeed without the data, so all later commits fail.
-            throw new IllegalStateException("cannot write " + data + ": check the disk, and restart the node", e);
+            throw new IllegalStateException("cannot write " + data + ": check the disk and memory, then restart", e);
         }
     }
 

@@ -314,6 +314,19 @@ class DiskNodeIT {
     }
 
     @Test
+    void shouldServeAllSlotsFromABackupWithoutNodesConf() throws Exception {
+        configure(64, RELEASE);
+        start();
+        assertThat(PlainClient.ask(node, "SET a saved")).isEqualTo("+OK");
+        process.destroy();
+        awaitExit(143);
+        Files.delete(folder.resolve("node/nodes.conf"));
+        start();
+        assertThat(PlainClient.ask(node, "GET a")).isEqualTo("saved");
+        assertThat(PlainClient.ask(node, "SET b new")).isEqualTo("+OK");
+    }
+
+    @Test
     void shouldNotJoinAClusterWithAllSlots() throws Exception {
         configure(64, RELEASE);
         start();
