@@ -282,7 +282,8 @@ public final class TestNode {
      * MIGRATE's transfers and {@link #call} are not affected. Needs {@link ClusterBuilder#proxied}.
      *
      * @param command a name in any case, such as {@code SET} or {@code CLUSTER SLOTS}. Several commands can fail
-     * @param error code and message, such as {@code OOM command not allowed}. Line breaks become spaces
+     * @param error code and message, such as {@code OOM command not allowed}. Line breaks become spaces, and
+     *     the leading {@code -} of RESP is optional
      * @throws IllegalArgumentException if the name has not one or two words, or the error is blank
      */
     public void failCommand(String command, String error) {

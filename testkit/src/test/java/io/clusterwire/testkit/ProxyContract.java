@@ -64,7 +64,7 @@ abstract class ProxyContract {
     @Test
     void anErrorTakesThePlaceOfItsCommand() throws IOException {
         node.failCommand("sEt", "OOM one\r\n+OK");
-        node.failCommand("CLUSTER SLOTS", "ERR two");
+        node.failCommand("CLUSTER SLOTS", "-ERR two");
         assertThat(pipeline("INCR a", "Set a 7", "cluster slots", "CLUSTER KEYSLOT a", "GET a", "ECHO SET"))
                 .containsExactly(":1", "-OOM one  +OK", "-ERR two", ":15495", "1", "SET");
         assertThat(node.text("SET", "a", "of the kit")).isEqualTo("OK");

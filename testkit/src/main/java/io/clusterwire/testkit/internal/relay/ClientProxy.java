@@ -96,7 +96,8 @@ public final class ClientProxy {
             throw new IllegalArgumentException("command '" + command + "' with error '" + error
                     + "' (expected: a name such as SET or CLUSTER SLOTS, and a text such as ERR failed)");
         }
-        refusals.put(command.toLowerCase(Locale.ROOT).replace(' ', '|'), error.replaceAll("[\r\n]", " "));
+        String line = error.replaceFirst("^-", "").replaceAll("[\r\n]", " ");
+        refusals.put(command.toLowerCase(Locale.ROOT).replace(' ', '|'), line);
     }
 
     /** Also applies to the replies that are held now. */
