@@ -128,6 +128,8 @@ class BesideClientsIT {
                         LiveServers.builder().primaries(3).replicas(1).start();
                 RedisClusterClient client = RedisClusterClient.create(cluster.addresses(HostAndPort::new))) {
             cluster.await("OK", () -> health(client) == State.OK);
+            cluster.nodes().forEach(TestNode::closeClients);
+            assertThat(health(client)).as("after idle connections were closed").isEqualTo(State.OK);
             TestNode primary = cluster.primaryOf(0);
             TestNode replica = primary.replicas().get(0);
             replica.kill();
@@ -143,14 +145,15 @@ class BesideClientsIT {
     }
 
     private static State health(RedisClusterClient client) {
+        var config = DefaultJedisClientConfig.builder().build();
         Map<String, ClusterView> views = new TreeMap<>();
-        client.getClusterNodes().forEach((address, pool) -> {
-            try (Jedis node = new Jedis(pool.getResource())) {
+        for (String address : client.getClusterNodes().keySet()) {
+            try (Jedis node = new Jedis(HostAndPort.from(address), config)) {
                 views.put(address, NodesTextReader.NODES.parse(node.clusterNodes()));
             } catch (JedisException e) {
                 // The other nodes report a failed node.
             }
-        });
+        }
         return views.isEmpty()
                 ? CheckReport.State.DOWN
                 : ClusterCheck.standard().check(views).state();
