@@ -97,6 +97,27 @@ class UnfinishedMoveIT {
         }
     }
 
+    /** A Redis target that returns after a crash can choose the source as its primary by itself. */
+    @Test
+    void aMoveToAReplicaOfTheSourceIsCancelled() throws Exception {
+        Programs.cli();
+        try (Incidents incidents = new Incidents(true, false)) {
+            TestNode source = incidents.primary(0);
+            TestNode target = incidents.primary(1);
+            List<String> keys = incidents.write(0, 0, 4, 0);
+            incidents.interruptMove(0, 1, 0, keys.subList(0, 2), false);
+            incidents.awaitReplicas();
+            incidents.failOver(1);
+            target.text("CLUSTER", "REPLICATE", source.id().toString());
+            incidents.awaitAgreement();
+            Handbook handbook = new Handbook(incidents, folder);
+
+            handbook.restoreHealth();
+
+            assertThat(incidents.unreadable(keys)).as("%s", handbook.transcript).isEmpty();
+        }
+    }
+
     @Test
     void anAtomicMigrationOutlivesItsScriptAndCanBeCancelled() throws Exception {
         Programs.cli();

@@ -80,7 +80,9 @@ record Repair(
         Map<Object, Repair> first = new LinkedHashMap<>();
         Map<Object, SlotSet.Builder> slots = new LinkedHashMap<>();
         for (Repair repair : repairs) {
-            Object key = List.of(repair.kind, repair.batch == null ? repair.subject : repair.batch.nodes);
+            Object key = List.of(
+                    repair.kind,
+                    repair.batch == null ? repair.subject : List.of(repair.batch.nodes, repair.action.risk()));
             first.putIfAbsent(key, repair);
             if (repair.batch != null) {
                 slots.computeIfAbsent(key, absent -> SlotSet.builder()).addAll(repair.batch.slots);

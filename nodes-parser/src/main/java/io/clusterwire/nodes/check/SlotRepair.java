@@ -90,14 +90,7 @@ final class SlotRepair {
         SlotSet slots = finding.slots();
         if (!leaving && marked != null && marked.node.slots().containsAll(slots)) {
             String note = "The node imports a slot that it owns: this only clears the IMPORTING state.";
-            return List.of(Repair.ofSlots(
-                    Repair.Kind.UNMARK,
-                    Risk.NONE,
-                    all -> "Clear the IMPORTING state of " + Findings.slots(all) + " at the owner, " + marked.address()
-                            + ".",
-                    List.of(marked),
-                    slots,
-                    List.of(step(marked, slots, Risk.NONE, note, "STABLE"))));
+            return unmark(marked, slots, "IMPORTING", Risk.NONE, note);
         }
         if (finding.nodes().size() < 2) {
             return List.of(); // The other end of the move is unknown.
@@ -107,6 +100,14 @@ final class SlotRepair {
         if (leaving) {
             NodeCli target = NodeCli.of(
                     facts, facts.view.node(named).map(ViewFacts::primaryId).orElse(named));
+            if (target != null
+                    && marked != null
+                    && target.id().equals(marked.id())
+                    && marked.node.slots().containsAll(slots)) {
+                String note = "The target has become a replica of the source: this cancels the move."
+                        + " The next check reports keys that had moved as stranded.";
+                return unmark(marked, slots, "MIGRATING", Risk.OUTAGE, note);
+            }
             if (target != null || marked == null || marked.node.slots().containsAll(slots)) {
                 return move(marked, target, slots);
             }
@@ -131,6 +132,13 @@ final class SlotRepair {
             repairs.addAll(move(source, marked, slots.minus(contested)));
         }
         return repairs;
+    }
+
+    private static List<Repair> unmark(NodeCli owner, SlotSet slots, String state, Risk risk, String note) {
+        Function<SlotSet, String> summary = all ->
+                "Clear the " + state + " state of " + Findings.slots(all) + " at the owner, " + owner.address() + ".";
+        List<RepairStep> steps = List.of(step(owner, slots, risk, note, "STABLE"));
+        return List.of(Repair.ofSlots(Repair.Kind.UNMARK, risk, summary, List.of(owner), slots, steps));
     }
 
     /** Ends the import of slots that go to a third node. The keys that have arrived follow when that migration is finished. */
