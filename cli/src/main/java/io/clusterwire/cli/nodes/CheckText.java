@@ -49,6 +49,9 @@ final class CheckText {
     private static final int LONGEST_COMMAND = 4000;
     private static final int SHOWN_NAMES = 6;
 
+    /** Warnings that can mean that clients do not reach the owner of a slot. */
+    private static final Set<String> DOUBTS = Set.of(Finding.REPORTED_TROUBLE, Finding.DUPLICATE_ADDRESS);
+
     private final CheckReport report;
     /** False for CLUSTER SLOTS alone, which lists a dead primary like a healthy one. */
     private final boolean showsHealth;
@@ -162,8 +165,7 @@ final class CheckText {
                     ? "a primary with slots does not reply, and has not been declared failed"
                     : "there are errors, and clients may be unable to use some slots";
         }
-        return showsHealth
-                        && report.findings().noneMatch(finding -> finding.code().equals(Finding.REPORTED_TROUBLE))
+        return showsHealth && report.findings().noneMatch(finding -> DOUBTS.contains(finding.code()))
                 ? "all slots are served, but there are problems"
                 : "there are problems, and the input does not show that every slot is served";
     }

@@ -85,7 +85,9 @@ class VerdictTest {
         CliRun run = check(queried + "> CLUSTER NODES\n" + first + (other.endsWith(" 99") ? " 0-98" : " 0-99")
                 + "\n<b> 192.0.2.2:2@12 master - 0 0 2 connected 100-16383\n<c> " + other + "\n");
 
-        assertThat(run.out()).contains((status == 1 ? "error" : "warning") + " duplicate-address");
+        assertThat(run.out())
+                .contains((status == 1 ? "error" : "warning") + " duplicate-address")
+                .doesNotContain("all slots are served");
         assertThat(run.status()).isEqualTo(status);
     }
 
@@ -107,6 +109,8 @@ class VerdictTest {
         root@redis-0:/# redis-cli   | root@redis-3:/# redis-cli   | 1 | 6 | 1
         $ redis-cli -s /run/a.sock  | $ redis-cli -s /run/b.sock  | 1 | 6 | 1
         a@a:~$ redis-cli -p 7000    | a@b:~$ redis-cli -p 7000    | 7 | 7 | 1
+        a@a:~$ redis-cli;[::1]:7>   | a@b:~$ redis-cli;[::1]:7>   | 1 | 6 | 1
+        a@a:~$ redis-cli;[::1]:7>   | [::1]:7>                    | 1 | 6 | 0
         $ redis-cli -h service      | $ redis-cli -h service      | 2 | 6 | 1
         127.0.0.1:7000>             | 127.0.0.1:7000>             | 2 | 6 | 1
         127.0.0.1:7000>             | 127.0.0.1:7000>             | 1 | 6 | 0
@@ -115,9 +119,9 @@ class VerdictTest {
         """)
     void shouldNotLetAnotherNodeHideAFailure(String first, String second, int epoch, int currentEpoch, int status) {
         String current = "cluster_current_epoch:%d\ncluster_my_epoch";
-        CliRun run = check(first + " cluster info\n"
+        CliRun run = check(first.replace(';', '\n') + " cluster info\n"
                 + info("fail", 100, 1).replace("cluster_my_epoch", current.formatted(6))
-                + second + " CLUSTER INFO\n"
+                + second.replace(';', '\n') + " CLUSTER INFO\n"
                 + info("ok", 0, epoch).replace("cluster_my_epoch", current.formatted(currentEpoch)));
 
         assertThat(run.status()).as(run.out()).isEqualTo(status);

@@ -4,7 +4,7 @@ package io.clusterwire.nodes.dump;
  * A command of a terminal log, with what follows from the commands before it.
  *
  * @param command the command
- * @param text its line with the prompt, which can show the machine
+ * @param text the last line of a shell, with its prompt: this command, or the one that started its client
  * @param line its line, from 1; 0 before the first command
  * @param client the client that runs it, which an earlier command may have started
  * @param moment how often the cluster was changed before its output was printed
@@ -17,7 +17,8 @@ record Invocation(CommandLine command, String text, int line, ClientOptions clie
         boolean changed =
                 next.action() == CommandLine.Action.CHANGE || command.action() == CommandLine.Action.LIST_THEN_CHANGE;
         ClientOptions own = next.client();
-        return new Invocation(next, nextText, number, own == null ? client : own, moment + (changed ? 1 : 0));
+        String shellText = own == null ? text : nextText;
+        return new Invocation(next, shellText, number, own == null ? client : own, moment + (changed ? 1 : 0));
     }
 
     /** This invocation after a line of its output: a command that was refused has changed nothing. */
@@ -27,6 +28,6 @@ record Invocation(CommandLine command, String text, int line, ClientOptions clie
                 && (output.startsWith("(error) ")
                         || output.startsWith("ERR ")
                         || output.startsWith("Could not connect"));
-        return refused ? new Invocation(CommandLine.NONE, "", line, client, moment - 1) : this;
+        return refused ? new Invocation(CommandLine.NONE, text, line, client, moment - 1) : this;
     }
 }
