@@ -79,9 +79,9 @@ public final class NodeChoice {
         if (!options.failsFast() || call.traits().interrupts() || call.isReport()) {
             return null;
         }
-        if (call.traits().isPublish()) { // It goes on to another node, unless the chosen one is silent.
+        if (call.traits().isPublish()) { // It goes on to another node, but not from one that hangs.
             Node chosen = choose(call);
-            return chosen != null && chosen.health().isSilent() ? chosen : null;
+            return chosen != null && chosen.health().hangs(timers.now()) ? chosen : null;
         }
         Node node = cluster.nodeOf(call.slot(), call.node());
         if (node != null && call.mayUseReplica() && !order.waitsForPrimary(call)) {

@@ -43,6 +43,8 @@ public final class NodeHealth {
     private long retryAt = NONE;
     /** Before this time, other nodes are preferred. */
     private long excludedUntil = NONE;
+
+    private long hangsUntil = NONE;
     /** How often in a row it was excluded. */
     private int exclusions;
     /** Greetings in a row that took too long. */
@@ -108,7 +110,13 @@ public final class NodeHealth {
     /** An overdue connection has ended without its reply. */
     void stayedSilent(long since, long now) {
         noteError(since, now);
-        excludedUntil = Math.max(excludedUntil, now + SILENT_EXCLUSION);
+        hangsUntil = now + SILENT_EXCLUSION;
+        excludedUntil = Math.max(excludedUntil, hangsUntil);
+    }
+
+    /** {@return whether the node is silent, or was so when its last connection was given up} */
+    public boolean hangs(long now) {
+        return isSilent() || hangsUntil > now;
     }
 
     public void greeted(boolean inTime) {
