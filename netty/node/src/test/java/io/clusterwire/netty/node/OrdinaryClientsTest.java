@@ -17,8 +17,12 @@ class OrdinaryClientsTest extends NodeFixture {
 
     private PlainClient connect(String declarations, boolean hasScripts) throws Exception {
         return connect(serving(builder(new TestStore() {
+            private boolean hasDeclared;
+
             @Override
             public List<CommandDescription> commands() {
+                assertThat(hasDeclared).as("the node asks only once").isFalse();
+                hasDeclared = true;
                 return CommandDescription.parse(declarations);
             }
 

@@ -81,7 +81,7 @@ public final class RequestDispatcher implements RequestHandler {
         keys = new RequestKeys(cursor);
         router = member.newRouter();
         handshakes = new ReplicaHandshakes(checks, catalog);
-        storeCommands = new StoreCommands(store, member, keys, handshakes, clients, version);
+        storeCommands = new StoreCommands(store, catalog, member, keys, handshakes, clients, version);
         cluster = new ClusterRequests(member, store);
         ServerInfo info = new ServerInfo(member, store, settings, checks, clients);
         handlers.put(Group.STORE, storeCommands::execute);

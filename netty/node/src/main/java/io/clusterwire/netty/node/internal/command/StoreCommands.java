@@ -18,6 +18,7 @@ final class StoreCommands implements Backend.Services {
 
     final ScriptCommands scripts = new ScriptCommands();
     private final Backend store;
+    private final CommandCatalog catalog;
     private final Member member;
     private final LateReplies late;
     private final ReplicaHandshakes handshakes;
@@ -26,12 +27,14 @@ final class StoreCommands implements Backend.Services {
 
     StoreCommands(
             Backend store,
+            CommandCatalog catalog,
             Member member,
             RequestKeys keys,
             ReplicaHandshakes handshakes,
             ClientRegistry clients,
             ServerVersion version) {
         this.store = store;
+        this.catalog = catalog;
         this.member = member;
         this.handshakes = handshakes;
         this.clients = clients;
@@ -93,7 +96,7 @@ final class StoreCommands implements Backend.Services {
     public void replyUnknown(Call request) {
         request.client().requireRunning(request);
         // A store that declares SCRIPT has scripts of its own, which the node can neither find nor flush.
-        boolean isScript = request.name().equals("script") && store.commands().isEmpty();
+        boolean isScript = request.name().equals("script") && !catalog.isComplete();
         if (!(isScript && scripts.execute(request))) {
             request.reply().error(NodeLog.oneLine(unknown(request)));
         }
