@@ -262,7 +262,7 @@ class HeapUseIT {
                 Semaphore room = new Semaphore(most);
                 for (String key : keys) {
                     byte[] page = render(key);
-                    int bytes = Math.min(page.length + 16_000, most);
+                    int bytes = Math.min(page.length + 100_000, most);
                     room.acquire(bytes);
                     client.call(BOOLEAN, List.of("SET", key, page)).whenComplete((stored, failure) -> {
                         if (failure != null) {
