@@ -51,7 +51,9 @@ final class ProbeCheck {
                 .forEach(finding -> finding.nodes().stream().limit(1).forEach(latest::remove));
         ProbeCheck check = new ProbeCheck();
         latest.values().stream()
-                .flatMap(each -> myself(each).migrating().stream())
+                .map(ProbeCheck::myself)
+                .flatMap(source -> source.migrating().stream()
+                        .filter(open -> source.slots().contains(open.slots().first())))
                 .forEach(open -> check.arriving
                         .computeIfAbsent(open.node(), id -> SlotSet.builder())
                         .addRange(open.slots().first(), open.slots().last()));

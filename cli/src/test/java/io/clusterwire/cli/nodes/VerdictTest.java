@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.cli.CliRun;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,9 +18,11 @@ class VerdictTest {
         """;
     private static final String MOVING = NODES.replace("0-99", "0-99 [5->-<c>]");
 
-    private static CliRun check(String text) {
+    private static CliRun check(String text, String... options) {
         String whole = text.replaceAll("<([a-e])>", "$1".repeat(40));
-        return CliRun.with(whole.getBytes(UTF_8), "nodes", "check");
+        String[] words =
+                Stream.concat(Stream.of("nodes", "check"), Stream.of(options)).toArray(String[]::new);
+        return CliRun.with(whole.getBytes(UTF_8), words);
     }
 
     private static String info(String state, int failed, int epoch) {
@@ -143,6 +146,20 @@ class VerdictTest {
                         .out())
                 .as("the source sends no client to the target")
                 .startsWith("degraded");
+        assertThat(check(MOVING.replace("[5->-", "[500->-") + target + "# Probes\nmin_slaves_good_slaves:0\n")
+                        .out())
+                .as("the source does not own the slot")
+                .startsWith("degraded");
+    }
+
+    @Test
+    void shouldNotCancelAMoveUnderTheRiskOfClearingAnImport() {
+        String text = NODES.replace("0-99", "0-99 [4-<-<b>] [5->-<d>] [6-<-<b>]")
+                + "<d> 192.0.2.4:4@14 slave <a> 0 0 1 connected\n";
+
+        assertThat(check(text, "--repair").out())
+                .containsPattern("none.*Clear the IMPORTING state of slots 4, ?6 ")
+                .containsPattern("outage.*Clear the MIGRATING state of slot 5 ");
     }
 
     @ParameterizedTest
