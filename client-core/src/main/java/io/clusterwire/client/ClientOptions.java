@@ -329,7 +329,8 @@ public final class ClientOptions {
     /**
      * {@return these options with or without failing fast} A node is failing after a second of silence or of errors.
      * While one command waits for it, a new one that no other node can serve fails at once and as a whole, with
-     * {@link ClientException#isNodeFailing()}. Commands such as INFO and SCRIPT KILL are still sent.
+     * {@link ClientException#isNodeFailing()}. So does PUBLISH at a silent node, and a replica read whose slot has an
+     * unanswered write at the failing node. Commands such as INFO and SCRIPT KILL are still sent.
      *
      * @param newFailsFast the default is false: all commands wait until their timeout
      */
