@@ -10,6 +10,7 @@ import io.clusterwire.client.ClientOptions;
 import io.clusterwire.client.ReadRule;
 import io.clusterwire.it.support.Live;
 import io.clusterwire.it.support.LiveServers;
+import io.clusterwire.it.support.StallWatch;
 import io.clusterwire.netty.client.Batch;
 import io.clusterwire.netty.client.ClusterClient;
 import io.clusterwire.resp.RespValue;
@@ -22,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -40,7 +40,9 @@ class FailFastIT {
     @AutoClose
     private static TestCluster cluster;
 
-    private final AtomicLong slowestMillis = new AtomicLong();
+    @AutoClose
+    private final StallWatch stalls = new StallWatch();
+
     private ClusterClient client;
     private TestNode node;
 
@@ -73,7 +75,6 @@ class FailFastIT {
 
         client = ClusterClient.builder(cluster.uris().get(0))
                 .options(options.withReadRule(rule))
-                .listener((name, at, took, outcome) -> slowestMillis.accumulateAndGet(took.toMillis(), Math::max))
                 .connect();
         client.call(LONG_WAIT, "MSET", "a", "cached", "b", "cached").join();
     }
@@ -167,12 +168,14 @@ class FailFastIT {
         assertThat(both.join().isError()).isFalse();
     }
 
-    /** A machine that stalls for a second causes rightful refusals, so such an attempt is repeated. */
+    /** A machine that stalls causes rightful refusals, so such an attempt is repeated. */
     @Test
     void shouldRefuseNothingAfterAClosedConnectionAndInAPlannedFailover() {
         Batch writes = new Batch().add("SET", "a", "1").add("SET", "d", "2");
         List<String> outcomes = sendDuringMaintenance(writes);
-        for (int retry = 0; retry < 3 && outcomes.contains("OVERLOAD") && slowestMillis.get() >= 1_000; retry++) {
+        for (int retry = 0;
+                retry < 3 && outcomes.contains("OVERLOAD") && stalls.longest().toMillis() >= 500;
+                retry++) {
             close();
             fill();
             outcomes = sendDuringMaintenance(writes);
@@ -186,7 +189,7 @@ class FailFastIT {
 
     private List<String> sendDuringMaintenance(Batch writes) {
         connect(ReadRule.PRIMARY);
-        slowestMillis.set(0);
+        stalls.reset();
         List<CompletableFuture<RespValue>> replies = new ArrayList<>();
         CompletableFuture<?> maintenance =
                 CompletableFuture.runAsync(node::closeClients).thenRunAsync(node::failOver);
