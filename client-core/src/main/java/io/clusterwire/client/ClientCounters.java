@@ -28,4 +28,18 @@ public interface ClientCounters {
      * {@code unused} and {@code shutdown}. Reasons that have not occurred are absent.
      */
     Map<String, Long> closedLinks();
+
+    /**
+     * {@return how many commands are unfinished now} Unlike the other numbers, this is a gauge. It is the number that
+     * the first argument of {@link ClientOptions#withLoad} limits. A split command counts once for each part, and a
+     * transaction counts once. A command that was sent and then timed out or was cancelled counts until its node
+     * replies or is given up.
+     *
+     * <p>The default implementation returns 0. The snapshots of {@link ClientCore#counters()} override it.
+     *
+     * @since 0.1.0-M9
+     */
+    default long unfinishedCommands() {
+        return 0;
+    }
 }

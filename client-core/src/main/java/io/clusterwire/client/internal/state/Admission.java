@@ -26,6 +26,10 @@ public final class Admission {
         this.cluster = cluster;
     }
 
+    public int calls() {
+        return total.calls;
+    }
+
     public long memory() {
         return total.memory();
     }

@@ -15,7 +15,8 @@ public final class Counters {
             long resends,
             long refreshes,
             long openedLinks,
-            Map<String, Long> closedLinks)
+            Map<String, Long> closedLinks,
+            long unfinishedCommands)
             implements ClientCounters {}
 
     private long moved;
@@ -58,7 +59,7 @@ public final class Counters {
         closedLinks.merge(end.name().toLowerCase(Locale.ROOT), 1L, Long::sum);
     }
 
-    public ClientCounters snapshot() {
+    public ClientCounters snapshot(long unfinishedCommands) {
         return new Snapshot(
                 moved,
                 asked,
@@ -66,6 +67,7 @@ public final class Counters {
                 resends,
                 refreshes,
                 openedLinks,
-                Collections.unmodifiableMap(new TreeMap<>(closedLinks)));
+                Collections.unmodifiableMap(new TreeMap<>(closedLinks)),
+                unfinishedCommands);
     }
 }
