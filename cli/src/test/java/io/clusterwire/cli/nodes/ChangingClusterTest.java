@@ -141,7 +141,8 @@ class ChangingClusterTest {
         String unknown = first + view('c', "0-99", "100-16383");
 
         assertThat(nodes(known, "check").out()).contains("member-missing").doesNotContain("data-loss");
-        assertThat(nodes(unknown, "check").out()).contains("CLUSTER MEET h 3");
+        assertThat(nodes(unknown, "check").out())
+                .contains("CLUSTER MEET \"$(getent ahostsv4 h | awk '{ print $1; exit }')\" 3");
     }
 
     @Test

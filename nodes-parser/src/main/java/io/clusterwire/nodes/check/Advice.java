@@ -119,7 +119,7 @@ final class Advice {
                 "Other machines cannot reach these nodes, and clients cannot follow redirections. Set cluster-announce-ip at"
                         + " each node, or meet the nodes by addresses that all can reach.";
             case Finding.PRIVATE_ADDRESS ->
-                "If clients connect from outside that network, set cluster-announce-ip to the node's public address.";
+                "If clients connect from outside that network, set cluster-announce-ip to the node's public IP address.";
             case Finding.NO_MYSELF -> "The node that printed this view is unknown, and its open slots are not shown.";
             case Finding.MANY_MYSELF -> "The text joins the views of several nodes. Check each view separately.";
             case Finding.EXTRACT ->

@@ -168,7 +168,8 @@ final class AgreementCheck {
         return own && (UniquenessCheck.isLoopback(host) || port == 0) ? null : host + ":" + port;
     }
 
-    private static boolean isLiteral(@Nullable String host) {
+    /** Whether a host is an IP address, and not a name. */
+    static boolean isLiteral(@Nullable String host) {
         return host != null
                 && (host.indexOf(':') >= 0 || host.chars().allMatch(c -> c == '.' || (c >= '0' && c <= '9')));
     }

@@ -172,12 +172,11 @@ final class MemberRepair {
     }
 
     private static RepairStep meetAfterAsking(NodeCli node, NodeCli lacking) {
-        return lacking.step(
-                Risk.DATA_LOSS,
+        return lacking.meet(
+                node,
                 "Only if " + node.address() + " returned " + node.id()
                         + ": MEET with a node of another cluster merges the clusters, and keys are lost. After a"
-                        + " mistaken CLUSTER FORGET, wait 60 seconds first.",
-                "CLUSTER MEET " + node.meetWords());
+                        + " mistaken CLUSTER FORGET, wait 60 seconds first.");
     }
 
     /** Finds the address of a node for which views have different addresses, and sends it to a node that has another one. */

@@ -111,11 +111,17 @@ final class NodeCli {
         return new RepairStep(call(command), risk, note);
     }
 
-    /** The arguments of CLUSTER MEET that lead to this node. */
-    String meetWords() {
-        int busPort = node.busPort();
-        return ShellWords.quote(host) + " " + port
-                + (busPort > 0 && busPort != port + BUS_PORT_OFFSET ? " " + busPort : "");
+    /** Lets this node meet another one. Servers refuse a host name in CLUSTER MEET, so the shell looks it up. */
+    RepairStep meet(NodeCli other, String note) {
+        String ip = ShellWords.quote(other.host);
+        String lookup = "";
+        if (!AgreementCheck.isLiteral(other.host)) {
+            ip = "\"$(getent ahostsv4 " + ip + " | awk '{ print $1; exit }')\"";
+            lookup = " MEET needs an IP address. If getent is missing or finds none, write the address in its place.";
+        }
+        int busPort = other.node.busPort();
+        String ports = other.port + (busPort > 0 && busPort != other.port + BUS_PORT_OFFSET ? " " + busPort : "");
+        return step(RepairStep.Risk.DATA_LOSS, note + lookup, "CLUSTER MEET " + ip + " " + ports);
     }
 
     /** Commands for each of several slots; the function gets the shell word for the slot. */

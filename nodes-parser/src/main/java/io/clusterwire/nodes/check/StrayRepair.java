@@ -164,11 +164,10 @@ final class StrayRepair {
                         "CLUSTER BUMPEPOCH"));
             }
         }
-        steps.add(node.step(
-                Risk.DATA_LOSS,
+        steps.add(node.meet(
+                primary,
                 "Only when " + primary.address()
-                        + " is a primary and has the keys: those of the stray node are deleted.",
-                "CLUSTER MEET " + primary.meetWords()));
+                        + " is a primary and has the keys: those of the stray node are deleted."));
         steps.add(node.step(
                 Risk.OUTAGE,
                 "When it lists the other nodes, after a few seconds.",
@@ -197,7 +196,7 @@ final class StrayRepair {
                     + 1;
             steps.add(node.step(Risk.DATA_LOSS, note, "CLUSTER SET-CONFIG-EPOCH " + Long.toUnsignedString(epoch)));
         }
-        steps.add(node.step(Risk.DATA_LOSS, note, "CLUSTER MEET " + member.meetWords()));
+        steps.add(node.meet(member, note));
         boolean lastCopy = formers.getOrDefault(owner.id(), false)
                 && cluster.replicasOf(owner.id()).stream()
                         .allMatch(replica -> ViewFacts.isHealthy(replica) || formers.containsKey(replica.id()));
