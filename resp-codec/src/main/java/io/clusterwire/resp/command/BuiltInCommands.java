@@ -2,6 +2,7 @@ package io.clusterwire.resp.command;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** The commands of Redis and Valkey, and of the modules that their official distributions ship. */
 final class BuiltInCommands {
@@ -136,6 +137,26 @@ final class BuiltInCommands {
         write; 2; -; ft.add ft.del
         """;
 
+    /**
+     * The {@linkplain CommandInfo#isCacheable cacheable} commands. They are listed by name, because the tips of the
+     * servers are incomplete: TOUCH, SORT_RO and VRANDMEMBER have none. {@code CacheableCommandsIT} has the reason for
+     * each such difference.
+     *
+     * <p>Of the modules, these reads are left out on purpose: JSON.MGET, of which servers may track only the first key;
+     * time series, where LATEST reads another key; t-digests, which a query compresses; indexes, which are not keys;
+     * and reports of the internal layout, such as BF.INFO.
+     */
+    private static final Set<String> CACHEABLE = Set.of("""
+        arcount arget argetrange argrep arlastitems arlen armget arnext arop arscan bitcount bitfield_ro bitpos digest
+        exists geodist geohash geopos georadius_ro georadiusbymember_ro geosearch get getbit getrange hexists hget
+        hgetall hkeys hlen hmget hstrlen hvals lcs lindex llen lpos lrange mget scard sdiff sdiffcard sinter sintercard
+        sismember smembers smismember strlen substr sunion sunioncard type vcard vdim vemb vgetattr vismember vrange
+        xlen xrange xrevrange zcard zcount zdiff zinter zintercard zlexcount zmscore zrange zrangebylex zrangebyscore
+        zrank zrevrange zrevrangebylex zrevrangebyscore zrevrank zscore zunion
+        bf.card bf.exists bf.mexists cf.count cf.exists cf.mexists cms.query json.arrindex json.arrlen json.get
+        json.objkeys json.objlen json.resp json.strlen json.type topk.count topk.list topk.query
+        """.strip().split("\\s+", -1));
+
     private BuiltInCommands() {}
 
     static List<CommandInfo> list() {
@@ -159,7 +180,8 @@ final class BuiltInCommands {
                         keys,
                         policies.isEmpty() ? "" : policies.get(0),
                         policies.size() < 2 ? "" : policies.get(1),
-                        provisional));
+                        provisional,
+                        CACHEABLE.contains(name)));
             }
         }
         return commands;

@@ -26,6 +26,7 @@ public final class CommandInfo {
     private final String requestPolicy;
     private final String responsePolicy;
     private final boolean provisional;
+    private final boolean cacheable;
 
     CommandInfo(
             String name,
@@ -34,7 +35,8 @@ public final class CommandInfo {
             List<KeySpec> keys,
             String requestPolicy,
             String responsePolicy,
-            boolean provisional) {
+            boolean provisional,
+            boolean cacheable) {
         this.name = name;
         this.hasSubcommands = hasSubcommands;
         this.flags = FLAGS.stream().filter(flags::contains).toList();
@@ -47,15 +49,23 @@ public final class CommandInfo {
         this.requestPolicy = requestPolicy;
         this.responsePolicy = responsePolicy;
         this.provisional = provisional;
+        this.cacheable = cacheable;
     }
 
-    /** A command without subcommands and policies. */
+    /** A command without subcommands and tips, which is therefore not cacheable. */
     CommandInfo(String name, List<String> flags, List<KeySpec> keys) {
-        this(name, false, flags, keys, "", "", false);
+        this(name, false, flags, keys, "", "", false, false);
     }
 
     CommandInfo withSubcommands() {
-        return new CommandInfo(name, true, flags, List.of(keys), requestPolicy, responsePolicy, provisional);
+        return new CommandInfo(name, true, flags, List.of(keys), requestPolicy, responsePolicy, provisional, false);
+    }
+
+    CommandInfo withCacheable(boolean value) {
+        return value == cacheable
+                ? this
+                : new CommandInfo(
+                        name, hasSubcommands, flags, List.of(keys), requestPolicy, responsePolicy, provisional, value);
     }
 
     /** {@return the name in lower case; that of a subcommand follows its command and a bar: {@code config|set}} */
@@ -87,6 +97,33 @@ public final class CommandInfo {
     }
 
     /**
+     * Returns whether a client-side cache may store the replies to this command. That holds if the reply depends only
+     * on the values of the command's keys, whatever its arguments, and if skipping the command has no effect. The order
+     * of a reply may be unspecified, as with SMEMBERS. The cache must still drop a reply when one of its keys changes
+     * or expires.
+     *
+     * <p>If in doubt, the result is false. These read-only commands are not cacheable, for example:
+     *
+     * <ul>
+     *   <li>TTL, HTTL and EXPIRETIME, which report an expiry and not a value
+     *   <li>SRANDMEMBER and HSCAN, which are random or have a cursor
+     *   <li>TOUCH and PFCOUNT, which have an effect
+     *   <li>SORT_RO, which can read other keys, and XREAD, which can block
+     *   <li>MEMORY USAGE, OBJECT and XINFO, which report state that changes without an invalidation
+     *   <li>scripts, commands without keys, and {@linkplain CommandTable#declaring declared} commands
+     * </ul>
+     *
+     * <p>For a command that only a server describes, the result {@linkplain CommandTable#extendedBy relies on its
+     * tips}.
+     *
+     * @return whether replies may be cached
+     * @since 0.1.0-M9
+     */
+    public boolean isCacheable() {
+        return cacheable;
+    }
+
+    /**
      * {@return which nodes the command is for: {@code all_shards}, {@code all_nodes}, {@code multi_shard}, {@code
      * special}; empty for one node}
      */
@@ -113,6 +150,14 @@ public final class CommandInfo {
 
     boolean hasSubcommands() {
         return hasSubcommands;
+    }
+
+    /** Whether the command only reads keys that the table can find, and is neither blocking nor a script. */
+    boolean isPlainRead() {
+        return readOnly
+                && !(write || blocking || script || hasSubcommands)
+                && keys.length > 0
+                && Arrays.stream(keys).noneMatch(spec -> spec.isUnknown() || spec.notKey());
     }
 
     /** Whether the command has keys, and no option decides where they are. */

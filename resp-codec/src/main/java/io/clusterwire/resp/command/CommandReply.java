@@ -4,9 +4,11 @@ import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespType;
 import io.clusterwire.resp.RespValue;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Reads the reply to COMMAND: an array for each command, null for one that COMMAND INFO does not find.
@@ -25,6 +27,8 @@ final class CommandReply {
     private static final int MAX_FIELDS = 10;
 
     private final Map<String, CommandInfo> commands;
+    /** The commands with a tip against caching, also those that {@link #commands} had before. */
+    private final Set<String> uncacheable = new HashSet<>();
     /** The command that is being read, for messages. */
     private String place = "";
 
@@ -39,6 +43,11 @@ final class CommandReply {
                 add(list(command), true);
             }
         }
+    }
+
+    /** Whether a tip says that the replies to a command must not be cached. */
+    boolean forbidsCaching(String name) {
+        return uncacheable.contains(name);
     }
 
     private void add(List<RespValue> fields, boolean top) {
@@ -58,16 +67,22 @@ final class CommandReply {
         }
         List<RespValue> subcommands = list(fields.get(9));
         List<String> tips = texts(fields.get(7));
-        commands.putIfAbsent(
+        if (tips.contains("nondeterministic_output") || tips.contains("dont_cache")) {
+            uncacheable.add(name);
+        }
+        CommandInfo command = new CommandInfo(
                 name,
-                new CommandInfo(
-                        name,
-                        !subcommands.isEmpty(),
-                        flags,
-                        keys,
-                        tip(tips, "request_policy:"),
-                        tip(tips, "response_policy:"),
-                        false));
+                !subcommands.isEmpty(),
+                flags,
+                keys,
+                tip(tips, "request_policy:"),
+                tip(tips, "response_policy:"),
+                false,
+                false);
+        // A module can find further keys with code of its own. Only this flag shows that.
+        boolean hidesKeys =
+                flags.contains("movablekeys") && keys.stream().noneMatch(key -> key.counted() || key.word() != null);
+        commands.putIfAbsent(name, command.withCacheable(command.isPlainRead() && !hidesKeys && !forbidsCaching(name)));
         for (RespValue subcommand : subcommands) {
             if (!top) {
                 throw bad("no subcommands of a subcommand", subcommand);

@@ -64,6 +64,12 @@ public final class CommandTable {
      * provisional} descriptions. Other known commands stay as they are: their descriptions here come from newer
      * releases, while Redis 7.0, for example, reports that MSETNX can be split.
      *
+     * <p>A new command is {@linkplain CommandInfo#isCacheable cacheable} if it is read-only, has keys that the table
+     * can find, is neither blocking nor a script, and has neither of the tips {@code nondeterministic_output} and
+     * {@code dont_cache}. So the result is only as good as the tips of a module. Servers before 7.0 report no tips, and
+     * their new commands are not cacheable. A known command never becomes cacheable, and stops being so if it has one
+     * of these tips.
+     *
      * @param commandReply the server's reply to COMMAND or COMMAND INFO, in RESP2 or RESP3
      * @return a new table
      * @throws IllegalArgumentException if the value is not a reply to COMMAND. The message contains the position
@@ -71,8 +77,16 @@ public final class CommandTable {
     public CommandTable extendedBy(RespValue commandReply) {
         Map<String, CommandInfo> all = new LinkedHashMap<>(byName);
         all.values().removeIf(CommandInfo::isProvisional);
-        new CommandReply(all).add(commandReply);
-        byName.forEach(all::putIfAbsent);
+        CommandReply reply = new CommandReply(all);
+        reply.add(commandReply);
+        for (CommandInfo known : byName.values()) {
+            CommandInfo chosen = all.getOrDefault(known.name(), known);
+            boolean cacheable = known.isCacheable()
+                    && !reply.forbidsCaching(known.name())
+                    && chosen.isPlainRead()
+                    && Arrays.equals(chosen.keys(), known.keys());
+            all.put(known.name(), chosen.withCacheable(cacheable));
+        }
         return new CommandTable(all.values());
     }
 
@@ -98,7 +112,7 @@ public final class CommandTable {
      * <p>The flag {@code numkeys=2} says that argument 2 is a count of keys, which follow it, as in EVAL. The count may
      * be 0. With {@code numkeys=2/3}, every third argument is a key. These keys are added to those of the last three
      * columns. With {@code movablekeys} and no count, the keys are {@linkplain CommandCursor#UNKNOWN_KEYS unknown}.
-     * Other flags have no effect.
+     * Other flags have no effect. A declared command is not {@linkplain CommandInfo#isCacheable cacheable}.
      *
      * @param declarations the lines; blank ones and those that start with {@code #} are ignored
      * @return a new table
