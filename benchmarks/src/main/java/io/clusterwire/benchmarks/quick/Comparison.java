@@ -28,7 +28,7 @@ record Comparison(List<BenchmarkListEntry> methods, Map<String, String> paramete
     private static final double SECONDS_TO_START = 0.4;
 
     /** Methods that share this JVM take turns so often, because the speed of a machine drifts. */
-    private static final int ROUNDS = 8;
+    private static final int ROUNDS = 3;
 
     /** Returns the comparisons of the methods that match, for the given values of parameters and all values of the others. */
     static List<Comparison> select(String regex, List<String> assignments) {
@@ -80,6 +80,23 @@ record Comparison(List<BenchmarkListEntry> methods, Map<String, String> paramete
         return new Comparison(methods, more);
     }
 
+    /** Whether the methods run in the calling JVM, where JMH would otherwise start JVMs for each method. */
+    boolean sharesJvm() {
+        return methods.get(0).getForks().get() == 0;
+    }
+
+    /** The first argument of {@link #select} that returns just this comparison. */
+    String regex() {
+        return methods.stream()
+                .map(method -> Pattern.quote(method.getUsername()) + "$")
+                .collect(Collectors.joining("|"));
+    }
+
+    /** The second argument of {@link #select} that returns just this comparison. */
+    List<String> assignments() {
+        return parameters.entrySet().stream().map(Object::toString).toList();
+    }
+
     /** An estimate of the duration of {@link #run}. */
     double seconds() {
         BenchmarkListEntry method = methods.get(0);
@@ -95,7 +112,7 @@ record Comparison(List<BenchmarkListEntry> methods, Map<String, String> paramete
     /** Runs JMH and returns the scores, fastest first. A method that fails has none, and JMH's log goes to standard error. */
     List<Score> run(List<String> jvmArguments) throws IOException, RunnerException {
         List<Score> scores = runOnce(jvmArguments);
-        if (methods.get(0).getForks().get() == 0 && scores.size() == methods.size()) {
+        if (sharesJvm() && scores.size() == methods.size()) {
             // The first round only warms up JMH's own loops.
             List<Score> rounds = new ArrayList<>();
             for (int i = 0; i < ROUNDS; i++) {
@@ -115,12 +132,12 @@ record Comparison(List<BenchmarkListEntry> methods, Map<String, String> paramete
         Path json = temporaryFile();
         Path log = temporaryFile();
         ChainedOptionsBuilder options = new OptionsBuilder()
+                .include(regex())
                 .addProfiler(GCProfiler.class)
                 .jvmArgsAppend(jvmArguments.toArray(String[]::new))
                 .resultFormat(ResultFormatType.JSON)
                 .result(json.toString())
                 .output(log.toString());
-        methods.forEach(method -> options.include(Pattern.quote(method.getUsername()) + "$"));
         parameters.forEach(options::param);
         new Runner(options.build()).run();
         List<Score> scores = Score.read(Files.readString(json));

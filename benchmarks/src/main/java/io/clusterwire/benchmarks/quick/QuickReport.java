@@ -1,5 +1,7 @@
 package io.clusterwire.benchmarks.quick;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,12 +11,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Compares each score with that of the fastest peer of the same class and parameters. */
 record QuickReport(List<Score> scores) {
+    /** Pools the scores that several JVMs gave for one method. Within a comparison, the fastest method comes first. */
+    static QuickReport pooling(List<Score> runs) {
+        Map<List<Object>, Map<String, List<Score>>> comparisons = runs.stream()
+                .collect(groupingBy(
+                        run -> List.of(run.benchmark(), run.parameters()),
+                        LinkedHashMap::new,
+                        groupingBy(Score::method)));
+        return new QuickReport(comparisons.values().stream()
+                .flatMap(methods -> methods.values().stream()
+                        .map(Score::poolJvms)
+                        .sorted(Comparator.comparingDouble(Score::nanoseconds)))
+                .toList());
+    }
+
     /** Aligned columns, one line for each score. */
     String text() {
         List<String[]> rows = new ArrayList<>();

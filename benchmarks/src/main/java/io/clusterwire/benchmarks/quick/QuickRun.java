@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -91,21 +92,29 @@ public final class QuickRun {
     private void run() throws IOException, RunnerException {
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         out.println(QuickReport.machine());
-        QuickReport report = new QuickReport(scores);
-        Thread interrupted = new Thread(() -> out.print(report.text()));
+        Thread interrupted =
+                new Thread(() -> out.print(QuickReport.pooling(scores).text()));
         Runtime.getRuntime().addShutdownHook(interrupted);
-        int methods = 0;
-        for (int i = 0; i < comparisons.size(); i++) {
-            long left = Math.round(comparisons.stream()
-                    .skip(i)
-                    .mapToDouble(Comparison::seconds)
-                    .sum());
-            System.err.printf(
-                    "[%d/%d, about %d min %02d s left] %s%n",
-                    i + 1, comparisons.size(), left / 60, left % 60, comparisons.get(i));
-            scores.addAll(comparisons.get(i).run(jvmArguments));
-            methods += comparisons.get(i).methods().size();
+        List<Comparison> shared =
+                comparisons.stream().filter(Comparison::sharesJvm).toList();
+        List<Comparison> steps = new ArrayList<>();
+        Collections.nCopies(SharedJvm.COUNT, shared).forEach(steps::addAll);
+        comparisons.stream().filter(comparison -> !comparison.sharesJvm()).forEach(steps::add);
+        int step = 0;
+        while (step < SharedJvm.COUNT * shared.size()) {
+            try (SharedJvm jvm = new SharedJvm()) {
+                for (Comparison comparison : shared) {
+                    showProgress(steps, step++);
+                    scores.addAll(jvm.run(comparison));
+                }
+            }
         }
+        for (; step < steps.size(); step++) {
+            showProgress(steps, step);
+            scores.addAll(steps.get(step).run(jvmArguments));
+        }
+        int methods = steps.stream().mapToInt(each -> each.methods().size()).sum();
+        QuickReport report = QuickReport.pooling(scores);
         Runtime.getRuntime().removeShutdownHook(interrupted);
         out.print(report.text());
         Path charts = files.get("--charts");
@@ -122,5 +131,13 @@ public final class QuickRun {
             throw new RunnerException(
                     (methods - scores.size()) + " of " + methods + " benchmarks failed: see the log above");
         }
+    }
+
+    private static void showProgress(List<Comparison> steps, int step) {
+        long left = Math.round(
+                steps.stream().skip(step).mapToDouble(Comparison::seconds).sum());
+        System.err.printf(
+                "[%d/%d, about %d min %02d s left] %s%n",
+                step + 1, steps.size(), left / 60, left % 60, steps.get(step));
     }
 }

@@ -12,7 +12,7 @@ import org.openjdk.jmh.util.ListStatistics;
 /**
  * JMH's result for one method with one choice of parameters.
  *
- * @param error half of JMH's 99.9 % confidence interval, in nanoseconds
+ * @param error half of JMH's 99.9 % confidence interval, in nanoseconds; see also {@link #poolJvms}
  * @param forks the time of each iteration of each JVM
  * @param bytes allocated for one operation
  */
@@ -66,6 +66,24 @@ record Score(
                 times.getMeanErrorAt(0.999),
                 forks,
                 bytes);
+    }
+
+    /**
+     * Combines the scores of one method in several JVMs. The iterations of one JVM share its compiled code, so their
+     * confidence interval can be too narrow. The error is therefore widened until it includes the mean of each JVM.
+     */
+    static Score poolJvms(List<Score> jvms) {
+        if (jvms.size() == 1) {
+            return jvms.get(0);
+        }
+        Score all = pool(jvms);
+        double error = jvms.stream()
+                .mapToDouble(jvm -> Math.abs(jvm.nanoseconds - all.nanoseconds))
+                .reduce(all.error, Math::max);
+        List<List<Double>> iterations = jvms.stream()
+                .map(jvm -> jvm.forks.stream().flatMap(List::stream).toList())
+                .toList();
+        return new Score(all.benchmark, all.method, all.parameters, all.nanoseconds, error, iterations, all.bytes);
     }
 
     boolean isFloor() {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +43,34 @@ class QuickReportTest {
         assertThat(pooled.nanoseconds()).isEqualTo(15);
         assertThat(pooled.error()).as("the drift between rounds").isGreaterThan(5);
         assertThat(pooled.bytes()).isEqualTo(12);
+    }
+
+    @Test
+    void poolsSeveralJvmsWithAnErrorThatIncludesEachOfThem() {
+        List<Score> runs = new ArrayList<>();
+        for (double time : new double[] {10, 10, 16}) {
+            List<List<Double>> rounds = Collections.nCopies(10, Collections.nCopies(10, time));
+            runs.add(new Score("X", "jedis", List.of(), 15, 0, List.of(List.of(15.0, 15.0)), 0));
+            runs.add(new Score("X", "ours", List.of(), time, 0, rounds, 0));
+        }
+
+        List<Score> pooled = QuickReport.pooling(runs).scores();
+
+        assertThat(pooled).extracting(Score::method).containsExactly("ours", "jedis");
+        assertThat(pooled.get(0).nanoseconds()).isEqualTo(12);
+        assertThat(pooled.get(0).error()).isEqualTo(4);
+        assertThat(pooled.get(0).forks()).hasSize(3);
+        assertThat(pooled.get(0).ties(pooled.get(1))).as("we lost in one JVM").isTrue();
+    }
+
+    @Test
+    void namesEachComparisonExactlyForASharedJvm() {
+        List<Comparison> traffic = Comparison.select("Traffic", List.of());
+
+        assertThat(traffic).isNotEmpty().allMatch(Comparison::sharesJvm);
+        assertThat(traffic)
+                .allSatisfy(comparison -> assertThat(Comparison.select(comparison.regex(), comparison.assignments()))
+                        .containsExactly(comparison));
     }
 
     @Test
