@@ -20,6 +20,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
@@ -109,7 +110,8 @@ public class WriteCommandBenchmark extends Timing {
         name = bytes(text);
         lettuceName = forLettuce;
         jedisName = forJedis;
-        vertxName = Command.create(text); // always written in lower case
+        // Vert.x writes names in lower case, and would convert them with the default locale.
+        vertxName = Command.create(text.toLowerCase(Locale.ROOT));
         arguments = itsArguments;
     }
 

@@ -29,6 +29,17 @@ class WriteBenchmarksTest {
     }
 
     @Test
+    void commandsAreTheSameBytesInATurkishLocale() throws ReflectiveOperationException {
+        Locale original = Locale.getDefault();
+        Locale.setDefault(Locale.forLanguageTag("tr-TR"));
+        try {
+            commandsAreTheSameBytes();
+        } finally {
+            Locale.setDefault(original);
+        }
+    }
+
+    @Test
     void repliesAreTheSameBytes() throws ReflectiveOperationException {
         for (String reply : choices(WriteReplyBenchmark.class, "reply")) {
             for (String buffer : choices(WriteReplyBenchmark.class, "buffer")) {
