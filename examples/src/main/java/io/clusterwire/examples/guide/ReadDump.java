@@ -8,6 +8,7 @@ import io.clusterwire.nodes.text.NodesTextReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 
 /** Lists the primaries in a saved reply to CLUSTER NODES, and checks the cluster. */
 final class ReadDump {
@@ -18,7 +19,8 @@ final class ReadDump {
         for (ClusterNode node : view.nodes()) {
             if (node.slotCount() > 0) {
                 int replicas = view.replicasOf(node.id()).size();
-                System.out.println(node.host() + " owns " + node.slots() + ", replicas: " + replicas);
+                String host = Objects.requireNonNullElse(node.host(), "the queried host"); // null in a cluster of one
+                System.out.println(host + " owns " + node.slots() + ", replicas: " + replicas);
             }
         }
         CheckReport report = ClusterCheck.standard().check(view);

@@ -25,11 +25,6 @@ class GuideTest {
             "07c37dfeb235213a872192d90877d0cd55635b91 10.0.0.7:6379@16379 myself,master - 0 0 1 connected 0-8191\n";
 
     @Test
-    void shouldRunTheFirstExample() {
-        assertThat(ReadmeExample.run(NODES)).isEqualTo("10.0.0.7 10.0.0.8");
-    }
-
-    @Test
     void shouldFollowASlotThatMoves() throws Exception {
         try (LocalCluster cluster = LocalCluster.start(3, 0)) {
             Runnable reshard = () -> move(

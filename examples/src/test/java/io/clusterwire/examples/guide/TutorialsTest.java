@@ -38,6 +38,15 @@ class TutorialsTest {
                 .isEqualTo(textAfter("ReadDump.java nodes.txt"));
     }
 
+    @Test
+    void shouldParseTheDumpOfAClusterOfOne(@TempDir Path folder) throws Throwable {
+        Path dump = Files.writeString(
+                folder.resolve("nodes.txt"),
+                "07c37dfeb235213a872192d90877d0cd55635b91 :6379@16379 myself,master - 0 0 0 connected 0-16383\n");
+        assertThat(printed(() -> ReadDump.main(new String[] {dump.toString()})))
+                .startsWith("the queried host owns 0-16383, replicas: 0\n");
+    }
+
     /** Returns the first block of text after some words of the page. */
     private static String textAfter(String words) throws IOException {
         String page = Files.readString(Path.of("../docs/getting-started.md"));
