@@ -6,6 +6,7 @@ import static io.clusterwire.resp.ScalarReader.STREAMED;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.netty.buffer.ByteBuf;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -107,6 +108,27 @@ final class PartialReply {
             type = outer.type.wireByte();
         }
         return type;
+    }
+
+    /**
+     * Removes and returns the bytes that have been collected, if the reply is a string. Each part starts its array. If
+     * there are any, the caller must read the rest of the reply as tokens.
+     */
+    List<ByteBuffer> takeStringParts() {
+        boolean isString = open == null
+                ? tokens.type != RespType.BULK_ERROR.wireByte()
+                : open.type == RespType.BULK_STRING && open.next == null;
+        List<ByteBuffer> parts = new ArrayList<>();
+        for (int i = 0; isString && open != null && i < open.count; i++) {
+            parts.add(ByteBuffer.wrap(((RespText) ((RespValue[]) open.children)[i]).bytes()));
+        }
+        if (isString && filled > 0) {
+            parts.add(ByteBuffer.wrap(payload, 0, filled));
+        }
+        if (!parts.isEmpty()) {
+            dropResults();
+        }
+        return parts;
     }
 
     /** {@return whether a result of {@link #resume} is a push} */

@@ -92,7 +92,10 @@ public final class RespLimits {
         return arguments;
     }
 
-    /** {@return length of a reply or push in bytes on the wire; enforced when a reply is read as a value or with a {@link ReplyDecoder}} */
+    /**
+     * {@return length of a reply or push in bytes on the wire; enforced when a reply is read as a value,
+     * with a {@link ReplyDecoder} or by {@link ReplyStream#readTo}}
+     */
     public long reply() {
         return reply;
     }

@@ -6,7 +6,9 @@ import io.clusterwire.resp.internal.BufferCopy;
 import io.clusterwire.resp.internal.CommandBytes;
 import io.clusterwire.resp.internal.OutputWindow;
 import io.netty.buffer.ByteBuf;
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
 
@@ -68,6 +70,27 @@ public final class RespWriter extends CommandWriter {
      */
     public static void writeCommand(OutputStream out, List<byte[]> words) throws IOException {
         CommandBytes.writeAndFlush(out, words.toArray(new byte[words.size()][]));
+    }
+
+    /**
+     * Writes a command whose last argument comes from a stream, and flushes {@code out}. That argument need not fit
+     * into the heap: this method allocates one array, for the words and 64 KiB of the argument. It closes no stream.
+     *
+     * <p>After any exception of either stream, <b>close the connection</b>. The command may be incomplete, and the
+     * server would take the next command for the rest of the argument. A server does not run an incomplete command.
+     *
+     * @param out the stream, such as that of a socket
+     * @param words the name of the command, and its arguments before the last one
+     * @param last the bytes of the last argument; no more than {@code length} bytes are read
+     * @param length the length of the last argument in bytes
+     * @throws IllegalArgumentException if there are no words or the length is negative; nothing is written
+     * @throws EOFException if {@code last} ends before {@code length} bytes; close the connection
+     * @throws IOException if a stream throws it; close the connection
+     * @since 0.1.0-M9
+     */
+    public static void writeCommand(OutputStream out, List<byte[]> words, InputStream last, long length)
+            throws IOException {
+        CommandBytes.writeAndFlush(out, words.toArray(new byte[words.size()][]), last, length);
     }
 
     @Override

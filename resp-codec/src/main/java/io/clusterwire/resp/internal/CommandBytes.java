@@ -1,32 +1,78 @@
 package io.clusterwire.resp.internal;
 
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.Objects;
 
-/** Encodes one command into an array of its size, so that a stream gets it in one call. */
+/** Encodes one command into an array, so that a stream gets it in as few calls as possible. */
 public final class CommandBytes {
+    /** Bytes of an argument that are copied from a stream at a time. */
+    private static final int PIECE = 64 << 10;
+
     private CommandBytes() {}
 
     public static void writeAndFlush(OutputStream out, byte[][] words) throws IOException {
+        byte[] bytes = allocate(words, headerSize(words.length));
+        out.write(bytes, 0, encode(words.length, words, bytes));
+        out.flush();
+    }
+
+    /** The words go with the first piece of the last argument, and the final CR LF with its last piece. */
+    public static void writeAndFlush(OutputStream out, byte[][] words, InputStream last, long length)
+            throws IOException {
+        Objects.requireNonNull(last, "last");
+        if (length < 0) {
+            throw new IllegalArgumentException("length: " + length + " (expected: 0 or more)");
+        }
+        int count = words.length + 1;
+        byte[] bytes = allocate(words, headerSize(count) + headerSize(length) + Math.min(length, PIECE) + 2);
+        int at = IntegerPrinter.header('$', length, bytes, encode(count, words, bytes));
+        long missing = length;
+        do {
+            int wanted = (int) Math.min(missing, PIECE);
+            int read = last.readNBytes(bytes, at, wanted);
+            missing -= read;
+            if (read < wanted) {
+                throw new EOFException("The last argument ended after " + (length - missing) + " of " + length
+                        + " bytes. Close the connection, because the command is incomplete.");
+            }
+            at += read;
+            if (missing == 0) {
+                bytes[at++] = '\r';
+                bytes[at++] = '\n';
+            }
+            out.write(bytes, 0, at);
+            at = 0;
+        } while (missing > 0);
+        out.flush();
+    }
+
+    /** {@return an array for the words and so many other bytes} */
+    private static byte[] allocate(byte[][] words, long others) {
         if (words.length == 0) {
             throw new IllegalArgumentException("arguments: 0 (expected: 1 or more, the name included)");
         }
-        long size = headerSize(words.length);
+        long size = others;
         for (byte[] word : words) {
             size += headerSize(word.length) + word.length + 2;
         }
         // IntegerPrinter writes eight bytes at once, also at the end.
-        byte[] bytes = new byte[Math.toIntExact(size + Long.BYTES)];
-        int at = IntegerPrinter.header('*', words.length, bytes, 0);
+        return new byte[Math.toIntExact(size + Long.BYTES)];
+    }
+
+    /** Writes the header of a command of {@code count} words, and the given words. Returns the index after them. */
+    private static int encode(int count, byte[][] words, byte[] bytes) {
+        int at = IntegerPrinter.header('*', count, bytes, 0);
         for (byte[] word : words) {
             at = IntegerPrinter.header('$', word.length, bytes, at);
             at = IntegerPrinter.payload(word, word.length, bytes, at);
         }
-        out.write(bytes, 0, at);
-        out.flush();
+        return at;
     }
 
-    private static long headerSize(int number) {
+    private static long headerSize(long number) {
         return 1L + IntegerPrinter.printedLength(number) + 2;
     }
 }
