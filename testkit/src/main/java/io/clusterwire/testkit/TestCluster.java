@@ -307,7 +307,10 @@ public final class TestCluster implements AutoCloseable {
         return Report.of(cluster);
     }
 
-    /** Ends all nodes and removes their files. A second call has no effect. Servers and files also go when the JVM ends or is killed. */
+    /**
+     * Ends all nodes and removes their files. A second call has no effect. Without this call, the cluster serves until
+     * the JVM's shutdown hooks have finished. Servers and files then go too, also if the JVM is killed.
+     */
     @Override
     public void close() {
         cluster.close();

@@ -15,34 +15,63 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A temporary folder, and the processes that run in it. A shell ends and removes them when this JVM ends, even by {@code kill -9}. Thread-safe. */
+/**
+ * A temporary folder, and the processes that run in it. They outlive the application's shutdown hooks, which may still
+ * need the cluster. A shell, the watchdog, ends and removes them when this JVM has ended, even by {@code kill -9}.
+ * Thread-safe.
+ */
 final class Workspace implements AutoCloseable {
     static final boolean HAS_SHELL = File.separatorChar == '/';
 
-    /** Its input ends with the JVM. Each line has the ids of all current processes. A dying one can still create a file. */
+    /**
+     * Its input ends with the JVM. Each line has the ids of all current processes. The group of a process includes its
+     * children, such as the writer of a snapshot. A dying process can still create a file.
+     */
     private static final String WATCHDOG = """
             trap '' INT HUP TERM
             pids=
             while read -r line; do pids=$line; done
-            [ -z "$pids" ] || kill -9 $pids
+            for pid in $pids; do kill -9 "-$pid" || kill -9 "$pid"; done
             rm -rf "$0" || { sleep 1; rm -rf "$0"; }
             """;
 
+    /** Runs a program after a line of input. If the JVM ends before the watchdog has the id, the program never runs. */
+    private static final String GATE = "read -r clusterwire_gate && exec \"$0\" \"$@\"";
+
+    /**
+     * The words that run a command in a process group of its own, with the same process id. Ctrl+C and {@code timeout}
+     * signal the whole group of the JVM. Linux has setsid, and macOS has Perl.
+     */
+    private static final List<String> OWN_GROUP = Setup.onPath("setsid")
+            .map(setsid -> List.of(setsid.toString()))
+            .or(() -> Setup.onPath("perl").map(perl -> List.of(perl.toString(), "-e", "setpgrp; exec @ARGV")))
+            .orElse(List.of());
+
     final Path folder;
     private final @Nullable Process watchdog;
-    private final Thread atExit = new Thread(this::end, "clusterwire-cleanup");
+    private final Thread atExit = new Thread(this::deleteAfterHooks, "clusterwire-cleanup");
     private final Set<Process> processes = new HashSet<>();
     private boolean hasEnded;
 
     Workspace() throws IOException {
         folder = Files.createTempDirectory("clusterwire-").toRealPath();
         Runtime.getRuntime().addShutdownHook(atExit);
-        watchdog = HAS_SHELL ? shell(WATCHDOG, folder.toString()) : null;
+        watchdog = HAS_SHELL ? startQuietly(inOwnGroup(WATCHDOG, List.of(folder.toString()))) : null;
+    }
+
+    private static List<String> inOwnGroup(String script, List<String> arguments) {
+        return Stream.of(OWN_GROUP, List.of("/bin/sh", "-c", script), arguments)
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** Starts a script with an argument as {@code $0}. */
     static Process shell(String script, String argument) throws IOException {
-        return new ProcessBuilder("/bin/sh", "-c", script, argument)
+        return startQuietly(List.of("/bin/sh", "-c", script, argument));
+    }
+
+    private static Process startQuietly(List<String> command) throws IOException {
+        return new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
@@ -72,15 +101,23 @@ final class Workspace implements AutoCloseable {
         awaitExit(process);
     }
 
+    /** Starts a process that ends with this workspace. The builder's input must be a pipe. Changes its command. */
     @SuppressWarnings("FutureReturnValueIgnored") // Without a watchdog, nothing needs to forget the id.
     synchronized Process start(ProcessBuilder builder) throws IOException {
         if (hasEnded) {
             throw new IOException("the cluster is closed");
         }
+        if (watchdog != null) {
+            builder.command(inOwnGroup(GATE, builder.command()));
+        }
         Process process = builder.start();
         processes.add(process);
         inform();
         process.onExit().thenRun(this::inform); // The system may give the id to another process.
+        if (watchdog != null) {
+            process.getOutputStream().write('\n');
+            process.getOutputStream().flush();
+        }
         return process;
     }
 
@@ -105,6 +142,18 @@ final class Workspace implements AutoCloseable {
                     Files.deleteIfExists(file);
                 }
             }
+        }
+    }
+
+    /**
+     * Shutdown hooks run in parallel, and {@link File#deleteOnExit} takes effect after the last one. Windows has no
+     * watchdog, and elsewhere the watchdog is too late for a script that looks at the folder as soon as the JVM ends.
+     */
+    private void deleteAfterHooks() {
+        try (Stream<Path> files = Files.walk(folder)) {
+            files.forEach(file -> file.toFile().deleteOnExit()); // The JVM deletes in reverse order.
+        } catch (IOException | UncheckedIOException e) {
+            // A server or close() has removed a file meanwhile. The watchdog or close() removes the rest.
         }
     }
 
