@@ -216,8 +216,7 @@ public final class TestNode {
      */
     public void restartAtNewPort() {
         fault(control -> {
-            node.changePort();
-            node.start();
+            node.restartAtNewPort();
             control.settle("the return of " + node);
         });
     }

@@ -54,11 +54,16 @@ public final class Backend implements AutoCloseable {
     public void releaseExcept(List<Node> kept) throws IOException {
         for (Node node : List.copyOf(nodes)) {
             if (!kept.contains(node)) {
-                node.wipe();
-                node.release();
-                nodes.remove(node);
+                release(node);
             }
         }
+    }
+
+    /** Frees the data and the ports of a node. */
+    public void release(Node node) throws IOException {
+        node.wipe();
+        node.release();
+        nodes.remove(node);
     }
 
     /** {@return the certificate} */

@@ -78,10 +78,18 @@ public final class InProcessNode extends Node {
             });
             node.host().ended().whenComplete((result, failure) -> loop.shutdownGracefully(0, 0, TimeUnit.SECONDS));
             if (proxy.isPresent()) {
-                proxy.get().listen(address(), directAddress(), node.host().ended());
+                try {
+                    proxy.get().listen(address(), directAddress(), node.host().ended());
+                } catch (IOException e) {
+                    node.kill(); // It would log the end of its loop as a failure.
+                    throw e;
+                }
             }
             return node;
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException e) {
+            loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+            throw TakenPortException.classify(e);
+        } catch (RuntimeException e) {
             loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
             throw e;
         }

@@ -160,11 +160,22 @@ public abstract sealed class Node permits InProcessNode, ServerProcess {
         }
     }
 
-    /** Ends the node, and gives its next run a port that it has not had. */
-    public final synchronized void changePort() throws IOException {
-        ReservedPort next = backend.ports.take();
-        kill();
-        ports.add(next);
+    /** Ends the node, and starts it at a port that it has not had. */
+    public final synchronized void restartAtNewPort() throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            ReservedPort next = backend.ports.take();
+            kill();
+            ports.add(next);
+            try {
+                start();
+                return;
+            } catch (TakenPortException e) {
+                kill();
+                if (attempt == Ports.ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
     }
 
     /** {@return whether the node has left this port} */

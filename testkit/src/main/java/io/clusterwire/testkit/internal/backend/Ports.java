@@ -13,7 +13,7 @@ public final class Ports {
     /** The highest client port that has a bus port. */
     public static final int HIGHEST = 65_535 - ReservedPort.BUS_OFFSET;
 
-    /** How often a cluster is started if a port {@linkplain #wasTaken was taken}. */
+    /** How often a cluster or a node is started if a port {@linkplain #wasTaken was taken}. */
     public static final int ATTEMPTS = 3;
 
     /** More fixed ports than a cluster is likely to need. */
@@ -40,11 +40,10 @@ public final class Ports {
 
     /**
      * {@return whether a start has failed because a port was taken between its choice and its use} A reservation keeps
-     * only other test clusters away. Servers and the relay are processes, so the end of their log is the only evidence.
+     * only other test clusters away.
      */
     public static boolean wasTaken(Exception failure) {
-        String message = String.valueOf(failure.getMessage());
-        return message.contains("Address already in use") || message.contains("Address in use"); // glibc, musl
+        return failure instanceof TakenPortException || failure.getCause() instanceof TakenPortException;
     }
 
     synchronized ReservedPort take() throws IOException {
@@ -72,7 +71,7 @@ public final class Ports {
             throw new IOException("no port is left from " + first + " to " + HIGHEST + ": choose a lower firstPort()");
         }
         try {
-            ReservedPort port = new ReservedPort(number);
+            ReservedPort port = ReservedPort.fixed(number);
             taken.put(number, port);
             return port;
         } catch (BindException e) {

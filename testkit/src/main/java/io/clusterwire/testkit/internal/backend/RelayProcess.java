@@ -111,27 +111,35 @@ final class RelayProcess {
     /** Frees a port of the relay, and waits for that. */
     synchronized void close(int relayPort) {
         input.println(relayPort);
-        isSynced();
+        takenPorts();
     }
 
-    /** Waits until the relay has applied all updates. */
-    synchronized void sync() throws IOException {
-        if (!isSynced()) {
+    /** Waits until the relay has applied all updates. Throws unless it listens on the port. */
+    synchronized void sync(int relayPort) throws IOException {
+        List<String> taken = takenPorts();
+        if (taken == null) {
             throw new IOException(
                     "the relay of the cluster bus has ended:\n" + new String(Files.readAllBytes(log), UTF_8));
         }
+        if (taken.contains("" + relayPort)) {
+            throw new TakenPortException(
+                    "the relay of the cluster bus cannot listen: port " + relayPort + " is in use");
+        }
     }
 
-    private boolean isSynced() {
+    /** Waits until the relay has applied all updates. Returns null if it has ended. */
+    private @Nullable List<String> takenPorts() {
         input.println(BusRelay.SYNC);
         try {
-            String line;
-            do {
-                line = output.readLine(); // The JVM can print warnings.
-            } while (line != null && !line.equals(BusRelay.SYNC));
-            return line != null;
+            for (String line = output.readLine(); line != null; line = output.readLine()) {
+                List<String> words = List.of(line.split(" ", -1));
+                if (words.get(0).equals(BusRelay.SYNC)) { // The JVM can print warnings.
+                    return words.subList(1, words.size());
+                }
+            }
+            return null;
         } catch (IOException e) {
-            return false; // The streams of a process close when it is killed.
+            return null; // The streams of a process close when it is killed.
         }
     }
 }

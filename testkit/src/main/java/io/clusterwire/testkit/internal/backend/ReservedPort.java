@@ -26,14 +26,35 @@ final class ReservedPort implements AutoCloseable {
 
     /** Throws {@link BindException} if one of the ports is in use. */
     ReservedPort(int number) throws IOException {
+        this(number, false);
+    }
+
+    private ReservedPort(int number, boolean waits) throws IOException {
         this.number = number;
         lock = new DatagramSocket(number, NetUtil.LOCALHOST4);
         try {
+            if (waits) {
+                awaitFree();
+            }
             requireFree(number);
             requireFree(number + BUS_OFFSET);
         } catch (IOException e) {
             lock.close();
             throw e;
+        }
+    }
+
+    /** Waits a little for ports that no cluster has reserved: the servers of an earlier JVM end shortly after it. */
+    static ReservedPort fixed(int number) throws IOException {
+        return new ReservedPort(number, true);
+    }
+
+    static boolean isTaken(int port) throws IOException {
+        try {
+            requireFree(port);
+            return false;
+        } catch (BindException e) {
+            return true;
         }
     }
 

@@ -31,6 +31,8 @@ public final class ServerProcess extends Node {
     private volatile @Nullable HeldLoad load;
     private volatile @Nullable HeldReplication replication;
     private @Nullable String firstTable;
+    /** The port of the last run that has started. Guarded by this. */
+    private int formerPort;
 
     /** The last replication link that a pause has intercepted. It may have ended. Guarded by this. */
     @Nullable
@@ -62,7 +64,7 @@ public final class ServerProcess extends Node {
     private void syncRoute() throws IOException {
         if (relayed != null) {
             updateRoute(isRunning());
-            relayed.relay.sync();
+            relayed.relay.sync(busPort());
         }
     }
 
@@ -103,12 +105,21 @@ public final class ServerProcess extends Node {
     @Override
     void awaitReply() throws IOException {
         Process started = process();
-        await("the start", () -> started.isAlive() ? greet(started) : Optional.empty());
+        try {
+            await("the start", () -> started.isAlive() ? greet(started) : Optional.empty());
+        } catch (PermanentException e) {
+            // The refusal can come from another server, which has taken the port.
+            started.onExit().completeOnTimeout(started, 1, TimeUnit.SECONDS).join();
+            if (started.isAlive()) {
+                throw e;
+            }
+        }
         if (!started.isAlive()) {
-            throw new IOException(
-                    program + " at " + this + " ended with status " + started.exitValue() + ":\n" + endOfLog());
+            String end = program + " at " + this + " ended with status " + started.exitValue() + ":\n" + endOfLog();
+            throw hasLostPort() ? new TakenPortException(end) : new IOException(end);
         }
         if (proxy.isPresent()) {
+            startProxy(started);
             try (KitConnection connection = connect()) {
                 if (!connection.ask("CLUSTER", "NODES").text().contains(":" + port() + "@")) {
                     throw new IOException(program + " ignores cluster-announce-port, which proxied() needs");
@@ -116,6 +127,24 @@ public final class ServerProcess extends Node {
             }
         }
         syncRoute();
+        formerPort = port();
+    }
+
+    /** Servers do not translate their log, but a setting can silence it. Only the log shows a port that is free again. */
+    private boolean hasLostPort() throws IOException {
+        String end = endOfLog();
+        return end.contains("Address already in use") // glibc
+                || end.contains("Address in use") // musl
+                || ReservedPort.isTaken(directAddress().getPort())
+                || ReservedPort.isTaken(super.busPort());
+    }
+
+    private void startProxy(Process started) throws IOException {
+        try {
+            proxy.orElseThrow().listen(address(), directAddress(), started.onExit());
+        } catch (IOException e) {
+            throw TakenPortException.classify(e);
+        }
     }
 
     private Optional<String> greet(Process started) throws IOException {
@@ -126,8 +155,9 @@ public final class ServerProcess extends Node {
                 return Optional.of("another process replies at its port (expected: " + program
                         + " itself; a script must use exec)");
             }
-            if (proxy.isPresent()) {
-                proxy.get().listen(address(), directAddress(), started.onExit());
+            // A restart waits for its port, and serves clients while it loads. A new port is replaced if it is taken.
+            if (proxy.isPresent() && port() == formerPort) {
+                startProxy(started);
             }
             identify(NodeId.parse(connection.ask("CLUSTER", "MYID").text()));
             return Poll.unless("0".equals(info.get("loading")), "it is loading its data");

@@ -92,16 +92,21 @@ public final class Cluster implements AutoCloseable {
 
     /** Starts one more node, which knows no other. It gets the baseline of the first node. */
     public Node add() throws IOException {
-        Node node = backend.create();
-        nodes.stream().findFirst().ifPresent(first -> node.baseline(first.baseline()));
-        try {
-            node.start();
-        } catch (IOException | RuntimeException e) {
-            node.kill();
-            throw e;
+        for (int attempt = 1; ; attempt++) {
+            Node node = backend.create();
+            nodes.stream().findFirst().ifPresent(first -> node.baseline(first.baseline()));
+            try {
+                node.start();
+                nodes.add(node);
+                return node;
+            } catch (IOException | RuntimeException e) {
+                node.kill();
+                if (attempt == Ports.ATTEMPTS || !Ports.wasTaken(e)) {
+                    throw e;
+                }
+                backend.release(node);
+            }
         }
-        nodes.add(node);
-        return node;
     }
 
     void remove(Node node) {

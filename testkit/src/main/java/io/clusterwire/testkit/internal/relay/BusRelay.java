@@ -22,6 +22,7 @@ import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.BindException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
@@ -29,6 +30,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +39,10 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A connection that fails is closed, and its server opens another.
 public final class BusRelay {
-    /** The relay prints this line of its input when it has applied all lines before it. */
+    /**
+     * The relay prints this line of its input when it has applied all lines before it. It appends the ports that
+     * another program has taken, each after a blank.
+     */
     public static final String SYNC = "sync";
 
     private static final String HOST = "127.0.0.1";
@@ -55,6 +60,9 @@ public final class BusRelay {
     private final Map<Integer, Route> routes = new ConcurrentHashMap<>();
 
     private final Map<Integer, Channel> listeners = new ConcurrentHashMap<>();
+    /** Used by the main thread only. */
+    private final Set<Integer> taken = new HashSet<>();
+
     private final @Nullable Tls tls;
     private final HandshakeQueue handshakes;
 
@@ -88,7 +96,7 @@ public final class BusRelay {
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, US_ASCII));
         for (String line = input.readLine(); line != null; line = input.readLine()) {
             if (line.equals(SYNC)) {
-                System.out.println(SYNC);
+                System.out.println(SYNC + relay.takenPorts());
             } else if (line.contains(" ")) {
                 relay.update(Route.parse(line));
             } else {
@@ -106,7 +114,12 @@ public final class BusRelay {
         }
     }
 
+    private String takenPorts() {
+        return taken.stream().map(port -> " " + port).collect(Collectors.joining());
+    }
+
     private void close(int port) {
+        taken.remove(port);
         Channel listener = listeners.remove(port);
         if (listener != null) {
             listener.close().syncUninterruptibly();
@@ -120,8 +133,9 @@ public final class BusRelay {
         return Objects.requireNonNull(routes.get(port));
     }
 
-    private Channel listen(int port) {
-        return new ServerBootstrap()
+    /** Returns null if the port is taken. The other servers still need the relay then. */
+    private @Nullable Channel listen(int port) {
+        ChannelFuture bound = new ServerBootstrap()
                 .group(loop)
                 .channel(NioServerSocketChannel.class)
                 .childHandler(new ChannelInitializer<>() {
@@ -140,8 +154,13 @@ public final class BusRelay {
                     }
                 })
                 .bind(HOST, port)
-                .syncUninterruptibly()
-                .channel();
+                .awaitUninterruptibly();
+        if (bound.cause() instanceof BindException) {
+            taken.add(port);
+            return null;
+        }
+        taken.remove(port);
+        return bound.syncUninterruptibly().channel();
     }
 
     /** An accepted connection. It is continued when its sender is known. */
