@@ -33,6 +33,8 @@ public final class ServerProcess extends Node {
     private @Nullable String firstTable;
     /** The port of the last run that has started. Guarded by this. */
     private int formerPort;
+    /** Whether the environment names a locale that is not installed. Guarded by this. */
+    private boolean lacksLocale;
 
     /** The last replication link that a pause has intercepted. It may have ended. Guarded by this. */
     @Nullable
@@ -91,19 +93,47 @@ public final class ServerProcess extends Node {
         kill(); // Cleans up after a server that has ended by itself.
         updateRoute(true);
         Path file = Files.writeString(folder.resolve("redis.conf"), ServerConfig.of(this, program, folder));
-        Process started = backend.workspace()
-                .start(new ProcessBuilder(program.toString(), file.toString())
-                        .directory(folder.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(
-                                ProcessBuilder.Redirect.appendTo(logFile().toFile())));
+        ProcessBuilder command = new ProcessBuilder(program.toString(), file.toString())
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile().toFile()));
+        if (lacksLocale) {
+            command.environment().put("LC_ALL", "C");
+        }
+        Process started = backend.workspace().start(command);
         isStopped = false;
         process = started;
         started.getOutputStream().close();
     }
 
+    /**
+     * Redis 7.2 and later end if the environment names a locale that is not installed. Only then does the kit replace
+     * the locale, because it decides the order of SORT ALPHA and of strings in Lua.
+     */
     @Override
     void awaitReply() throws IOException {
+        try {
+            awaitRun();
+        } catch (IOException e) {
+            if (lacksLocale || isRunning() || Ports.wasTaken(e) || !mayLackLocale()) {
+                throw e;
+            }
+            lacksLocale = true;
+            try {
+                launch();
+                awaitRun();
+            } finally {
+                lacksLocale = isRunning();
+            }
+        }
+    }
+
+    private boolean mayLackLocale() {
+        boolean isSilent = backend.setup.value("loglevel").orElse("").matches("(?i).*nothing.*");
+        return isSilent || endOfLog().contains("invalid locale name");
+    }
+
+    private void awaitRun() throws IOException {
         Process started = process();
         try {
             await("the start", () -> started.isAlive() ? greet(started) : Optional.empty());

@@ -80,6 +80,7 @@ public record ServerProgram(String version, boolean protectsBus) {
                             "yes")
                     .directory(workspace.folder.toFile())
                     .redirectErrorStream(true);
+            start.environment().put("LC_ALL", "C"); // A locale that is not installed could end the server first.
             return output(start).contains(BUS_PROTECTION);
         }
     }
