@@ -11,6 +11,7 @@ import io.clusterwire.testkit.internal.backend.Setup;
 import io.clusterwire.testkit.internal.control.Baseline;
 import io.clusterwire.testkit.internal.control.Cluster;
 import io.clusterwire.testkit.internal.control.Control;
+import io.clusterwire.testkit.internal.control.Expiries;
 import io.clusterwire.testkit.internal.control.Formation;
 import io.clusterwire.testkit.internal.control.Goals;
 import io.clusterwire.testkit.internal.control.Membership;
@@ -20,6 +21,7 @@ import io.clusterwire.testkit.internal.control.Survey;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +29,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
@@ -66,6 +69,8 @@ public final class TestCluster implements AutoCloseable {
     final Formation formation;
     final Baseline baseline;
     private final Map<Node, TestNode> handles = new ConcurrentHashMap<>();
+    /** Calls of {@link #shortenExpiries} take turns, so that their times add up. */
+    private final Object expiryLock = new Object();
 
     TestCluster(Cluster cluster, Formation formation, @Nullable Consumer<TestCluster> seed, boolean keepsData) {
         this.cluster = cluster;
@@ -257,6 +262,35 @@ public final class TestCluster implements AutoCloseable {
      */
     public void awaitReplication() {
         cluster.run(control -> control.await("the replication", new Goals(control)::replicated));
+    }
+
+    /**
+     * Shortens the time to live of all keys and hash fields, in all databases, so that a test of an expiry needs no
+     * sleep. Returns when those whose time is up have expired, also at the reachable, unpaused replicas. Other replicas
+     * follow when they replicate again. Servers publish their usual events for the expiries.
+     *
+     * <p>No clock moves. TIME, the idle times of stream entries, the timeouts of blocking commands, and times that your
+     * application has stored or keeps in memory stay as they are.
+     *
+     * <p>The kit changes each expiry with an ordinary write. That write aborts a transaction that watches the key,
+     * invalidates the key in client-side caches, publishes the event {@code expire} or {@code hexpire}, and counts as
+     * an access and in the statistics. If a client changes an expiry or moves a slot during the call, that expiry may
+     * or may not be shortened. In rare cases, the shortened former expiry replaces the client's.
+     *
+     * @param time zero or more, in whole milliseconds; a remainder is ignored. Zero changes nothing
+     * @throws IllegalArgumentException if the time is negative
+     * @throws IllegalStateException before any change, if the cluster is down, a primary with slots is unreachable or
+     *     refuses writes, or a failover has interrupted a {@linkplain HeldMove held move}
+     * @since 0.1.0-M9
+     */
+    public void shortenExpiries(Duration time) {
+        if (time.isNegative()) {
+            throw new IllegalArgumentException("time: " + time + " (expected: zero or more)");
+        }
+        long millis = TimeUnit.MILLISECONDS.convert(time); // Saturates, where toMillis() would throw.
+        synchronized (expiryLock) {
+            cluster.run(control -> Expiries.shorten(control, millis));
+        }
     }
 
     /**

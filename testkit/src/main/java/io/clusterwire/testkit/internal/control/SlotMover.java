@@ -167,7 +167,7 @@ public final class SlotMover {
         }
     }
 
-    private static SlotSet importing(Status primary) {
+    static SlotSet importing(Status primary) {
         return SlotSet.ofRanges(primary.self().importing().stream()
                 .map(ClusterNode.OpenSlot::slots)
                 .toList());

@@ -1,0 +1,8 @@
+package io.clusterwire.testkit;
+
+class JavaExpiryTest extends ExpiryContract {
+    @Override
+    ClusterBuilder builder() {
+        return Builders.create();
+    }
+}
