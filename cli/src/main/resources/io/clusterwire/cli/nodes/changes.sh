@@ -1,10 +1,11 @@
-# The nodes that gave a view, as NUMBER/CALLS/ID@ADDRESS. The variable states_NUMBER has their slot_states, and CALLS
-# is the result of count_move_calls. $last_states has the newest slot_states of any node.
+# The nodes that gave a view, as NUMBER/CALLS/NAME/ID@ADDRESS. The variable states_NUMBER has their slot_states. CALLS
+# is the result of count_move_calls, and NAME is the address in the dump. $last_states has the newest slot_states.
 watched='' state_count=0 last_states=''
 
-# slot_states LISTING: the id of each node that has slots, with its slots and its MIGRATING and IMPORTING states.
+# slot_states LISTING: the id of each member, with its slots and its MIGRATING and IMPORTING states.
 slot_states() {
-    say "$1" | awk 'NF > 8 { line = $1; for (i = 9; i <= NF; i++) line = line " " $i; print line }' | sort
+    say "$1" | awk '
+        NF >= 8 && $3 !~ /handshake/ { line = $1; for (i = 9; i <= NF; i++) line = line " " $i; print line }' | sort
 }
 
 # count_move_calls ADDRESS STATES: sets $calls to the number of commands with which tools have moved slots at a node.
@@ -21,7 +22,7 @@ count_move_calls() {
         END { if (reported) printf "%.0f", n }')
 }
 
-# watch_node ID@ADDRESS LISTING: remembers what a node reports now. Most nodes report the same, and share one variable.
+# watch_node NAME/ID@ADDRESS LISTING: remembers what a node reports now. Nodes that report the same share one variable.
 watch_node() {
     states=$(slot_states "$2")
     if [ "$state_count" = 0 ] || [ "$states" != "$last_states" ]; then
@@ -32,31 +33,49 @@ watch_node() {
     watched="$watched $state_count/$calls/$1"
 }
 
-# add_changes ID@ADDRESS FIELDS: adds the record of a node to $changes. Each field begins with a line break.
+# add_changes NAME/ID@ADDRESS FIELDS: adds the record of a node to $changes. Each field begins with a line break.
 add_changes() {
-    changes="$changes${1#*@}> INFO changes
+    changes="$changes${1%%/*}> INFO changes
 # Changes$2
 "
 }
 
-# compare_node NUMBER/CALLS/ID@ADDRESS: asks a node again, and records what has changed there. If the node does not
-# answer, it is added to $silent as FIELD/ID@ADDRESS, where FIELD has the reason.
+# ask_again ID@ADDRESS STATES-BEFORE: sets $states to the slot_states of a node. Otherwise it notes the reason, and
+# fails with 1 if the node is gone, or with 2 if a load balancer has chosen another member.
+ask_again() {
+    probe "$1" changes myself CLUSTER NODES || return 1
+    if ! is_view_of "${1%%@*}"; then
+        note not_checked_changes 'another node has answered'
+        members "$reply" handshake | grep -q "^${1%%@*}@" || return 1
+        [ "$(sole_address "$reply" "${1%%@*}")" != "${1#*@}" ] || return 1
+        return 2
+    fi
+    states=$(slot_states "$reply")
+    if [ "$states" = "${1%%@*}" ] && [ "$states" != "$2" ]; then
+        note not_checked_changes 'the node has been reset'
+        return 1
+    fi
+}
+
+# compare_node NUMBER/CALLS/NAME/ID@ADDRESS: asks a node again, and records what has changed there. If the node is gone,
+# it is added to $silent as FIELD/NAME/ID@ADDRESS, where FIELD has the reason.
 compare_node() {
     node=${1#*/*/} calls_before=${1#*/} states_before=''
     calls_before=${calls_before%%/*}
     eval "states_before=\$states_${1%%/*}"
     probes=''
-    if ! probe "$node" changes myself CLUSTER NODES; then
-        silent="$silent ${probes#?}/$node"
-        return
-    fi
-    last_states=$(slot_states "$reply") slots=''
+    ask_again "${node#*/}" "$states_before"
+    case $? in
+        1) silent="$silent ${probes#?}/$node"; return ;;
+        2) add_changes "$node" "$probes"; return ;;
+    esac
+    last_states=$states fields=slots_changed:
     if [ "$last_states" != "$states_before" ]; then
-        slots=$(printf '%s\n-\n%s\n' "$states_before" "$last_states" | awk "$changed_slots_awk")
+        fields=$(printf '%s\n-\n%s\n' "$states_before" "$last_states" | awk "$changed_slots_awk")
     fi
     probes="
-slots_changed:$slots"
-    [ -z "$slots" ] || changing=yes
+$fields"
+    [ "$fields" = slots_changed: ] || changing=yes
     count_move_calls "$node" "$last_states"
     [ -z "$calls" ] || has_open_slots=yes
     if [ -n "$calls_before" ] && [ -n "$calls" ] && [ "$calls" != "$calls_before" ]; then
@@ -66,22 +85,23 @@ slots_changed:$slots"
     add_changes "$node" "$probes"
 }
 
-# add_silence FIELD/ID@ADDRESS: records a node that has stopped answering, with the slots that it still owns. A node
-# at which an earlier probe took too long was not asked again, and can be healthy.
+# add_silence FIELD/NAME/ID@ADDRESS: records a node that is gone, with the slots that it still owns.
 add_silence() {
-    node=${1#*/} fields="
-${1%%/*}"
-    if ! say "$slow_nodes" | grep -qxF -e "${node#*@}"; then
-        fields="$fields
-slots_unanswered:$(say "$last_states" | sed -n "s/ *\[.*//; s/^${node%%@*} //p" | tr ' ' ,)"
-    fi
-    add_changes "$node" "$fields"
+    id=${1#*/*/}
+    add_changes "${1#*/}" "
+${1%%/*}
+slots_unanswered:$(say "$last_states" | sed -n "s/ *\[.*//; s/^${id%%@*} //p" | tr ' ' ,)"
 }
 
+# compare_nodes: asks all nodes again. If one has gone meanwhile, it repeats that: only a listing from after the end of
+# a node shows which slots the node had at its end.
 compare_nodes() {
-    changes='' silent=''
-    for each in $watched; do
-        compare_node "$each"
+    for _ in 1 2; do
+        silent_before=$silent changes='' silent=''
+        for each in $watched; do
+            compare_node "$each"
+        done
+        [ "$silent" != "$silent_before" ] || break
     done
     for each in $silent; do
         add_silence "$each"
@@ -90,7 +110,9 @@ compare_nodes() {
 
 # record_changes: the views were read one after the other. This prints what has changed at each node since its view.
 record_changes() {
-    changing=no has_open_slots=no slow_nodes=$(cat "$hung" 2>/dev/null)
+    changing=no has_open_slots=no silent=''
+    # A probe can take too long at a healthy node. One more question shows whether the node hangs.
+    : >"$hung"
     compare_nodes
     # A tool that moves the open slots can be between two of its commands.
     for _ in 1 2; do

@@ -1,6 +1,8 @@
 queue=''
 queued=' '
 collected=' '
+# The address under which the dump shows the replies of the node that is being visited.
+shown_as=''
 
 enqueue() {
     case $queued in
@@ -35,21 +37,21 @@ record() {
     result=$?
     shift 3
     if [ "$result" != 0 ]; then
-        say "[WARNING] $probed did not answer $*: $reply"
+        say "[WARNING] $shown_as did not answer $*: $reply"
         return
     fi
     case $* in
         *keyspace) reply=$(say "$reply" | grep -E '^#|^db[0-9]+:') ;;
         *memory) reply=$(say "$reply" | grep -E '^#|^(used_memory(_startup)?|maxmemory(_policy)?|mem_(not_counted_for_evict|clients_normal|replication_backlog)):') ;;
     esac
-    printf '%s> %s\n%s\n' "$probed" "$*" "$reply"
+    printf '%s> %s\n%s\n' "$shown_as" "$*" "$reply"
 }
 
 record_stranded() {
     call_unless_hung "$1" EVAL_RO "$count_stranded_lua" 0
     ! is_refused || call "$1" EVAL "$count_stranded_lua" 0
     case $reply in
-        stranded_keys:*) printf '%s> EVAL_RO\n%s\n' "$1" "$reply" ;;
+        stranded_keys:*) printf '%s> EVAL_RO\n%s\n' "$shown_as" "$reply" ;;
         *) is_refused; note not_checked_stranded_keys "$reply" ;;
     esac
 }
@@ -73,6 +75,30 @@ note_writes() {
     fi
 }
 
+# sole_address LISTING ID: the address of a node, unless the listing has none for it, or the same one for another node.
+sole_address() {
+    members "$1" handshake |
+        awk -F @ -v id="$2" '{ nodes[$2]++ } $1 "" == id { own = $2 } END { if (nodes[own] == 1) print own }'
+}
+
+# find_route ID ADDRESS LISTING: sets $route to the address for all further commands to a node. A load balancer would
+# send them to any node, so the address that the node lists for itself is preferred, if the node answers there.
+find_route() {
+    route=$2
+    case $3 in
+        *"$1 $2@"*) return ;;
+    esac
+    listed=$(sole_address "$3" "$1")
+    if [ "${listed:-$2}" != "$2" ] && call_unless_hung "$listed" CLUSTER NODES && is_view_of "$1"; then
+        route=$listed
+    fi
+}
+
+# is_view_of ID: whether this node has printed the listing in $reply.
+is_view_of() {
+    say "$reply" | grep -q "^$1 [^ ]* myself"
+}
+
 visit() {
     id=
     call "$1" CLUSTER NODES && id=$(say "$reply" | awk '$3 ~ /myself/ { print $1 }')
@@ -89,7 +115,10 @@ visit() {
     for member in $(members "$reply" 'myself|handshake'); do
         enqueue "${member#*@}"
     done
-    watch_node "$id@$1" "$reply"
+    shown_as=$1 listing=$reply
+    find_route "$id" "$1" "$listing"
+    set -- "$route"
+    watch_node "$shown_as/$id@$1" "$listing"
     probes=''
     call_unless_hung "$1" INFO server && case $reply in
         *valkey_version:*) note server valkey ;;
@@ -110,10 +139,10 @@ visit() {
     [ "$role" != master ] || note_writes "$1" "$good_replicas"
     if probe "$1" zones '^\(availability-zone\)\{0,1\}$' CONFIG GET availability-zone; then
         case $reply in
-            availability-zone?*) printf '%s> CONFIG GET availability-zone\n%s\n' "$1" "$reply" ;;
+            availability-zone?*) printf '%s> CONFIG GET availability-zone\n%s\n' "$shown_as" "$reply" ;;
         esac
     fi
-    [ -z "$probes" ] || printf '%s> INFO probes\n# Probes%s\n' "$1" "$probes"
+    [ -z "$probes" ] || printf '%s> INFO probes\n# Probes%s\n' "$shown_as" "$probes"
     say
 }
 

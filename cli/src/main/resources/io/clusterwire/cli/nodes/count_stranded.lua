@@ -1,5 +1,7 @@
 -- The number of keys in slots that a primary neither owns nor imports. INFO also counts the keys that Redis hides.
-local slots, own, stranded = redis.call('CLUSTER', 'NODES'):match(' myself,%C* connected(%C*)'), {}, 0
+local flags, slots = redis.call('CLUSTER', 'NODES'):match(' myself,(%S*)%C* connected(%C*)')
+if flags:find('slave') then return 'stranded_keys:0' end -- A failover has just made it a replica.
+local own, stranded = {}, 0
 for slot in slots:gmatch('(%d+)%-<') do own[tonumber(slot)] = true end
 for first, last in slots:gmatch(' (%d+)%-?(%d*)') do
     for slot = tonumber(first), tonumber(last) or tonumber(first) do own[slot] = true end

@@ -35,7 +35,7 @@ class ChangingClusterTest {
     }
 
     private static String withIds(String text) {
-        return text.replaceAll("<([a-c])>", "$1".repeat(40));
+        return text.replaceAll("<([a-d])>", "$1".repeat(40));
     }
 
     private static CliRun nodes(String dump, String command) {
@@ -166,11 +166,12 @@ class ChangingClusterTest {
     @EnabledOnOs({OS.LINUX, OS.MAC})
     @CsvSource(delimiter = '|', textBlock = """
         0-99           | 100-16383 | 0-99                | 100-16383       | 0 | ''
-        0-99           | 100-16383 | 1-4 8-99            | 0 5-7 100-16383 | 0 | 0,5-7
-        0-99 [5->-<b>] | 100-16383 | 0-99 16383 [7->-<b>] | 100-16382       | 0 | 5,7,16383
+        0-99           | 100-16383 | 1-4 8-99            | 0 5-7 100-16383 | 0 | 0,5-7 last_owners:<b>=0,5-7
+        0-99           | 100-16383 | 2-98 100            | 0-1 99 102-16383 | 0 | 0-1,99-101 last_owners:<b>=0-1,99;<a>=100
+        0-99 [5->-<b>] | 100-16383 | 0-99 16383 [7->-<b>] | 100-16382       | 0 | 5,7,16383 last_owners:<a>=5,7,16383
         ''             | 100-16383 | 0-99                | 100-16383       | 0 | ''
         0-99 [5->-<b>] | 100-16383 | 0-99 [5->-<b>]      | 100-16383       | 0 | ''
-        0-99 [5->-<b>] | 100-16383 | 0-99 [5->-<b>]      | 100-16383       | 1 | ;migration_running:1
+        0-99 [5->-<b>] | 100-16383 | 0-99 [5->-<b>]      | 100-16383       | 1 | ' migration_running:1'
         """)
     void shouldRecordWhatChanged(
             String a, String b, String laterA, String laterB, int migrates, String record, @TempDir Path folder)
@@ -185,7 +186,7 @@ class ChangingClusterTest {
             esac
             """.formatted(migrates));
 
-        assertThat(collect(folder)).endsWith(changes('a', record.replace(';', '\n')));
+        assertThat(collect(folder)).endsWith(withIds(changes('a', record.replace(' ', '\n'))));
     }
 
     /** All views are as at first. Then node a stops answering, and the other nodes list the later slots. */
@@ -247,7 +248,81 @@ class ChangingClusterTest {
             esac
             """);
 
-        assertThat(collect(folder)).contains("not_checked_changes").doesNotContain("slots_unanswered");
+        assertThat(collect(folder)).endsWith(changes('a', "")).doesNotContain("slots_unanswered");
+    }
+
+    /** Node a gives its view and lets all probes time out. Then this happens when it is asked again. */
+    @ParameterizedTest
+    @EnabledOnOs({OS.LINUX, OS.MAC})
+    @CsvSource(delimiter = '|', textBlock = """
+        exit 124                                           | 1 | no_reply_within
+        echo '<d> :1@11 myself,master - 0 0 0 connected'   | 1 | another_node_has_answered
+        echo '<a> h:1@11 myself,master - 0 0 0 connected'  | 1 | the_node_has_been_reset
+        sed 1d other                                       | 1 | another_node_has_answered
+        sed '1d; s/h:1@/h:9@/' other                       | 0 | another_node_has_answered
+        sed '1d; s/h:2@/h:1@/' other                       | 0 | another_node_has_answered
+        sed '1d; /^<c>/d' view                             | 0 | members_changed:1
+        """)
+    void shouldCheckWhoAnswersAtTheEnd(String later, int status, String recorded, @TempDir Path folder)
+            throws Exception {
+        Files.writeString(folder.resolve("view"), withIds(view('a', "0-16383", "")));
+        Files.writeString(folder.resolve("other"), withIds(view('b', "0-16383", "")));
+        Files.writeString(folder.resolve("cli"), withIds("""
+            case $* in
+                *'-p 1 CLUSTER NODES') if mkdir asked 2>/dev/null; then sed 1d view; else %s; fi ;;
+                *) exit 124 ;;
+            esac
+            """.formatted(later)));
+        String dump = collect(folder);
+
+        assertThat(dump).contains(recorded);
+        assertThat(nodes(dump, "check").status()).as(dump).isEqualTo(status);
+    }
+
+    /** The only view shows a as the owner of slots 0-99. One other node does not serve. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        1 | refused | <c>=0-99           | 0
+        1 | refused | <c>=0-98;<a>=99    | 1
+        1 | refused | <c>=99-0           | 1
+        1 | refused | c=0-99             | 1
+        1 | BUSY    | <c>=0-99           | 0
+        3 | refused | <c>=0-99           | 1
+        3 | refused | <b>=0-99           | 0
+        3 | BUSY    | <c>=0-99           | 1
+        3 | LOADING | <c>=0-99           | 1
+        """)
+    void shouldJudgeANodeWithoutViewByTheLastOwners(int port, String reply, String owners, int status) {
+        String dump = view('b', "0-99", "100-16383") + "Could not connect to node at h:" + port + ": " + reply + "\n\n"
+                + changes('b', "0-99") + "last_owners:" + owners + "\n";
+        CliRun run = nodes(dump, "check");
+
+        assertThat(run.status()).as(run.out()).isEqualTo(status);
+    }
+
+    /** Dumps of format 4 lack the last owners. Slots 0-99 moved between the views of c and b. */
+    @ParameterizedTest
+    @CsvSource({"'', 0-16383, 0-99, 100-16383, 1", "0-99, 100-16383, '', 0-16383, 0"})
+    void shouldJudgeASilentNodeByTheLaterView(String a, String b, String laterA, String laterB, int status) {
+        String dump = view('c', a, b) + view('b', laterA, laterB) + "Could not connect to node at h:1: refused\n\n"
+                + changes('c', "0-99") + changes('b', "");
+        CliRun run = nodes(dump, "check");
+
+        assertThat(run.status()).as(run.out()).isEqualTo(status);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', false", "'db0:keys=1,expires=0', true"})
+    void shouldWarnOfDataLossOnlyIfTheNodeThatMeetsHasKeys(String keys, boolean risky) {
+        String dump = view('a', "0-16383", "")
+                        .replaceAll("<[bc]>.*\n", "")
+                        .replace("16383", "16383\n<b> h:2@12 slave <a> 0 0 1 connected")
+                + "h:3> CLUSTER NODES\n<c> h:3@13 myself,master - 0 0 0 connected\nh:3> INFO keyspace\n# Keyspace\n"
+                + keys + "\n" + changes('a', "") + changes('c', "");
+        String report = nodes(dump, "check").out();
+
+        assertThat(report).contains("-p 3 CLUSTER MEET");
+        assertThat(report.contains("data-loss")).as(report).isEqualTo(risky);
     }
 
     /** Runs the collect script with the file {@code cli} of a folder as its client. */

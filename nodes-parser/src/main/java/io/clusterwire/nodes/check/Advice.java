@@ -131,8 +131,8 @@ final class Advice {
                 "Clients are redirected in a loop, or write to different nodes (split brain). The claim with the greatest epoch"
                         + " spreads within seconds; if it does not, check the links between the nodes.";
             case Finding.TOPOLOGY_CHANGED ->
-                "This is normal during a reshard or a failover. The views are of different moments, so a conflict about"
-                        + " these slots can be missed, and warnings have no repair."
+                "This is normal during a reshard or a failover, and while nodes are added or removed. The views are of"
+                        + " different moments, so a conflict about what changed can be missed, and warnings have no repair."
                         + " Collect again when the change has ended.";
             case Finding.ADDRESS_DIFFERS ->
                 "Clients can be redirected to a wrong address. CLUSTER MYID at each address shows which is right.";

@@ -5,8 +5,10 @@ import io.clusterwire.nodes.ClusterNode.OpenSlot;
 import io.clusterwire.nodes.check.Finding.Severity;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -18,9 +20,6 @@ import java.util.stream.Stream;
 final class Changes {
     /** The detail of an open slot that a tool was moving: the {@code String} {@code "running"}. */
     static final String MIGRATION = "migration";
-
-    private static final String SLOTS_CHANGED = "slots_changed";
-    private static final String MIGRATION_RUNNING = "migration_running";
 
     /** The slots whose owner or open state changed at some node. */
     final SlotSet slots;
@@ -34,16 +33,22 @@ final class Changes {
     /** The nodes that own slots in some view. */
     private final Set<NodeId> owners = new HashSet<>();
 
-    /** The nodes outside the shards with slots that have met the cluster. Gossip makes them known to all members. */
+    /** The new nodes without slots that have met the cluster. Gossip makes them known to all members. */
     private final Set<NodeId> newcomers = new HashSet<>();
+
+    /** The nodes that some member does not list. */
+    private final Set<NodeId> partlyKnown = new HashSet<>();
+
+    /** Whether some node has learned of a member or forgotten one. */
+    private final boolean membersChanged;
 
     /** Reads the changes from the views that show the present state. */
     Changes(List<ViewFacts> views) {
         SlotSet.Builder changed = SlotSet.builder();
         SlotSet.Builder worked = SlotSet.builder();
         for (ViewFacts facts : views) {
-            changed.addAll(changedSlots(facts));
-            if (facts.observation.usage().containsKey(MIGRATION_RUNNING)) {
+            changed.addAll(facts.secondLook.changed());
+            if (facts.secondLook.migrationRunning()) {
                 facts.view.myself().stream()
                         .flatMap(Changes::openSlots)
                         .forEach(open -> worked.addRange(
@@ -52,42 +57,48 @@ final class Changes {
         }
         slots = changed.build();
         moving = worked.addAll(slots).build();
-        boolean recorded = views.stream().anyMatch(Changes::wasAskedAgain);
+        membersChanged = views.stream().anyMatch(facts -> facts.secondLook.membersChanged());
+        boolean recorded = views.stream().anyMatch(facts -> facts.secondLook.answered());
         if (recorded && views.stream().anyMatch(Changes::servesAllSlots)) {
             views.forEach(facts -> facts.voters().forEach(node -> owners.add(node.id())));
+            findPartlyKnown(views.stream().filter(facts -> !facts.isAlone()).toList());
             views.stream().filter(this::isJoining).forEach(ofJoiningNodes::add);
             views.forEach(this::addNewcomers);
         }
     }
 
+    private void findPartlyKnown(List<ViewFacts> views) {
+        Map<NodeId, Integer> listings = new HashMap<>();
+        views.forEach(facts -> facts.view.nodes().forEach(node -> listings.merge(node.id(), 1, Integer::sum)));
+        listings.forEach((id, count) -> {
+            if (count < views.size()) {
+                partlyKnown.add(id);
+            }
+        });
+    }
+
+    private static boolean isMeeting(ViewFacts facts) {
+        return facts.impaired.stream().anyMatch(node -> node.hasFlag(ClusterNode.HANDSHAKE));
+    }
+
     private void addNewcomers(ViewFacts facts) {
-        boolean isMeeting = facts.impaired.stream().anyMatch(node -> node.hasFlag(ClusterNode.HANDSHAKE));
+        boolean isMeeting = isMeeting(facts);
         for (ClusterNode node : facts.view.nodes()) {
-            if (isOutsideShards(node) && (!node.isMyself() || isMeeting)) {
+            if (mayBeNew(node) && (!node.isMyself() || isMeeting)) {
                 newcomers.add(node.id());
             }
         }
     }
 
-    private boolean isOutsideShards(ClusterNode node) {
-        return !owners.contains(node.id()) && !owners.contains(ViewFacts.primaryId(node));
+    /** A new node has no slots. It can replicate an owner before all members have heard of it. */
+    private boolean mayBeNew(ClusterNode node) {
+        return !owners.contains(node.id())
+                && (!owners.contains(ViewFacts.primaryId(node)) || partlyKnown.contains(node.id()));
     }
 
     /** Whether a node is new, and needs no further CLUSTER MEET. */
     boolean isNewcomer(NodeId id) {
         return newcomers.contains(id);
-    }
-
-    private static boolean wasAskedAgain(ViewFacts facts) {
-        return facts.observation.usage().containsKey(SLOTS_CHANGED);
-    }
-
-    private static SlotSet changedSlots(ViewFacts facts) {
-        try {
-            return SlotSet.parse(facts.observation.usage().getOrDefault(SLOTS_CHANGED, ""));
-        } catch (IllegalArgumentException e) {
-            return SlotSet.EMPTY; // A damaged record must excuse no conflict.
-        }
     }
 
     private static Stream<OpenSlot> openSlots(ClusterNode node) {
@@ -105,17 +116,17 @@ final class Changes {
     private boolean isJoining(ViewFacts facts) {
         ClusterNode self = facts.view.myself().orElse(null);
         return self != null
-                && wasAskedAgain(facts)
+                && facts.secondLook.answered()
                 && (!servesAllSlots(facts) || facts.slotsDownByInfo() > 0)
                 && !facts.isAlone()
-                && isOutsideShards(self)
+                && (mayBeNew(self) || (!owners.contains(self.id()) && facts.secondLook.membersChanged()))
                 && !ViewFacts.hasOpenSlots(self)
                 && facts.impaired.stream().allMatch(node -> node.hasFlag(ClusterNode.HANDSHAKE));
     }
 
     /** Whether the views are known to be of different states of the cluster. */
     boolean any() {
-        return !moving.isEmpty();
+        return !moving.isEmpty() || membersChanged;
     }
 
     /** Whether a finding is an epoch collision of a new node, which cannot decide the owner of a slot. */
@@ -140,7 +151,8 @@ final class Changes {
     /** Adds the findings about the changes themselves. */
     void report(Findings findings) {
         if (any()) {
-            String message = Findings.sentence(moving, "was", "were") + "changing while the dump was collected.";
+            String message = (moving.isEmpty() ? "The members were " : Findings.sentence(moving, "was", "were"))
+                    + "changing while the dump was collected.";
             findings.add(Severity.WARNING, Finding.TOPOLOGY_CHANGED, List.of(), moving, message);
         }
         for (ViewFacts facts : ofJoiningNodes) {

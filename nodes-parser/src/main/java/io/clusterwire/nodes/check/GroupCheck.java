@@ -46,12 +46,14 @@ final class GroupCheck {
         changes = new Changes(group.current);
         changes.report(between);
         detached.addAll(changes.ofJoiningNodes);
+        Set<ViewFacts> current = new HashSet<>(group.current);
+        group.gone.stream().filter(facts -> !current.contains(facts)).forEach(detached::add);
         for (Strays.Stray stray : group.strays) {
             detached.add(stray.facts());
             stray.report(between);
         }
         group.views.forEach(facts -> found.put(facts, detached.contains(facts) ? new Findings() : checkOne(facts)));
-        ServiceCheck service = new ServiceCheck(group.current, changes.slots);
+        ServiceCheck service = new ServiceCheck(group, changes.slots);
         for (ViewFacts facts : group.views) {
             if (!facts.observation.isOutdated()) {
                 service.checkReplies(facts, findings(facts));
@@ -60,7 +62,8 @@ final class GroupCheck {
         group.current.stream()
                 .filter(facts -> !detached.contains(facts))
                 .forEach(facts -> ServiceCheck.checkOwnState(facts, findings(facts)));
-        group.current.forEach(facts -> service.checkLastReply(facts, findings(facts)));
+        group.gone.forEach(facts -> service.reportGone(facts, findings(facts)));
+        group.strays.forEach(stray -> service.checkFormerId(stray, between));
         HealthCheck.checkHandshakes(group.views, between);
         disowned = compare(group.current).union(service.refusedSlots());
         ReplicationCheck replication = new ReplicationCheck(group.current);
@@ -70,7 +73,6 @@ final class GroupCheck {
             placement.run(findings(placement.facts));
         }
         TroubleCheck troubles = new TroubleCheck(all(group.views), group.views);
-        Set<ViewFacts> current = new HashSet<>(group.current);
         found.forEach((facts, findings) ->
                 troubles.addUnexplained(facts, detached.contains(facts), current.contains(facts), findings));
         repairs = new Repairs(

@@ -175,8 +175,10 @@ final class MemberRepair {
         return lacking.meet(
                 node,
                 "Only if " + node.address() + " returned " + node.id()
-                        + ": MEET with a node of another cluster merges the clusters, and keys are lost. After a"
-                        + " mistaken CLUSTER FORGET, wait 60 seconds first.");
+                        + (lacking.blank
+                                ? ": otherwise this empty node can join another cluster."
+                                : ": MEET with a node of another cluster merges the clusters, and keys are lost.")
+                        + " After a mistaken CLUSTER FORGET, wait 60 seconds first.");
     }
 
     /** Finds the address of a node for which views have different addresses, and sends it to a node that has another one. */

@@ -20,15 +20,19 @@ final class NodeCli {
     private static final int BUS_PORT_OFFSET = 10_000;
 
     final ClusterNode node;
+    /** Whether the node is known to be {@linkplain ViewFacts#isBlank blank}. */
+    final boolean blank;
+
     private final String host;
     private final int port;
     private final String cli;
 
-    private NodeCli(ClusterNode node, String host, int port, String cli) {
+    private NodeCli(ClusterNode node, String host, int port, ViewFacts facts) {
         this.node = node;
+        this.blank = node.isMyself() && facts.isBlank();
         this.host = host;
         this.port = port;
-        this.cli = cli;
+        this.cli = facts.cli;
     }
 
     /** The node with this id; null if it is not healthy or has no address that a command can name. */
@@ -50,7 +54,7 @@ final class NodeCli {
         if (host == null || port == 0 || !ViewFacts.isHealthy(node)) {
             return null;
         }
-        return ShellWords.isPrintable(host + node.id()) ? new NodeCli(node, host, port, facts.cli) : null;
+        return ShellWords.isPrintable(host + node.id()) ? new NodeCli(node, host, port, facts) : null;
     }
 
     /** The words that reach the nodes: those given, or the program of a prompt; with TLS options if the text shows that they are needed. */
@@ -121,7 +125,8 @@ final class NodeCli {
         }
         int busPort = other.node.busPort();
         String ports = other.port + (busPort > 0 && busPort != other.port + BUS_PORT_OFFSET ? " " + busPort : "");
-        return step(RepairStep.Risk.DATA_LOSS, note + lookup, "CLUSTER MEET " + ip + " " + ports);
+        RepairStep.Risk risk = blank ? RepairStep.Risk.OUTAGE : RepairStep.Risk.DATA_LOSS;
+        return step(risk, note + lookup, "CLUSTER MEET " + ip + " " + ports);
     }
 
     /** Commands for each of several slots; the function gets the shell word for the slot. */

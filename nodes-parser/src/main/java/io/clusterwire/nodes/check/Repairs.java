@@ -307,7 +307,8 @@ final class Repairs {
                     && missing != null
                     && !changes.isNewcomer(asked.id())
                     && !changes.isNewcomer(missing.id())) {
-                return MemberRepair.meet(missing, asked);
+                // Only the MEET that a blank node sends is harmless at a wrong address too.
+                return missing.blank ? MemberRepair.meet(asked, missing) : MemberRepair.meet(missing, asked);
             }
         }
         return List.of();

@@ -12,19 +12,23 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds keys that clients cannot use although the cluster bus reports their owner as healthy. */
 final class ServiceCheck {
     private static final Pattern ADDRESS = Pattern.compile("(?:^|\\s)\\[?([^\\s\\[\\]]+?)]?(:[0-9]{1,5})\\b");
     private static final Pattern REFUSAL = Pattern.compile("\\b(?:BUSY|LOADING)\\b|max number of clients");
-    private static final Pattern LOGIN = Pattern.compile("NOPERM|NOAUTH|WRONGPASS");
 
     private final List<ViewFacts> views;
     private final SlotSet changed;
+    /** The changed slots that a node claimed for itself at the end of the collect script. */
+    private final SlotSet takenOver;
+
     private final Set<String> reported = new HashSet<>();
     private final Set<NodeId> silent = new HashSet<>();
     private final Set<NodeId> reached = new HashSet<>();
@@ -32,14 +36,24 @@ final class ServiceCheck {
     private final Map<NodeId, SlotSet> arriving = new HashMap<>();
     private @Nullable Map<String, ClusterNode> members;
 
-    /** A check of the views that show the present state. Some slots can have {@code changed} between the views. */
-    ServiceCheck(List<ViewFacts> views, SlotSet changed) {
+    /** A check of the present state of a cluster. Some slots can have {@code changed} between its views. */
+    ServiceCheck(ViewGroup group, SlotSet changed) {
         this.changed = changed;
-        this.views = views;
-        views.forEach(facts -> facts.view.myself().ifPresent(this::addMoves));
-        views.forEach(facts ->
+        this.views = group.current;
+        SlotSet.Builder claimed = SlotSet.builder();
+        for (ViewFacts facts : views) {
+            facts.view.myself().ifPresent(this::addMoves);
+            facts.view
+                    .myself()
+                    .filter(node -> facts.secondLook.answered())
+                    .ifPresent(node -> claimed.addAll(facts.secondLook.certainSlots(node.id(), node.slots())));
+        }
+        takenOver = claimed.build().intersect(changed);
+        List<ViewFacts> replies =
+                Stream.concat(views.stream(), group.gone.stream()).toList();
+        replies.forEach(facts ->
                 facts.view.myself().filter(facts::hasAnsweredAtItsAddress).ifPresent(node -> reached.add(node.id())));
-        views.forEach(facts -> facts.dump.context().troubles().forEach(this::addSilence));
+        replies.forEach(facts -> facts.dump.context().troubles().forEach(this::addSilence));
     }
 
     private void addSilence(Trouble trouble) {
@@ -66,9 +80,24 @@ final class ServiceCheck {
         }
     }
 
-    /** The slots for which clients are redirected to a node, with MOVED or ASK. */
+    /**
+     * The slots for which clients are redirected to a node that does not answer, with MOVED or ASK. The last listings
+     * of the other nodes decide: the node can have gained or lost slots after their views.
+     */
     private SlotSet slotsSentTo(ClusterNode node) {
-        return node.slots().union(arriving.getOrDefault(node.id(), SlotSet.EMPTY));
+        SlotSet.Builder slots = SlotSet.builder();
+        for (ViewFacts facts : views) {
+            SlotSet inView = facts.view.node(node.id()).map(ClusterNode::slots).orElse(SlotSet.EMPTY);
+            slots.addAll(facts.secondLook.possibleSlots(node.id(), inView));
+        }
+        return slots.build().minus(takenOver).union(arriving.getOrDefault(node.id(), SlotSet.EMPTY));
+    }
+
+    /** Whether no view reports a failure of the node, so that no other check does. */
+    private boolean seemsHealthy(ClusterNode node) {
+        return views.stream()
+                .flatMap(facts -> facts.view.node(node.id()).stream())
+                .allMatch(ViewFacts::isHealthy);
     }
 
     /** Whether a line says that a node runs and refuses clients. */
@@ -100,7 +129,9 @@ final class ServiceCheck {
     private void reportRefusal(String address, String reply, Findings findings) {
         ClusterNode node = member(address);
         SlotSet slots = node == null ? SlotSet.EMPTY : slotsSentTo(node);
-        if (reply.equals("LOADING") && changed.containsAll(slots)) {
+        if (reply.equals("LOADING")
+                && changed.containsAll(slots)
+                && views.stream().allMatch(facts -> facts.secondLook.lastOwners() == null)) {
             slots = SlotSet.EMPTY; // It has given its slots away, and loads the data of its new primary.
         }
         refused.addAll(slots);
@@ -123,48 +154,47 @@ final class ServiceCheck {
 
     /** Other machines may reach such a primary, so its slots are not counted. Clients may have another login. */
     private void reportSilence(@Nullable ClusterNode node, Trouble trouble, boolean inside, Findings findings) {
-        if (node != null
-                && !slotsSentTo(node).isEmpty()
-                && views.stream()
-                        .flatMap(facts -> facts.view.node(node.id()).stream())
-                        .allMatch(ViewFacts::isHealthy)) {
+        SlotSet slots = node != null && seemsHealthy(node) ? slotsSentTo(node) : SlotSet.EMPTY;
+        if (node != null && !slots.isEmpty()) {
             String message = "The input reports: \"" + trouble.text() + "\". Clients are sent there for "
-                    + Findings.slots(slotsSentTo(node))
+                    + Findings.slots(slots)
                     + ". Check that the node runs and that this machine reaches it.";
             findings.add(
-                    inside && !LOGIN.matcher(trouble.text()).find() ? Severity.ERROR : Severity.WARNING,
+                    inside && !SecondLook.LOGIN.matcher(trouble.text()).find() ? Severity.ERROR : Severity.WARNING,
                     Finding.REPORTED_TROUBLE,
                     List.of(node.id()),
-                    slotsSentTo(node),
+                    slots,
                     message,
                     Map.of(Finding.DETAIL_LINE, trouble.line()));
         }
     }
 
-    /** Reports a node that gave its view, and no longer answered at the end of the collect script. */
-    void checkLastReply(ViewFacts facts, Findings findings) {
-        Map<String, String> usage = facts.observation.usage();
-        String owned = usage.get("slots_unanswered");
-        ClusterNode node = facts.view.myself().orElse(null);
-        if (owned == null
-                || node == null
-                || LOGIN.matcher(usage.getOrDefault("not_checked_changes", "")).find()) {
-            return;
-        }
-        SlotSet slots = parseOr(owned, node.slots()).union(arriving.getOrDefault(node.id(), SlotSet.EMPTY));
-        if (!slots.isEmpty()) {
-            String message = HealthCheck.subject(node) + " stopped answering while the dump was collected."
-                    + " Clients are sent there for " + Findings.slots(slots)
-                    + ". Check that the node runs, and collect again.";
-            findings.add(Severity.ERROR, Finding.REPORTED_TROUBLE, List.of(node.id()), slots, message);
-        }
+    /** Reports a node that gave its view, and was gone at the end of the collect script. */
+    void reportGone(ViewFacts facts, Findings findings) {
+        ClusterNode node = facts.view.myself().orElseThrow();
+        SlotSet slots = Objects.requireNonNull(facts.secondLook.unanswered())
+                .minus(takenOver)
+                .union(slotsSentTo(node));
+        String message = HealthCheck.subject(node)
+                + (slots.isEmpty()
+                        ? " stopped answering or left the cluster while the dump was collected. It has no slots now."
+                        : " stopped answering while the dump was collected. Clients are sent there for "
+                                + Findings.slots(slots) + ". Check that the node runs, and collect again.");
+        Severity severity = slots.isEmpty() ? Severity.WARNING : Severity.ERROR;
+        findings.add(severity, Finding.REPORTED_TROUBLE, List.of(node.id()), slots, message);
     }
 
-    private static SlotSet parseOr(String slots, SlotSet ifDamaged) {
-        try {
-            return SlotSet.parse(slots);
-        } catch (IllegalArgumentException e) {
-            return ifDamaged;
+    /** Reports a primary that has returned without its nodes.conf, if all views are from before that. */
+    void checkFormerId(Strays.Stray stray, Findings findings) {
+        ClusterNode former = stray.former();
+        // Pasted views can be of any age.
+        boolean collected = stray.facts().observation.usage().containsKey("server");
+        SlotSet slots = former != null && collected && seemsHealthy(former) ? slotsSentTo(former) : SlotSet.EMPTY;
+        if (former != null && !slots.isEmpty()) {
+            refused.addAll(slots);
+            String message = HealthCheck.subject(former) + " does not serve " + Findings.slots(slots)
+                    + ". A node with another id answers at its address.";
+            findings.add(Severity.ERROR, Finding.REPORTED_TROUBLE, List.of(former.id()), slots, message);
         }
     }
 
@@ -181,7 +211,7 @@ final class ServiceCheck {
         return members.get(address);
     }
 
-    /** The slots of the primaries that {@link #checkReplies} has found to refuse clients. */
+    /** The slots of the primaries that this check has found to refuse clients. */
     SlotSet refusedSlots() {
         return refused.build();
     }

@@ -166,8 +166,8 @@ final class StrayRepair {
         }
         steps.add(node.meet(
                 primary,
-                "Only when " + primary.address()
-                        + " is a primary and has the keys: those of the stray node are deleted."));
+                "Only when " + primary.address() + " is a primary and has the keys"
+                        + (node.blank ? ". The stray node has none." : ": those of the stray node are deleted.")));
         steps.add(node.step(
                 Risk.OUTAGE,
                 "When it lists the other nodes, after a few seconds.",

@@ -54,6 +54,8 @@ final class ViewFacts {
 
     final Quorum quorum;
 
+    final SecondLook secondLook;
+
     /** The nodes that have a primary, sorted by its id on first use: a map for each of a thousand views would be too large. */
     private final List<ClusterNode> replicas = new ArrayList<>();
 
@@ -101,6 +103,7 @@ final class ViewFacts {
                 || (covered.size() < SlotHash.SLOT_COUNT && (mayHideOwners(dump) || lacksVerdictOfTool()));
         lacksParts = dump.lacksParts() || omitsSlots(dump) || (shortened && hasLines(format()));
         quorum = new Quorum(this);
+        secondLook = SecondLook.of(observation.usage(), view.myself().orElse(null));
     }
 
     /** A tool always says why its entries lack slots. If the text does not, entries or the end of the output were left out. */
@@ -202,6 +205,14 @@ final class ViewFacts {
         return hasLines(format())
                 && !isExtract()
                 && view.nodes().stream().allMatch(node -> node.isMyself() || node.hasFlag(ClusterNode.HANDSHAKE));
+    }
+
+    /** Whether the collect script found the node alone, without slots and without keys. MEET cannot cost it data. */
+    boolean isBlank() {
+        return secondLook.answered()
+                && isAlone()
+                && !hasOwners()
+                && observation.keys().orElse(-1) == 0;
     }
 
     /** The primaries that own slots, by their first slot. */

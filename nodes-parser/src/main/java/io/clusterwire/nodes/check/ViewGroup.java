@@ -16,10 +16,13 @@ import java.util.Set;
 final class ViewGroup {
     /** All views, in their order. */
     final List<ViewFacts> views = new ArrayList<>();
-    /** The views that show the present state of the cluster: neither older ones nor those of stray nodes. */
+    /** The views that show the present state of the cluster: neither older ones nor those of stray or gone nodes. */
     final List<ViewFacts> current = new ArrayList<>();
     /** The nodes that lost their nodes.conf. */
     final List<Strays.Stray> strays = new ArrayList<>();
+
+    /** The views of nodes that were gone when the collect script ended. They stay current if no other view is. */
+    final List<ViewFacts> gone = new ArrayList<>();
 
     private ViewGroup() {}
 
@@ -45,7 +48,16 @@ final class ViewGroup {
                 group.current.add(facts);
             }
         }
+        all.forEach(ViewGroup::findGone);
         return all;
+    }
+
+    /** Nothing records what changed after the view of such a node, so that view cannot be compared with others. */
+    private void findGone() {
+        current.stream().filter(facts -> facts.secondLook.isGone()).forEach(gone::add);
+        if (current.stream().anyMatch(facts -> !facts.secondLook.isGone() && showsCluster(facts))) {
+            current.removeIf(facts -> facts.secondLook.isGone());
+        }
     }
 
     private static boolean showsCluster(ViewFacts facts) {

@@ -82,8 +82,10 @@ public final class Observation {
      * adds the fields and settings that make a primary refuse writes, such as {@code rdb_last_bgsave_status}, and
      * {@code not_checked_SUBJECT} with the reason for each probe that failed. At its end the script asks each node
      * again. It then adds {@code slots_changed}, the slots whose owner or open state has changed at this node, as
-     * {@code 0-99,200} or empty, and {@code migration_running} if a tool was working on the node's open slots. If the
-     * node has stopped answering, it adds {@code slots_unanswered} instead: the node's slots in the newest listing.
+     * {@code 0-99,200} or empty, and {@code migration_running} if a tool was working on the node's open slots. With
+     * changed slots it adds {@code last_owners}, their owners at the end, as {@code ID=0-99;ID=200}. It adds {@code
+     * members_changed} if the node has learned of a member or forgotten one. If the node has stopped answering, or has
+     * been reset or replaced, the script adds {@code slots_unanswered} instead: the node's slots in the newest listing.
      *
      * @return keys and values as printed; unmodifiable, empty if the input has none of these replies
      */
