@@ -69,7 +69,7 @@ class CheckDuringWorkIT {
     }
 
     @Test
-    void plannedWorkRaisesNoAlarm() throws Exception {
+    void plannedWorkRaisesNoAlarm(@TempDir Path folder) throws Exception {
         List<String> keys = incidents.fill(0, 5);
         Future<?> client = pool.submit(() -> use(keys));
         for (int round = 0; dumps < DUMPS; round++) {
@@ -80,10 +80,35 @@ class CheckDuringWorkIT {
             observe(move(added, incidents.primary(0), MOVED_SLOTS, round % 2 != 0));
             observe(this::failOver);
         }
+        observeHeldCollect(folder);
         done.set(true);
         client.get();
 
         assertThat(clientErrors).isEmpty();
+        assertThat(changingDumps).as("the dumps that met a change").isPositive();
+    }
+
+    /** Holds the collect script after its first view until a failover has ended, so that one dump meets a change. */
+    private void observeHeldCollect(Path folder) throws Exception {
+        Path holder = Files.writeString(folder.resolve("holder"), """
+            case "$*" in
+                *' INFO memory')
+                    : >"${0%/*}/held"
+                    until [ -e "${0%/*}/released" ]; do sleep 0.1; done
+                    ;;
+            esac
+            exec "$@"
+            """);
+        observer.cli = "sh " + holder + " " + observer.cli;
+        observer.collectOptions = " --timeout 300";
+        observe(() -> {
+            try {
+                incidents.cluster.await("the first view", () -> Files.exists(folder.resolve("held")));
+                return failOver();
+            } finally {
+                Files.createFile(folder.resolve("released"));
+            }
+        });
     }
 
     @Test

@@ -42,6 +42,9 @@ final class Handbook {
     /** The value of {@code --cli}. */
     String cli;
 
+    /** Further options of {@code nodes collect}, each after a blank. */
+    String collectOptions = "";
+
     /** The environment variables of the scripts. */
     final Map<String, String> variables = new HashMap<>();
 
@@ -114,7 +117,7 @@ final class Handbook {
 
     /** Collects from these addresses, and returns the report. */
     Result collect(String... addresses) throws Exception {
-        dump = run(nodes("collect").out(), addresses).out();
+        dump = run(nodes("collect" + collectOptions).out(), addresses).out();
         Result report = noted("check", nodes("check"));
         assertThat(report.err()).as(dump).isEmpty();
         return report;
