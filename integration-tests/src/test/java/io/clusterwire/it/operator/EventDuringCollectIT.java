@@ -1,0 +1,189 @@
+package io.clusterwire.it.operator;
+
+import static io.clusterwire.it.operator.CollectScenario.PRIMARY_FIRST;
+import static io.clusterwire.it.operator.CollectScenario.REPLICA_FIRST;
+import static io.clusterwire.it.operator.CollectScenario.nodes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.it.operator.CollectScenario.Outcome;
+import io.clusterwire.it.operator.CollectScenario.Point;
+import io.clusterwire.it.operator.SmallCluster.Member;
+import io.clusterwire.testing.Programs;
+import io.clusterwire.testkit.TestNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Lets each {@link CollectEvent} happen at each point of the collect script. If a client can then write to all slots,
+ * the check must exit with 0 and offer no step that can lose data. If not, the check must fail and must not say that
+ * all slots are served. Only the loss of a node after the script's last command to it may go unseen.
+ *
+ * <p>By default this runs a sample with every event; {@code -Dcollect.seed=2} chooses another one. {@code
+ * -Dcollect.slice=1/1} runs all scenarios, and {@code 2/5} the second of five parts. {@code -Dcollect.only=REGEX}
+ * keeps those with a matching name. Each dump stays in {@code target/collected}, with its ground truth. {@code
+ * -Dcollect.replay=true} checks those dumps again, and starts no server.
+ */
+@Tag("long")
+class EventDuringCollectIT {
+    private static final int SAMPLES_OF_AN_EVENT = 3;
+    private static final int CLUSTERS_AT_ONCE = Integer.getInteger("collect.clusters", 6);
+
+    private enum Verdict {
+        PASSED_RIGHTLY,
+        FAILED_RIGHTLY,
+        UNSEEN,
+        WRONG
+    }
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void theVerdictAgreesWithClients() throws Exception {
+        String only = System.getProperty("collect.only", ".*");
+        String slice = System.getProperty("collect.slice");
+        verify((slice == null ? sample() : slice(slice))
+                .stream().filter(scenario -> scenario.name().matches(only)).toList());
+    }
+
+    /** The node that stops gives no view, and the first view shows it in its former role. */
+    @Test
+    void aSilentNodeIsJudgedByItsLastRole() throws Exception {
+        verify(List.of(
+                new CollectScenario(
+                        CollectEvent.FAILOVER_AND_NEW_PRIMARY_STOPS, PRIMARY_FIRST, Point.BEFORE_VIEW, Member.SMALL),
+                new CollectScenario(
+                        CollectEvent.FAILOVER_AND_FORMER_PRIMARY_STOPS,
+                        REPLICA_FIRST,
+                        Point.BEFORE_VIEW,
+                        Member.OTHER)));
+    }
+
+    /** The first seed leads to the source of a half-open slot once, and to another member from then on. */
+    @Test
+    void aLoadBalancerHidesNoStuckSlot() throws Exception {
+        try (SmallCluster cluster = new SmallCluster(false)) {
+            TestNode source = cluster.node(Member.PRIMARY);
+            TestNode target = cluster.node(Member.OTHER);
+            source.text("CLUSTER", "SETSLOT", "" + SmallCluster.EMPTY_SLOT, "MIGRATING", "" + target.id());
+            String balancer =
+                    """
+                port=$4
+                if [ "$2" = balancer ]; then
+                    if mkdir asked 2>/dev/null; then port=%d; else port=%d; fi
+                fi
+                shift 4
+                exec '%s' -h 127.0.0.1 -p "$port" "$@"
+                """.formatted(source.port(), cluster.node(Member.SMALL).port(), Programs.cli());
+
+            String dump = CollectScenario.awaitDump(
+                    CollectScenario.startCollect(folder, balancer, "balancer:6379", target.toString()), folder);
+            Handbook.Result report = nodes(dump, "check");
+
+            assertThat(cluster.isWritable()).isFalse();
+            assertThat(report.status()).as(report.out() + dump).isOne();
+            assertThat(report.out()).contains("error open-slot-source-only").doesNotContain("topology-changed");
+            assertThat(dump).as("the probes reach the source too").contains("balancer:6379> EVAL_RO");
+        }
+    }
+
+    private static List<CollectScenario> sample() {
+        List<CollectScenario> all = CollectScenario.all();
+        Collections.shuffle(all, new Random(Long.getLong("collect.seed", 1)));
+        Map<CollectEvent, Integer> taken = new EnumMap<>(CollectEvent.class);
+        all.removeIf(scenario -> taken.merge(scenario.event(), 1, Integer::sum) > SAMPLES_OF_AN_EVENT);
+        return all;
+    }
+
+    private static List<CollectScenario> slice(String fraction) {
+        String[] numbers = fraction.split("/", -1);
+        List<CollectScenario> all = CollectScenario.all();
+        List<CollectScenario> part = new ArrayList<>();
+        for (int i = Integer.parseInt(numbers[0]) - 1; i < all.size(); i += Integer.parseInt(numbers[1])) {
+            part.add(all.get(i));
+        }
+        return part;
+    }
+
+    private void verify(List<CollectScenario> scenarios) throws Exception {
+        assertThat(scenarios).isNotEmpty();
+        Path kept = Files.createDirectories(
+                Path.of("target", "collected").resolve(Programs.server().getFileName()));
+        Map<Verdict, Integer> counts = new TreeMap<>();
+        List<String> wrong = new ArrayList<>();
+        ExecutorService pool = Executors.newFixedThreadPool(CLUSTERS_AT_ONCE);
+        try {
+            List<Future<Outcome>> outcomes = pool.invokeAll(scenarios.stream()
+                    .<Callable<Outcome>>map(scenario -> () -> outcome(scenario, kept))
+                    .toList());
+            for (int i = 0; i < scenarios.size(); i++) {
+                String name = scenarios.get(i).name();
+                try {
+                    counts.merge(judge(name, outcomes.get(i).get(), wrong), 1, Integer::sum);
+                } catch (ExecutionException e) {
+                    throw new AssertionError(name + " could not be run", e.getCause());
+                }
+            }
+        } finally {
+            pool.shutdownNow();
+            pool.awaitTermination(Operator.LIMIT.toSeconds(), TimeUnit.SECONDS);
+        }
+        System.out.println(scenarios.size() + " scenarios: " + counts);
+        assertThat(String.join("\n", wrong)).as("the dumps are in %s", kept).isEmpty();
+    }
+
+    private Outcome outcome(CollectScenario scenario, Path kept) throws Exception {
+        Path dump = kept.resolve(scenario.name() + ".txt");
+        Path truth = kept.resolve(scenario.name() + ".truth");
+        if (!Boolean.getBoolean("collect.replay")) {
+            Outcome outcome = scenario.run(Files.createDirectory(folder.resolve(scenario.name())));
+            assertThat(outcome.writable()).as("a client can write").isEqualTo(scenario.event().isHarmless);
+            Files.writeString(dump, outcome.dump());
+            Files.write(truth, List.of("writable=" + outcome.writable(), "missed=" + outcome.missed()));
+        }
+        List<String> facts = Files.readAllLines(truth);
+        return new Outcome(Files.readString(dump), facts.contains("writable=true"), facts.contains("missed=true"));
+    }
+
+    /** Checks a dump, and adds a line to {@code wrong} if the report contradicts the ground truth. */
+    private static Verdict judge(String name, Outcome outcome, List<String> wrong) {
+        Handbook.Result report = nodes(outcome.dump(), "check");
+        String state = report.out().lines().findFirst().orElse("");
+        String fault = "";
+        if (!report.err().isEmpty()) {
+            fault = "the dump is damaged: " + report.err();
+        } else if (outcome.writable()) {
+            if (report.status() != 0 || state.startsWith("down")) {
+                fault = "a false alarm";
+            } else if (nodes(outcome.dump(), "check", "--format", "json").out().contains("\"data-loss\"")) {
+                fault = "a step can lose data";
+            }
+        } else if (report.status() != 1 || state.contains("all slots are served")) {
+            if (outcome.missed() && state.contains("all slots are served")) {
+                return Verdict.UNSEEN;
+            }
+            fault = "an outage passes";
+        }
+        if (fault.isEmpty()) {
+            return outcome.writable() ? Verdict.PASSED_RIGHTLY : Verdict.FAILED_RIGHTLY;
+        }
+        wrong.add(name + ": " + fault + " (exit status " + report.status() + ", " + state + ")");
+        return Verdict.WRONG;
+    }
+}

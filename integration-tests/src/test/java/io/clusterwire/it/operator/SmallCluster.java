@@ -1,0 +1,223 @@
+package io.clusterwire.it.operator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.it.support.LiveServers;
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.slot.HashTag;
+import io.clusterwire.testing.Programs;
+import io.clusterwire.testkit.TestCluster;
+import io.clusterwire.testkit.TestNode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.exceptions.JedisMovedDataException;
+
+/**
+ * The smallest cluster for each {@link CollectEvent}: three primaries, of which the first has a replica and the last
+ * has one slot. The node timeout is long, so that only the test changes the state, however slow the machine is.
+ */
+final class SmallCluster implements AutoCloseable {
+    /** The members, by their roles at the start. */
+    enum Member {
+        PRIMARY,
+        REPLICA,
+        OTHER,
+        SMALL
+    }
+
+    /** A slot of {@link Member#PRIMARY} without keys. */
+    static final int EMPTY_SLOT = 100;
+
+    /** The slot of {@link Member#SMALL}. */
+    static final int LAST_SLOT = 16383;
+
+    private static final int FIRST_OF_OTHER = 8192;
+    private static final int FROZEN_WAIT_MILLIS = 200;
+    private static final Duration NODE_TIMEOUT = Duration.ofMinutes(10);
+
+    private final TestCluster servers;
+
+    /** The members that answer and know the cluster. */
+    private final List<TestNode> members = new ArrayList<>();
+
+    private int frozenPort;
+    private int lostPort;
+
+    /** Starts the servers; {@code withSpare} adds one that is no member. */
+    SmallCluster(boolean withSpare) {
+        servers = Operator.withoutElections(1)
+                .unformed(Member.values().length + (withSpare ? 1 : 0))
+                .nodeTimeout(NODE_TIMEOUT)
+                .setting("cluster-allow-replica-migration", "no")
+                .start();
+        try {
+            form();
+        } catch (RuntimeException | Error e) {
+            servers.close();
+            throw e;
+        }
+    }
+
+    private void form() {
+        node(Member.PRIMARY).text("CLUSTER", "ADDSLOTSRANGE", "0", "" + (FIRST_OF_OTHER - 1));
+        node(Member.OTHER).text("CLUSTER", "ADDSLOTSRANGE", "" + FIRST_OF_OTHER, "" + (LAST_SLOT - 1));
+        node(Member.SMALL).text("CLUSTER", "ADDSLOTS", "" + LAST_SLOT);
+        for (Member member : Member.values()) {
+            node(member).text("CLUSTER", "SET-CONFIG-EPOCH", "" + (members.size() + 1));
+            members.forEach(other -> node(member).text("CLUSTER", "MEET", other.host(), "" + other.port()));
+            members.add(node(member));
+        }
+        servers.await("the members", () -> LiveServers.agree(members));
+        TestNode primary = node(Member.PRIMARY);
+        primary.text("SET", key(0), "v");
+        node(Member.REPLICA).text("CLUSTER", "REPLICATE", primary.id().toString());
+        awaitCopy(node(Member.REPLICA));
+        awaitLine(node(Member.REPLICA), line -> primary.id().equals(line.primaryId()));
+    }
+
+    private static String key(int slot) {
+        return "{" + HashTag.forSlot(slot) + "}";
+    }
+
+    TestNode node(Member member) {
+        return servers.node(List.of(Member.values()).indexOf(member));
+    }
+
+    /** The port of the node that hangs; 0 if none does. */
+    int frozenPort() {
+        return frozenPort;
+    }
+
+    /** The port of the node that has stopped, hangs or has lost its files; 0 if there is none. */
+    int lostPort() {
+        return lostPort;
+    }
+
+    private TestNode lose(Member member) {
+        members.remove(node(member));
+        lostPort = node(member).port();
+        return node(member);
+    }
+
+    void stop(Member member) {
+        lose(member).kill();
+    }
+
+    void freeze(Member member) {
+        lose(member).freeze();
+        frozenPort = lostPort;
+    }
+
+    void restartEmpty(Member member) throws IOException {
+        Path folder = LiveServers.folder(node(member));
+        stop(member);
+        Files.delete(folder.resolve("nodes.conf"));
+        Files.deleteIfExists(folder.resolve("dump.rdb"));
+        node(member).start();
+    }
+
+    void failOver() {
+        node(Member.REPLICA).text("CLUSTER", "FAILOVER");
+        awaitLine(node(Member.REPLICA), line -> line.slots().contains(0));
+        awaitCopy(node(Member.PRIMARY));
+    }
+
+    /** Stops the primary, and waits until all have marked it as failed and its replica has been elected. */
+    void replaceStoppedPrimary() {
+        stop(Member.PRIMARY);
+        setNodeTimeout(Duration.ofSeconds(1));
+        awaitLine(node(Member.PRIMARY), line -> line.hasFlag(ClusterNode.FAIL));
+        setNodeTimeout(NODE_TIMEOUT);
+        servers.await("the election", () -> {
+            node(Member.REPLICA).call("CLUSTER", "FAILOVER", "FORCE");
+            return node(Member.REPLICA).isPrimary();
+        });
+        servers.await("the new primary", () -> LiveServers.agree(members));
+    }
+
+    private void setNodeTimeout(Duration timeout) {
+        members.forEach(node -> node.text("CONFIG", "SET", "cluster-node-timeout", "" + timeout.toMillis()));
+    }
+
+    /** Moves a slot that has no keys. */
+    void move(int slot, Member from, Member to) {
+        String target = node(to).id().toString();
+        node(to).text(
+                        "CLUSTER",
+                        "SETSLOT",
+                        "" + slot,
+                        "IMPORTING",
+                        "" + node(from).id());
+        node(from).text("CLUSTER", "SETSLOT", "" + slot, "MIGRATING", target);
+        node(to).text("CLUSTER", "SETSLOT", "" + slot, "NODE", target);
+        node(from).text("CLUSTER", "SETSLOT", "" + slot, "NODE", target);
+        awaitLine(node(to), line -> line.slots().contains(slot));
+    }
+
+    /** Adds the spare server. As the tool does, this does not wait until all members know it. */
+    void addNode(String... options) throws Exception {
+        TestNode spare = servers.node(Member.values().length);
+        runTool(Stream.concat(Stream.of("add-node", "" + spare, "" + node(Member.OTHER)), Stream.of(options)));
+    }
+
+    void removeReplica() throws Exception {
+        members.remove(node(Member.REPLICA));
+        runTool(Stream.of(
+                "del-node", "" + node(Member.OTHER), "" + node(Member.REPLICA).id()));
+    }
+
+    private static void runTool(Stream<String> arguments) throws Exception {
+        Process tool = new ProcessBuilder(Stream.concat(Stream.of("" + Programs.cli(), "--cluster"), arguments)
+                        .toList())
+                .redirectErrorStream(true)
+                .start();
+        String said = new String(tool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(tool.waitFor()).as(said).isZero();
+    }
+
+    private void awaitCopy(TestNode replica) {
+        servers.await("a copy at " + replica, () -> "up".equals(replica.info("master_link_status")));
+    }
+
+    /** Waits until each member lists a node in some way. */
+    private void awaitLine(TestNode node, Predicate<ClusterNode> expected) {
+        for (TestNode member : members) {
+            servers.await(
+                    "the line of " + node + " at " + member,
+                    () -> expected.test(member.view().node(node.id()).orElseThrow()));
+        }
+    }
+
+    /** Whether a client can write to the slots of every primary, whichever member it asks first. */
+    boolean isWritable() {
+        return members.stream()
+                .allMatch(entry -> IntStream.of(0, EMPTY_SLOT, FIRST_OF_OTHER, LAST_SLOT)
+                        .allMatch(slot -> canWrite(entry.port(), slot, true)));
+    }
+
+    private boolean canWrite(int port, int slot, boolean mayRedirect) {
+        int limit = port == frozenPort ? FROZEN_WAIT_MILLIS : (int) Operator.LIMIT.toMillis();
+        try (Jedis client = new Jedis(node(Member.OTHER).host(), port, limit)) {
+            return "OK".equals(client.set(key(slot), "v"));
+        } catch (JedisMovedDataException moved) {
+            return mayRedirect && canWrite(moved.getTargetNode().getPort(), slot, false);
+        } catch (JedisException refused) {
+            return false;
+        }
+    }
+
+    @Override
+    public void close() {
+        servers.close();
+    }
+}
