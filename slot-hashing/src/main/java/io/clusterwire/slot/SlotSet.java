@@ -5,11 +5,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /**
  * An immutable set of hash slots.
  *
- * <p>Methods that return a number or a boolean allocate nothing. A loop over the slots of a set:
+ * <p>Methods that return a number or a boolean allocate nothing. {@link #stream()} returns the slots of a set. This
+ * loop visits them without allocating:
  *
  * <pre>{@code
  * for (int slot = set.nextSet(0); slot < SlotHash.SLOT_COUNT; slot = set.nextSet(slot + 1)) { … }
@@ -123,7 +125,8 @@ public final class SlotSet {
     }
 
     /**
-     * {@return the lowest slot of the set from {@code from} on, or {@link SlotHash#SLOT_COUNT} if there is none}
+     * {@return the lowest slot of the set from {@code from} on, or {@link SlotHash#SLOT_COUNT} if there is none} Unlike
+     * {@link java.util.BitSet#nextSetBit}, it never returns -1.
      *
      * @param from 0 or more
      * @throws IndexOutOfBoundsException if {@code from} is negative
@@ -140,6 +143,15 @@ public final class SlotSet {
      */
     public int nextClear(int from) {
         return SlotBits.next(words, from, -1);
+    }
+
+    /**
+     * {@return the slots in ascending order}
+     *
+     * @since 0.1.0-M9
+     */
+    public IntStream stream() {
+        return IntStream.iterate(nextSet(0), slot -> slot < SlotHash.SLOT_COUNT, slot -> nextSet(slot + 1));
     }
 
     /** {@return the number of {@link #ranges()}} */

@@ -61,6 +61,7 @@ class SlotSetProperties {
     void shouldAgreeWithBitSet(@ForAll("bits") BitSet bits, @ForAll @IntRange(max = 16384) int from) {
         SlotSet set = set(bits);
         assertThat(set.size()).isEqualTo(bits.cardinality());
+        assertThat(set.stream().toArray()).isEqualTo(bits.stream().toArray());
         int next = bits.nextSetBit(from);
         assertThat(set.nextSet(from)).isEqualTo(next < 0 ? 16384 : next);
         assertThat(set.nextClear(from)).isEqualTo(Math.min(16384, bits.nextClearBit(from)));

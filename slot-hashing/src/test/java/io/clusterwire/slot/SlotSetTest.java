@@ -11,6 +11,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SlotSetTest {
+    @Test
+    void shouldStreamSlotsInAscendingOrder() {
+        assertThat(SlotSet.EMPTY.stream()).isEmpty();
+        assertThat(SlotSet.parse("16383 63-64 0").stream()).containsExactly(0, 63, 64, 16383);
+        assertThat(SlotSet.ALL.stream().parallel().toArray()).hasSize(16384).isSorted();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "0", "16383", "0-1", "0-16383", "0-5460 5462", "63 65 127-128", "1 3 5-7 16380-16383"})
     void shouldPrintWhatItParses(String text) {

@@ -6,6 +6,7 @@ import io.clusterwire.slot.SlotSet;
 import io.clusterwire.slot.SlotTable;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.IntConsumer;
 
 /** The code of <em>Hash keys to slots</em>. */
 final class SlotGuide {
@@ -39,6 +40,12 @@ final class SlotGuide {
         SlotSet second = SlotSet.ofRange(10923, 16383);
         SlotSet uncovered = first.union(second).complement(); // 5461-6999 7001-10922
         return uncovered;
+    }
+
+    static void visit(SlotSet slots, IntConsumer action) {
+        for (int slot = slots.nextSet(0); slot < SlotHash.SLOT_COUNT; slot = slots.nextSet(slot + 1)) {
+            action.accept(slot);
+        }
     }
 
     static String route() {

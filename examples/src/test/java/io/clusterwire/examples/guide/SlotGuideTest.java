@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -31,6 +32,13 @@ class SlotGuideTest {
     void shouldCombineSetsAndRoute() {
         assertThat(SlotGuide.uncovered()).hasToString("5461-6999 7001-10922");
         assertThat(SlotGuide.route()).isEqualTo("b:6379, c:6379");
+    }
+
+    @Test
+    void shouldVisitEachSlot() {
+        List<Integer> visited = new ArrayList<>();
+        SlotGuide.visit(SlotSet.parse("0 7-8 16383"), visited::add);
+        assertThat(visited).containsExactly(0, 7, 8, 16383);
     }
 
     @ParameterizedTest
