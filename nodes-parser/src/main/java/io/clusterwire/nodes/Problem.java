@@ -41,7 +41,7 @@ public record Problem(String code, int line, String place, String detail, String
     public static final String SLOT_RANGE_REVERSED = "slot-range-reversed";
     /** An item after the hostname that is not {@code name=value}. */
     public static final String BAD_AUX = "bad-aux";
-    /** An auxiliary field that no known release writes. */
+    /** An auxiliary field that no known release writes, or metadata of CLUSTER SLOTS that cannot be kept as text. */
     public static final String UNKNOWN_AUX = "unknown-aux";
     /** A node id that an earlier line had. */
     public static final String DUPLICATE_NODE_ID = "duplicate-node-id";

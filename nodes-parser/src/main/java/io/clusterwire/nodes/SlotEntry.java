@@ -33,7 +33,8 @@ public record SlotEntry(SlotRange slots, List<Node> nodes) {
      *
      * @param endpoint its address; the IP and hostname are those of the metadata
      * @param id its id; null before 3.2.0
-     * @param metadata names and values in order, such as {@code ip} and {@code hostname}; from 7.0 on
+     * @param metadata names and values in order, such as {@code ip} and {@code hostname}; from 7.0 on.
+     *     A number is kept as its text, a boolean as 1 or 0, and a null as the empty text. Other values are left out
      */
     public record Node(Endpoint endpoint, @Nullable NodeId id, Map<String, String> metadata) {
         /**

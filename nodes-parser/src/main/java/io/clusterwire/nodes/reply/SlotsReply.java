@@ -5,6 +5,7 @@ import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.SlotEntry;
 import io.clusterwire.nodes.internal.Problems;
 import io.clusterwire.nodes.internal.ReplyFields;
+import io.clusterwire.resp.ReplyDecoder;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotRange;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *          / *[ endpoint, port, id ]                     ; 3.2 to 6.2
  *          / *[ endpoint, port, id, metadata … ]         ; 7.0 and later
  * endpoint = string / null                               ; null or empty: the queried host; "?": unknown
- * metadata = map, or flat array of names and values
+ * metadata = map, or flat array of names and values       ; a later release may add values of any type
  * </pre>
  */
 final class SlotsReply {
@@ -110,11 +111,29 @@ final class SlotsReply {
         Map<String, String> metadata = new LinkedHashMap<>();
         for (int i = 0; i < pairs.size(); i += 2) {
             String name = fields.text(pairs.get(i), "metadata");
-            String text = fields.textOrNull(pairs.get(i + 1), "metadata");
+            boolean isAddress = "ip".equals(name) || "hostname".equals(name);
+            String text = isAddress ? fields.textOrNull(pairs.get(i + 1), "metadata") : anyText(pairs.get(i + 1));
             if (name != null && text != null) {
                 metadata.put(name, text);
             }
         }
         return metadata;
+    }
+
+    /** A scalar as text, with a boolean as in RESP2; null for any other value, which only a lenient reader reports. */
+    private @Nullable String anyText(RespValue value) {
+        RespValue bare = value.bare();
+        if (bare.isNull()) {
+            return "";
+        }
+        return switch (bare.type()) {
+            case SIMPLE_STRING, BULK_STRING, VERBATIM_STRING -> bare.text();
+            case INTEGER, DOUBLE, BIG_NUMBER -> ReplyDecoder.STRING.decode(bare);
+            case BOOLEAN -> String.valueOf(ReplyDecoder.LONG.decode(bare));
+            default -> {
+                fields.reportUnusual(Problem.UNKNOWN_AUX, "metadata", value, "a string");
+                yield null;
+            }
+        };
     }
 }

@@ -177,6 +177,10 @@ public final class TtyReply {
         if (printed.startsWith("(integer) ")) {
             return integer(printed.substring("(integer) ".length()));
         }
+        if (printed.startsWith("(double) ")) {
+            // As text, which is how RESP2 has it.
+            return RespText.of(RespType.BULK_STRING, TextBlock.bytes(printed.substring("(double) ".length())));
+        }
         if (printed.startsWith("(error) ")) {
             return RespText.of(RespType.SIMPLE_ERROR, TextBlock.bytes(printed.substring("(error) ".length())));
         }
