@@ -107,18 +107,24 @@ final class ReplyLines {
         return depth;
     }
 
-    /** An empty line is an empty element. */
+    /** An empty line is an empty element. Other lines with blanks are prose, unless they fit a new field. */
     private int endOfRaw(int from) {
         int end = from;
+        boolean resp3 = FlatTokens.showsResp3(text(from - 1).strip(), 0, "");
         for (int i = from; i < section.size(); i++) {
             String text = text(i).strip();
             if (text.isEmpty()) {
                 continue;
             }
+            String before = text(i - 1).strip();
+            resp3 |= FlatTokens.showsResp3(text, i - from + 1, before);
+            boolean newField = resp3
+                    ? !before.isEmpty() && FlatTokens.isNewPair(text)
+                    : i > from && FlatTokens.expectsNewValue(text(i - 2).strip(), before);
             boolean element = kind(i) == LineKind.TEXT
                     && section.get(i).invocation.line()
                             == section.get(from - 1).invocation.line()
-                    && (text.indexOf(' ') < 0 || FlatTokens.isPair(text));
+                    && (text.indexOf(' ') < 0 || FlatTokens.isPair(text) || newField);
             if (!element) {
                 break;
             }

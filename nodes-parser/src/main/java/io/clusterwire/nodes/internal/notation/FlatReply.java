@@ -8,9 +8,12 @@ import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespType;
 import io.clusterwire.resp.RespValue;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Replies that {@code redis-cli --raw} and {@code --csv} print without their nesting: the elements one after another, an empty array or null
@@ -24,9 +27,27 @@ import java.util.Set;
  * shards   = *( "slots" ( empty / *slot ) "nodes" *( 1*( name value ) ) [ "id" value ] )
  * links    = *( 6( name value ) )
  * </pre>
+ *
+ * <p>A field that a later release adds may have several elements as its value. It ends at the next known name, node or
+ * entry. Where its elements could also be the rest of a damaged node, they are reported.
  */
 public final class FlatReply {
     private static final Set<String> METADATA = Set.of("ip", "hostname", "availability-zone");
+    private static final Set<String> OF_SHARD = Set.of("slots", "nodes", "id");
+    private static final Set<String> OF_NODE = Set.of(
+            "id",
+            "port",
+            "tls-port",
+            "ip",
+            "address",
+            "endpoint",
+            "hostname",
+            "role",
+            "replication-offset",
+            "health",
+            "availability-zone");
+    private static final Set<String> OF_LINK =
+            Set.of("direction", "node", "create-time", "events", "send-buffer-allocated", "send-buffer-used");
     private static final int MAX_SLOT = 16383;
     private static final int MAX_PORT = 65535;
 
@@ -39,6 +60,13 @@ public final class FlatReply {
 
     private final FlatTokens tokens;
     private final Problems problems;
+    /** The slots of the entries so far. */
+    private final BitSet listed = new BitSet();
+    /** Where new fields of CLUSTER SLOTS begin that are not names with one value each. */
+    private final List<Integer> unclear = new ArrayList<>();
+    /** The names of the new fields of CLUSTER SLOTS so far. */
+    private final Set<String> newNames = new HashSet<>();
+
     private int at;
 
     public FlatReply(FlatTokens tokens, Problems problems) {
@@ -60,11 +88,15 @@ public final class FlatReply {
         int furthest = -1;
         for (Members members : Members.values()) {
             at = 0;
+            listed.clear();
             List<RespValue> entries = slots(members);
             if (at > furthest) {
                 furthest = at;
                 best = entries;
             }
+        }
+        if (at == furthest) { // Only the last attempt reads metadata.
+            unclear.forEach(this::reportUnclear);
         }
         if (furthest < tokens.size()) {
             tokens.report(furthest, problems, Problem.BAD_REPLY, "the next part of CLUSTER SLOTS");
@@ -76,6 +108,7 @@ public final class FlatReply {
     private List<RespValue> slots(Members members) {
         List<RespValue> entries = new ArrayList<>();
         while (isEntry(members)) {
+            listed.set(slot(at), Math.max(slot(at), slot(at + 1) + 1));
             List<RespValue> entry = new ArrayList<>(List.of(number(), number()));
             do {
                 entry.add(node(members));
@@ -90,15 +123,29 @@ public final class FlatReply {
     }
 
     private boolean isNode(int index, Members members) {
-        if (!isNumber(index + 1, MAX_PORT) || isNumber(index, Integer.MAX_VALUE)) {
+        if (!isAddress(index)) {
             return false;
         }
-        boolean id = tokens.text(index + 2).matches("[0-9A-Za-z]{40}");
+        boolean id = FlatTokens.isId(tokens.text(index + 2));
         if (members != Members.METADATA) {
             return id == (members == Members.ID);
         }
         String next = tokens.text(index + 3);
-        return id && (next.isEmpty() || METADATA.contains(next));
+        return id && (next.isEmpty() || METADATA.contains(next) || isNewMetadata(index + 3));
+    }
+
+    private boolean isAddress(int index) {
+        return isNumber(index + 1, MAX_PORT) && !isNumber(index, Integer.MAX_VALUE);
+    }
+
+    private boolean isAddressAndId(int index) {
+        return isAddress(index) && FlatTokens.isId(tokens.text(index + 2));
+    }
+
+    private boolean isNewMetadata(int index) {
+        // An empty value at the very end is a blank line, which a listing does not keep.
+        boolean hasValue = index + 1 < tokens.size() || newNames.contains(tokens.text(index));
+        return FlatTokens.isName(tokens.text(index)) && hasValue && !isAddressAndId(index);
     }
 
     private RespValue node(Members members) {
@@ -107,15 +154,67 @@ public final class FlatReply {
             node.add(text());
         }
         if (members == Members.METADATA) {
-            List<RespValue> metadata = new ArrayList<>();
-            skipEmpty();
-            while (METADATA.contains(tokens.text(at)) && at + 1 < tokens.size()) {
-                metadata.add(text());
-                metadata.add(text());
-            }
-            node.add(RespAggregate.of(RespType.ARRAY, false, metadata));
+            node.add(metadata());
         }
         return RespAggregate.of(RespType.ARRAY, false, node);
+    }
+
+    private RespValue metadata() {
+        List<RespValue> metadata = new ArrayList<>();
+        Set<String> seen = new HashSet<>();
+        boolean empty = tokens.text(at).isEmpty();
+        skipEmpty();
+        while (true) {
+            if (METADATA.contains(tokens.text(at)) && at + 1 < tokens.size()) {
+                seen.add(tokens.text(at));
+                metadata.addAll(List.of(text(), text()));
+            } else if (!empty && isNewMetadata(at)) {
+                addNewMetadata(metadata, seen);
+            } else {
+                break;
+            }
+        }
+        return RespAggregate.of(RespType.ARRAY, false, metadata);
+    }
+
+    /** Reads new fields up to the next known name, node or entry. Keeps them if each is a name with one value. */
+    private void addNewMetadata(List<RespValue> metadata, Set<String> seen) {
+        int end = at + 2;
+        while (end < tokens.size()
+                && !(METADATA.contains(tokens.text(end)) && !seen.contains(tokens.text(end)))
+                && !isAddressAndId(end)
+                && !isEntryOfOtherSlots(end)) {
+            end++;
+        }
+        boolean pairs = (end - at) % 2 == 0;
+        for (int i = at; i < end && pairs; i += 2) {
+            pairs = FlatTokens.isName(tokens.text(i)) && seen.add(tokens.text(i));
+            newNames.add(tokens.text(i));
+        }
+        if (!pairs) {
+            unclear.add(at);
+            at = end;
+        }
+        while (at < end) {
+            metadata.add(text());
+        }
+    }
+
+    /** Two numbers before a node can also be the end of an array. They are slots if no earlier entry has the first. */
+    private boolean isEntryOfOtherSlots(int index) {
+        return isNumber(index, MAX_SLOT)
+                && isNumber(index + 1, MAX_SLOT)
+                && isAddressAndId(index + 2)
+                && slot(index) <= slot(index + 1)
+                && !listed.get(slot(index));
+    }
+
+    private int slot(int index) {
+        return Integer.parseInt(tokens.text(index));
+    }
+
+    private void reportUnclear(int index) {
+        tokens.report(index, problems, Problem.BAD_REPLY, "a field with one value; redis-cli --json shows the nesting");
     }
 
     private RespValue shards() {
@@ -123,8 +222,13 @@ public final class FlatReply {
         while (at < tokens.size()) {
             List<RespValue> shard = new ArrayList<>();
             Set<String> seen = new HashSet<>();
-            while (at < tokens.size() && seen.add(tokens.text(at))) {
+            while (at < tokens.size() && !seen.contains(tokens.text(at))) {
                 String key = tokens.text(at);
+                if (isNewField(OF_NODE) && !OF_SHARD.contains(key) && !OF_SHARD.contains(tokens.text(at + 1))) {
+                    skipNewField(OF_NODE, OF_SHARD::contains);
+                    continue;
+                }
+                seen.add(key);
                 RespValue name = text();
                 switch (key) {
                     case "slots" -> shard.addAll(List.of(name, shardSlots()));
@@ -150,7 +254,7 @@ public final class FlatReply {
     private RespValue shardNodes() {
         List<RespValue> nodes = new ArrayList<>();
         while (at < tokens.size() && !isShardKey()) {
-            nodes.add(pairs());
+            nodes.add(pairs(OF_NODE));
         }
         return RespAggregate.of(RespType.ARRAY, false, nodes);
     }
@@ -158,32 +262,63 @@ public final class FlatReply {
     /** Whether the next key is one of a shard, not of a node: an id is the shard's if no other member of a node follows it. */
     private boolean isShardKey() {
         String key = tokens.text(at);
-        boolean last = Set.of("", "slots", "nodes").contains(tokens.text(at + 2));
-        return key.equals("slots") || key.equals("nodes") || (key.equals("id") && last);
+        if (!key.equals("id")) {
+            return OF_SHARD.contains(key);
+        }
+        int next = at + 2;
+        while (next < tokens.size() && !OF_SHARD.contains(tokens.text(next)) && !OF_NODE.contains(tokens.text(next))) {
+            next++;
+        }
+        return !OF_NODE.contains(tokens.text(next));
     }
 
     private RespValue links() {
         List<RespValue> links = new ArrayList<>();
         while (at < tokens.size()) {
-            links.add(pairs());
+            links.add(pairs(OF_LINK));
         }
         return RespAggregate.of(RespType.ARRAY, false, links);
     }
 
-    /** Names and values until a name occurs again, or until a key of a shard. */
-    private RespValue pairs() {
+    /** The known names and their values until a name occurs again, or until a key of a shard. */
+    private RespValue pairs(Set<String> known) {
         List<RespValue> pairs = new ArrayList<>();
-        Set<String> seen = new HashSet<>();
-        while (at < tokens.size() && seen.add(tokens.text(at)) && (seen.size() == 1 || !isShardKey())) {
-            if (!tokens.text(at).matches("[a-z-]{1,64}")) {
-                tokens.report(at, problems, Problem.BAD_REPLY, "the name of a member");
-                at++;
-                continue;
+        Set<String> seen = new LinkedHashSet<>();
+        boolean inShard = known.equals(OF_NODE);
+        while (at < tokens.size() && !seen.contains(tokens.text(at)) && !(inShard && isShardKey())) {
+            if (known.contains(tokens.text(at))) {
+                seen.add(tokens.text(at));
+                pairs.add(text());
+                pairs.add(isNumber(at, Integer.MAX_VALUE) ? number() : text());
+            } else if (isNewField(known)) {
+                // Only the first name starts the next node or link. A map inside the field may repeat the others.
+                String first = seen.stream().findFirst().orElse("id");
+                skipNewField(
+                        known,
+                        name -> name.equals(first)
+                                || (known.contains(name) && !seen.contains(name))
+                                || (inShard && OF_SHARD.contains(name)));
+            } else {
+                tokens.report(at++, problems, Problem.BAD_REPLY, "the name of a member");
             }
-            pairs.add(text());
-            pairs.add(isNumber(at, Integer.MAX_VALUE) ? number() : text());
         }
         return RespAggregate.of(RespType.ARRAY, false, pairs);
+    }
+
+    private boolean isNewField(Set<String> known) {
+        return FlatTokens.isName(tokens.text(at)) && !known.contains(tokens.text(at));
+    }
+
+    /** Skips a name and at least one element. Reports the field if a known name with a value is skipped with it. */
+    private void skipNewField(Set<String> known, Predicate<String> isEnd) {
+        int start = at;
+        boolean hidesMember = false;
+        for (at += 2; at < tokens.size() && !isEnd.test(tokens.text(at)); at++) {
+            hidesMember |= known.contains(tokens.text(at - 1));
+        }
+        if (hidesMember) {
+            reportUnclear(start);
+        }
     }
 
     /** Skips what an empty array is printed as. */

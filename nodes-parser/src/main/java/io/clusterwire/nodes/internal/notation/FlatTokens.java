@@ -43,6 +43,11 @@ public final class FlatTokens {
             Pattern.compile("(?:slots|nodes)\n(?:[0-9]{1,5}|id|slots.*|nodes.*|)|slots [0-9]{1,5}\n.*|nodes id .*\n.*");
     private static final Pattern LINKS =
             Pattern.compile("direction\n(?:to|from)|direction (?:to|from)\n.*|create-time.*\n.*");
+    private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_-]{0,63}");
+    private static final Pattern ID = Pattern.compile("[0-9A-Za-z]{40}");
+    /** In CLUSTER SLOTS, the metadata of the first node follows two slots, a host, a port and an id. */
+    private static final int FIRST_METADATA = 5;
+
     private static final Pattern INDEXES = Pattern.compile("(?: *+[0-9]{1,9}[)#~]){1,64} ");
 
     /** Whether a reply whose elements are printed without nesting, one on each line, begins with these two lines. */
@@ -59,6 +64,39 @@ public final class FlatTokens {
     /** Whether a line has a key and its value. */
     public static boolean isPair(String line) {
         return KEYS.contains(word(line));
+    }
+
+    /** Whether a word can be the name of a field that no known release has. */
+    public static boolean isNewName(String word) {
+        return !KEYS.contains(word) && isName(word);
+    }
+
+    static boolean isName(String word) {
+        return NAME.matcher(word).matches() && !isId(word);
+    }
+
+    static boolean isId(String word) {
+        return ID.matcher(word).matches();
+    }
+
+    /** Whether a line can be a new name and its value. Only in RESP3 do they share a line. */
+    public static boolean isNewPair(String line) {
+        return line.indexOf(' ') > 0 && isNewName(word(line));
+    }
+
+    /**
+     * Whether a line shows that a reply is in RESP3.
+     *
+     * @param index of the line in the reply, from 0
+     * @param before the line before it
+     */
+    public static boolean showsResp3(String line, int index, String before) {
+        return (isPair(line) && line.indexOf(' ') > 0) || (index == FIRST_METADATA && isId(before) && isNewPair(line));
+    }
+
+    /** Whether the next line of a reply in RESP2 is the value of a new field, given the last two lines. */
+    public static boolean expectsNewValue(String beforeLast, String last) {
+        return isNewName(last) && !KEYS.contains(beforeLast);
     }
 
     /** Whether a reply of several lines has no indentation. */
@@ -79,12 +117,18 @@ public final class FlatTokens {
 
     public static FlatTokens raw(TextBlock text) {
         FlatTokens all = new FlatTokens();
-        for (int i = text.nextFilled(0); i < text.size(); i++) {
+        int first = text.nextFilled(0);
+        for (int i = first; i < text.size(); i++) {
             String rest = text.line(i);
+            all.resp3 |= showsResp3(rest, i - first, i > first ? text.line(i - 1) : "");
+            if (all.resp3 && isNewPair(rest)) {
+                all.add(word(rest), i + 1);
+                all.add(rest.substring(rest.indexOf(' ') + 1), i + 1);
+                continue;
+            }
             // nodes id 07c3… is a key, and the first key and value of its value
             while (KEYS.contains(word(rest)) && rest.indexOf(' ') > 0) {
                 all.add(word(rest), i + 1);
-                all.resp3 = true;
                 rest = rest.substring(rest.indexOf(' ') + 1);
             }
             all.add(rest, i + 1);
