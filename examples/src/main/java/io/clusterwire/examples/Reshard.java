@@ -23,7 +23,6 @@ import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
@@ -81,6 +80,7 @@ public final class Reshard implements AutoCloseable {
      */
     private static final MigrateOptions REPLACE = MigrateOptions.NONE.withReplace();
 
+    private final Address seed;
     private final Progress progress;
     private final BlockingClient client;
     private final ClusterView members;
@@ -93,6 +93,7 @@ public final class Reshard implements AutoCloseable {
      * @param progress called after each step
      */
     public Reshard(Address seed, Progress progress) throws IOException {
+        this.seed = seed;
         this.progress = progress;
         client = BlockingClient.connect(seed.toSocketAddress());
         commands = new SlotCommands(version(seed));
@@ -206,9 +207,15 @@ public final class Reshard implements AutoCloseable {
         return view(address(id)).myself().orElseThrow();
     }
 
-    private Address address(NodeId id) {
+    private Address address(NodeId id) throws IOException {
         ClusterNode node = members.node(id).orElseThrow(() -> new IllegalArgumentException(id + " is no member"));
-        return new Address(Objects.requireNonNull(node.host()), node.port());
+        if (node.host() != null) {
+            return new Address(node.host(), node.port());
+        }
+        if (node.isMyself()) {
+            return seed; // A server that has met no other node does not know its own IP.
+        }
+        throw new IOException(seed + " knows no address of " + id);
     }
 
     /** Sends a command to one node and returns its reply. An error reply is thrown. */

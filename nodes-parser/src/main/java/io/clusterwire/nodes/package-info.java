@@ -4,7 +4,7 @@
  * <pre>{@code
  * ClusterView view = NodesTextReader.NODES.parse(reply);    // package text: a TopologyException names line and field
  * for (ClusterNode node : view.nodes()) {
- *     System.out.println(node.id() + " " + node.host() + ":" + node.port() + " " + node.slots());
+ *     System.out.println(node.id() + " " + node.role() + " " + node.slots());
  * }
  * }</pre>
  *

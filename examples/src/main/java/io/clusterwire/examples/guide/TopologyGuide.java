@@ -27,16 +27,22 @@ import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The code of <em>Read and write topology</em>. */
 final class TopologyGuide {
     private TopologyGuide() {}
 
-    static String owner(String reply) {
+    static String owner(String reply, String queriedHost) {
         ClusterView view = NodesTextReader.NODES.parse(reply);
         Optional<ClusterNode> owner = view.owner(8000);
-        return owner.map(node -> node.host() + ":" + node.port()).orElse("nobody");
+        return owner.map(node -> address(node, queriedHost)).orElse("nobody");
+    }
+
+    private static String address(ClusterNode node, String queriedHost) {
+        String host = Objects.requireNonNullElse(node.host(), node.isMyself() ? queriedHost : "?");
+        return host + ":" + node.port();
     }
 
     static void check(ClusterView view) {

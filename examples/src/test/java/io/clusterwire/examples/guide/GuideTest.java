@@ -48,7 +48,12 @@ class GuideTest {
 
     @Test
     void shouldFindOwners() {
-        assertThat(TopologyGuide.owner(NODES)).isEqualTo("10.0.0.7:6379");
+        assertThat(TopologyGuide.owner(NODES, "one")).isEqualTo("10.0.0.7:6379");
+        String alone = NODES.replace("10.0.0.7", "");
+        assertThat(TopologyGuide.owner(alone, "one")).isEqualTo("one:6379");
+        assertThat(TopologyGuide.owner(alone.replace(" 0-8191", ""), "one")).isEqualTo("nobody");
+        assertThat(TopologyGuide.owner(alone.replace("myself,master", "master,noaddr"), "one"))
+                .isEqualTo("?:6379");
         assertThat(TopologyGuide.problems(NODES)).isEqualTo(1);
     }
 
