@@ -15,7 +15,8 @@ final class FindOwner {
             """);
         int slot = SlotHash.slot("user:{42}:name"); // hashes only the tag "42"
         ClusterNode owner = view.owner(slot).orElseThrow();
-        String host = Objects.requireNonNullElse(owner.host(), "the queried host"); // null in a cluster of one
+        // A cluster of one does not know its own address.
+        String host = Objects.requireNonNullElse(owner.host(), owner.isMyself() ? "the queried host" : "?");
         System.out.println("slot " + slot + " is at " + host + ", port " + owner.port());
     }
 }

@@ -19,7 +19,8 @@ final class ReadDump {
         for (ClusterNode node : view.nodes()) {
             if (node.slotCount() > 0) {
                 int replicas = view.replicasOf(node.id()).size();
-                String host = Objects.requireNonNullElse(node.host(), "the queried host"); // null in a cluster of one
+                // A cluster of one does not know its own address.
+                String host = Objects.requireNonNullElse(node.host(), node.isMyself() ? "the queried host" : "?");
                 System.out.println(host + " owns " + node.slots() + ", replicas: " + replicas);
             }
         }
