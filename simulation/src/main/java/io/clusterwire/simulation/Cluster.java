@@ -30,7 +30,7 @@ public final class Cluster {
     private static final int PROGRESS_MILLIS = 100;
 
     final long seed;
-    final Timeline timeline = new Timeline(START);
+    final Timeline timeline;
     final Network network;
     final SafetyRules safety;
 
@@ -46,9 +46,15 @@ public final class Cluster {
             NodeOptions defaults,
             long seed,
             Network.Quality quality) {
+        this(view, options, defaults, seed, new Network(new Timeline(START), seed, quality));
+    }
+
+    /** Creates a cluster in a network that may contain other clusters. They share its time. */
+    Cluster(ClusterView view, UnaryOperator<NodeOptions> options, NodeOptions defaults, long seed, Network network) {
         this.seed = seed;
+        this.network = network;
+        timeline = network.timeline;
         safety = new SafetyRules(this, view.nodes().size());
-        network = new Network(timeline, seed, quality, safety);
         voters =
                 (int) view.nodes().stream().filter(node -> node.slotCount() > 0).count();
         for (ClusterNode member : view.nodes()) {
@@ -58,7 +64,6 @@ public final class Cluster {
             SimulatedNode node = new SimulatedNode(this, nodes.size(), member, own, ownView(view, member));
             nodes.add(node);
             byId.put(member.id(), node);
-            network.add(node);
         }
         long connected = START + Math.max(1, defaults.nodeTimeout() / 2);
         nodes.forEach(node -> node.begin(connected));

@@ -18,10 +18,9 @@ import org.jspecify.annotations.Nullable;
  * The network between the nodes. As with TCP, no single frame is lost: a blocked path delays frames until it is open again or the connection is closed.
  */
 final class Network {
-    private final Timeline timeline;
+    final Timeline timeline;
     private final long seed;
     private final Quality quality;
-    private final SafetyRules safety;
 
     private final Map<String, List<SimulatedNode>> byHost = new HashMap<>();
     private int size;
@@ -49,22 +48,33 @@ final class Network {
         static final Quality DEFAULT = new Quality(1, 2, 64, 1);
     }
 
-    Network(Timeline timeline, long seed, Quality quality, SafetyRules safety) {
-        this.safety = safety;
+    Network(Timeline timeline, long seed, Quality quality) {
         this.timeline = timeline;
         this.seed = seed;
         this.quality = quality;
     }
 
-    void add(SimulatedNode node) {
-        byHost.computeIfAbsent(node.host, any -> new ArrayList<>(1)).add(node);
-        size++;
+    /** Adds a node, and returns its position among the nodes of all clusters. */
+    int add(SimulatedNode node) {
+        nodesAt(node.host).add(node);
+        return size++;
+    }
+
+    /** Called when a node has left a host for another one. */
+    void moved(SimulatedNode node, String formerHost) {
+        nodesAt(formerHost).remove(node);
+        nodesAt(node.host).add(node);
+    }
+
+    private List<SimulatedNode> nodesAt(String host) {
+        return byHost.computeIfAbsent(host, any -> new ArrayList<>(1));
     }
 
     /** A latency that depends on the pair of nodes, the time and the seed only, so that it stays the same if other events are left out. */
     private long latency(SimulatedNode from, SimulatedNode to) {
         long range = quality.maxLatency - quality.minLatency + 1;
-        return quality.minLatency + (range == 1 ? 0 : Seeds.mix(seed, from.index, to.index, timeline.now()) % range);
+        return quality.minLatency
+                + (range == 1 ? 0 : Seeds.mix(seed, from.position, to.position, timeline.now()) % range);
     }
 
     /** A dump can list a node that is gone at the address of one that runs. */
@@ -129,7 +139,7 @@ final class Network {
             encodedFrames++;
             encodedBytes += bytes.readableBytes();
             if (isVote && far != null) {
-                safety.votes(from, far.owner, bytes);
+                from.cluster.safety.votes(from, far.owner, bytes);
             }
         } else {
             core.writeTo(frame.message);
@@ -256,7 +266,7 @@ final class Network {
     }
 
     boolean isBlocked(SimulatedNode from, SimulatedNode to) {
-        return blocked != null && blocked[from.index].get(to.index);
+        return blocked != null && blocked[from.position].get(to.position);
     }
 
     /** Blocks the path from one node to another, in this direction only. */
@@ -267,7 +277,7 @@ final class Network {
                 blocked[i] = new BitSet();
             }
         }
-        blocked[from.index].set(to.index);
+        blocked[from.position].set(to.position);
     }
 
     void heal() {

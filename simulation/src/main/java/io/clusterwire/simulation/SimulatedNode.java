@@ -15,8 +15,12 @@ import java.util.Objects;
 public final class SimulatedNode {
     private static final long NEVER = Long.MAX_VALUE;
 
+    final Cluster cluster;
     final int index;
-    final String host;
+    /** The number of the node in the network, which may contain several clusters. */
+    final int position;
+
+    String host;
     final int port;
     final int busPort;
     final Replication replication;
@@ -24,9 +28,8 @@ public final class SimulatedNode {
     final SimulatedDisk disk;
     final ConnectionTable connections = new ConnectionTable();
 
-    private final Cluster cluster;
-    private final NodeOptions options;
     private final ArrayDeque<Runnable> backlog = new ArrayDeque<>();
+    private NodeOptions options;
     private NodeCore core;
     /** How long the data takes to load, at a start and from a primary. */
     private long loadMillis;
@@ -53,6 +56,7 @@ public final class SimulatedNode {
         replication = new Replication(cluster, this, member);
         disk = new SimulatedDisk(cluster, this);
         clientPort = new ClientPort(cluster, this, options.version());
+        position = cluster.network.add(this);
     }
 
     static String host(ClusterNode member) {
@@ -241,6 +245,16 @@ public final class SimulatedNode {
         } else {
             cluster.timeline.add(cluster.now() + loadMillis, () -> loaded(start));
         }
+    }
+
+    /** Stops the process, and gives the node another IP address for its next start. */
+    void moveTo(String newHost) {
+        stop();
+        String formerHost = host;
+        host = newHost;
+        options = options.ip(newHost);
+        cluster.network.moved(this, formerHost);
+        cluster.changed();
     }
 
     /** Opens the ports, unless the process has ended meanwhile. */
