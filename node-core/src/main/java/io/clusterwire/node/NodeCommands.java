@@ -1,6 +1,5 @@
 package io.clusterwire.node;
 
-import io.clusterwire.bus.NodeFlags;
 import io.clusterwire.node.internal.Assembly;
 import io.clusterwire.node.internal.InputCycle;
 import io.clusterwire.node.internal.failover.OwnRole;
@@ -79,7 +78,7 @@ public final class NodeCommands {
             return "Invalid node address specified: " + host + ":" + port;
         }
         clock.advanceTo(now);
-        handshakes.start(new Address(Address.canonical(host), port, 0, busPort), NodeFlags.MEET);
+        handshakes.meet(new Address(Address.canonical(host), port, 0, busPort));
         return done();
     }
 

@@ -92,6 +92,11 @@ public final class FrameHandler {
             handleLight(link, frame);
             return;
         }
+        KnownNode expected = link.inbound ? null : link.member();
+        if (expected != null && !expected.isInHandshake() && !Objects.equals(expected.id(), frame.sender)) {
+            handshakes.replaced(expected); // Not even the epochs are adopted: they may be those of another cluster.
+            return;
+        }
         KnownNode sender = identify(link, frame);
         boolean supportsExtensions = (frame.messageFlags & MessageFlags.EXT_DATA) != 0;
         if (supportsExtensions) {
@@ -167,10 +172,6 @@ public final class FrameHandler {
             return;
         }
         sender.change(NodeFlags.MEET, 0);
-        if (peer != null && !Objects.equals(peer.id(), frame.sender)) {
-            handshakes.replaced(peer);
-            return;
-        }
         sender.change(NodeFlags.NOFAILOVER, frame.flags & NodeFlags.NOFAILOVER);
         if (frame.type == BusMessageType.PING) {
             handshakes.observeAddress(link, sender, frame);

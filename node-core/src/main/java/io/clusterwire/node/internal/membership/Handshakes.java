@@ -14,6 +14,8 @@ import io.clusterwire.node.internal.state.NodeTable;
 import io.clusterwire.node.internal.state.Settings;
 import io.clusterwire.node.internal.wire.Frame;
 import io.clusterwire.node.internal.wire.Outbox;
+import io.clusterwire.slot.NodeId;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Adds nodes by MEET, and updates their ids and addresses. Until a node has sent its id, it has a random one. */
@@ -52,23 +54,32 @@ public final class Handshakes {
         this.removals = removals;
     }
 
+    /** Executes an operator's MEET: whichever node is at the address becomes a member, and adds this core. */
+    public void meet(Address address) {
+        start(address, null);
+    }
+
     /**
      * Starts a handshake, unless there is one with the same address.
      *
-     * @param flags {@link NodeFlags#MEET} if the other node is to add this core
+     * @param sender the node that has sent MEET from this address; null for an operator's MEET
      */
-    public void start(Address address, int flags) {
+    private void start(Address address, @Nullable NodeId sender) {
         for (int i = 0; i < table.end(); i++) {
             KnownNode other = table.at(i);
             if (other != null
                     && other.isInHandshake()
                     && other.address().ip().equals(address.ip())
                     && other.address().busPort() == address.busPort()) {
+                if (other.expectedId() != null) {
+                    other.expectedId(sender);
+                }
                 return;
             }
         }
         if (!table.isFull()) {
-            KnownNode member = table.add(random.id(), NodeFlags.HANDSHAKE | flags);
+            KnownNode member = table.add(random.id(), NodeFlags.HANDSHAKE | (sender == null ? NodeFlags.MEET : 0));
+            member.expectedId(sender);
             member.address(address);
             schedule.check(member.index, clock.now());
         }
@@ -79,7 +90,7 @@ public final class Handshakes {
         if (sender == null) {
             Address address = frame.address.orFrom(link.remoteHost);
             if (address.isKnown()) {
-                start(address, 0);
+                start(address, frame.sender);
             }
         } else if (clock.now() - sender.created() > settings.handshakeTimeout()) {
             // The sender does not see this core: a new connection introduces it.
@@ -99,6 +110,10 @@ public final class Handshakes {
                 move(known, member.address());
             }
             removals.remove(member, "the node at this address is known already");
+            return false;
+        }
+        if (member.expectedId() != null && !Objects.equals(member.expectedId(), frame.sender)) {
+            removals.remove(member, "the node at this address is not the one that has sent MEET");
             return false;
         }
         table.rename(member, frame.sender);

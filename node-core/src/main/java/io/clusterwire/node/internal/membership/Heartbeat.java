@@ -154,10 +154,15 @@ public final class Heartbeat {
         }
     }
 
-    /** Older releases than Valkey 8.1 do not expect a second MEET. */
+    /**
+     * Older releases than Valkey 8.1 do not expect a second MEET. Until the node has answered on this connection, its
+     * address may belong to a node of another cluster, and a MEET would merge the two clusters.
+     */
     private static boolean isMissing(KnownNode member) {
+        Link outbound = member.outbound();
         return member.inbound() == null
-                && member.outbound() != null
+                && outbound != null
+                && outbound.isAnswered()
                 && member.is(NodeFlags.LIGHT_HDR_MODULE)
                 && !member.is(NodeFlags.MEET | KnownNode.SUSPECTED_OR_FAILED);
     }
@@ -194,10 +199,11 @@ public final class Heartbeat {
         if (member == null) {
             return;
         }
-        if (member.is(NodeFlags.MEET)) {
+        if (member.isInHandshake() && member.is(NodeFlags.MEET)) {
             member.meetSent(clock.now());
             outbox.send(link, BusMessageType.MEET);
         } else {
+            member.change(NodeFlags.MEET, 0); // A repeated MEET is valid only for the connection that was answered.
             ping(member);
         }
     }

@@ -66,6 +66,8 @@ public final class KnownNode {
     private boolean isUnableToCopy;
 
     private NodeId id;
+    /** In a handshake that a received MEET has started: the sender of that MEET. Null if any id is accepted. */
+    private @Nullable NodeId expectedId;
     /** Null before Redis 7.2. */
     private @Nullable NodeId shard;
 
@@ -178,6 +180,10 @@ public final class KnownNode {
         return votedTime;
     }
 
+    public @Nullable NodeId expectedId() {
+        return expectedId;
+    }
+
     public long meetSent() {
         return meetSent;
     }
@@ -244,6 +250,10 @@ public final class KnownNode {
 
     public void dataReceived(long time) {
         dataReceived = time;
+    }
+
+    public void expectedId(@Nullable NodeId sender) {
+        expectedId = sender;
     }
 
     public void meetSent(long time) {
