@@ -40,7 +40,7 @@ final class DataFolder {
 
     /** Opens the database, which it first creates or imports if necessary. */
     Database open() throws IOException {
-        SqliteLibrary.load();
+        SqliteLibrary.load(folder);
         if (Files.notExists(data.path())) {
             install();
         }

@@ -32,7 +32,8 @@ final class SqliteLibrary {
 
     private SqliteLibrary() {}
 
-    static synchronized void load() throws IOException {
+    /** Loads the library through the temporary folder or, if that fails, through the folder of the node. */
+    static synchronized void load(Path nodeFolder) throws IOException {
         if (isLoaded) {
             return;
         }
@@ -43,22 +44,39 @@ final class SqliteLibrary {
             if (isChosenByUser || SQLiteJDBCLoader.class.getResource(resource()) == null) {
                 SQLiteJDBCLoader.initialize();
             } else {
-                unpackAndLoad(folder.toAbsolutePath());
+                loadThroughEither(folder.toAbsolutePath(), nodeFolder);
             }
             isLoaded = true;
         } catch (IllegalCallerException e) {
             throw failure(e, "Start Java with --enable-native-access=ALL-UNNAMED");
         } catch (Exception | LinkageError e) {
-            throw failure(e, "It is unpacked into " + folder + ". " + ADVICE);
+            throw failure(e, "It is unpacked into " + folder + ", or else into " + nodeFolder + ". " + ADVICE);
         }
     }
 
     private static IOException failure(Throwable cause, String advice) {
-        return new IOException("cannot load SQLite's native library: " + cause + ". " + advice, cause);
+        StringBuilder message = new StringBuilder("cannot load SQLite's native library: " + cause);
+        for (Throwable second : cause.getSuppressed()) {
+            message.append(", and then ").append(second);
+        }
+        return new IOException(message + ". " + advice, cause);
     }
 
     private static String resource() {
         return LibraryLoaderUtil.getNativeLibResourcePath() + "/" + LibraryLoaderUtil.getNativeLibName();
+    }
+
+    private static void loadThroughEither(Path first, Path second) throws Exception {
+        try {
+            unpackAndLoad(first);
+        } catch (IOException | UnsatisfiedLinkError e) {
+            try {
+                unpackAndLoad(second);
+            } catch (IOException | UnsatisfiedLinkError again) {
+                e.addSuppressed(again);
+                throw e;
+            }
+        }
     }
 
     private static void unpackAndLoad(Path folder) throws Exception {
@@ -69,6 +87,10 @@ final class SqliteLibrary {
                     OutputStream out = Files.newOutputStream(copy)) {
                 in.transferTo(out);
             }
+            // The driver would notice this too, but would log errors and leave a copy of its own.
+            if (copy.toFile().setExecutable(true) && !Files.isExecutable(copy)) {
+                throw new IOException(folder + " is mounted noexec");
+            }
             loadCopy(folder, copy);
         } finally {
             deleteUnusedCopies(folder);
@@ -77,6 +99,8 @@ final class SqliteLibrary {
 
     @SuppressWarnings("restricted")
     private static void loadCopy(Path folder, Path copy) throws Exception {
+        // The driver lists its folder for old copies, and logs an error if that folder is missing.
+        String unpackFolder = System.setProperty(UNPACK_FOLDER, folder.toString());
         System.setProperty(LIBRARY_FOLDER, folder.toString());
         System.setProperty(LIBRARY_NAME, copy.getFileName().toString());
         try {
@@ -87,6 +111,11 @@ final class SqliteLibrary {
         } finally {
             System.clearProperty(LIBRARY_FOLDER);
             System.clearProperty(LIBRARY_NAME);
+            if (unpackFolder == null) {
+                System.clearProperty(UNPACK_FOLDER);
+            } else {
+                System.setProperty(UNPACK_FOLDER, unpackFolder);
+            }
         }
     }
 

@@ -308,6 +308,21 @@ class DiskNodeIT {
     }
 
     @Test
+    void shouldStartWithoutATemporaryFolder() throws Exception {
+        configure(64, RELEASE);
+        Path unusable = Files.createFile(temporary.resolve("file")).resolve("tmp"); // Not even root can create it.
+        command.replaceAll(word -> word.startsWith("-Dorg.sqlite.tmpdir=") ? "-Djava.io.tmpdir=" + unusable : word);
+        Path own = Files.createDirectory(folder.resolve("node"));
+        Files.createFile(own.resolve("diskstore-sqlite-999999999-1-libsqlitejdbc.so"));
+        start();
+        assertThat(PlainClient.ask(node, "SET a saved")).isEqualTo("+OK");
+        restart(true);
+        assertThat(PlainClient.ask(node, "GET a")).isEqualTo("saved");
+        assertThat(log()).doesNotContain("Exception");
+        assertThat(own).isDirectoryNotContaining("glob:**sqlitejdbc*");
+    }
+
+    @Test
     void shouldLeaveNoTemporaryFileWhenItIsKilled() throws Exception {
         configure(64, RELEASE);
         Files.createFile(temporary.resolve("diskstore-sqlite-999999999-1-libsqlitejdbc.so"));
