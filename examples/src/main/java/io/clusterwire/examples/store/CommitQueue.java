@@ -91,12 +91,18 @@ final class CommitQueue implements Closeable {
         }
     }
 
-    synchronized void put(Key key, Row row) {
+    /** Queues a row, and returns whether its key is new. Throws if the row would fail the commit of its batch. */
+    boolean put(Key key, Row row) {
         requireNoFailure();
-        if ((long) key.bytes().length + row.dump().length > database.maxRowBytes()) { // It would fail the whole batch.
+        if ((long) key.bytes().length + row.dump().length > database.maxRowBytes()) {
             throw new CommandException("ERR the key and its value exceed " + database.maxRowBytes() + " bytes");
         }
-        openBatch().put(key, row);
+        database.checkRow(key, row);
+        boolean isNew = !contains(key);
+        synchronized (this) {
+            openBatch().put(key, row);
+        }
+        return isNew;
     }
 
     synchronized void delete(Key key) {

@@ -125,8 +125,7 @@ public final class DiskStore implements MigratingStore {
     @Override
     public void write(byte[] key, StoredValue value) {
         Key id = Key.of(key);
-        boolean isNew = !rows.contains(id);
-        rows.put(id, Row.of(value));
+        boolean isNew = rows.put(id, Row.of(value));
         if (isNew) {
             counts[id.slot()]++;
         }

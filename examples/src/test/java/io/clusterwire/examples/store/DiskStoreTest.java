@@ -1,6 +1,7 @@
 package io.clusterwire.examples.store;
 
 import static io.clusterwire.examples.store.Folders.bytes;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -184,6 +185,23 @@ class DiskStoreTest {
         assertThat(ask("SET a 12")).isEqualTo("-ERR the key and its value exceed 14 bytes");
         assertThat(ask("DBSIZE")).isEqualTo(":0");
         assertThat(ask("SET a 1")).isEqualTo("+OK");
+    }
+
+    @Test
+    void shouldFailOnlyTheCommandWhoseRowTheDatabaseRefuses() throws Exception {
+        database.maxKeyBytes = 3;
+        String dump = new String(StoredValue.ofString(bytes("1")).toDump(), ISO_8859_1);
+        database.pause();
+        try (PlainClient waiting = send("SET abc 1")) {
+            assertThat(ask("SET abcd 1")).isEqualTo("-ERR the key exceeds 3 bytes");
+            assertThat(ask("RESTORE abcd 0 " + dump)).isEqualTo("-ERR the key exceeds 3 bytes");
+            database.resume();
+            assertThat(waiting.read()).isEqualTo("+OK");
+        }
+        assertThat(ask("GET abcd")).isEqualTo("nil");
+        assertThat(ask("DEL abcd")).isEqualTo(":0");
+        assertThat(ask("SET b 2")).isEqualTo("+OK");
+        assertThat(ask("DBSIZE")).isEqualTo(":2");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.clusterwire.examples.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.netty.node.CommandException;
 import io.clusterwire.testing.PlainClient;
 import java.io.IOException;
 import java.util.List;
@@ -17,6 +18,7 @@ final class SlowDatabase implements Database {
     volatile boolean fails;
     volatile boolean listsKeys = true;
     volatile long maxRowBytes;
+    volatile int maxKeyBytes = Integer.MAX_VALUE;
 
     private final Semaphore allowedCommits = new Semaphore(MANY);
 
@@ -48,6 +50,9 @@ final class SlowDatabase implements Database {
         if (fails) {
             throw new IOException("the disk is full");
         }
+        if (batch.changes().keySet().stream().anyMatch(key -> key.bytes().length > maxKeyBytes)) {
+            throw new IOException("unsupported size of a key");
+        }
         real.commit(batch);
     }
 
@@ -59,6 +64,14 @@ final class SlowDatabase implements Database {
     @Override
     public long maxRowBytes() {
         return maxRowBytes;
+    }
+
+    @Override
+    public void checkRow(Key key, Row row) {
+        if (key.bytes().length > maxKeyBytes) {
+            throw new CommandException("ERR the key exceeds " + maxKeyBytes + " bytes");
+        }
+        real.checkRow(key, row);
     }
 
     @Override
