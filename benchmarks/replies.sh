@@ -1,5 +1,5 @@
 #!/bin/sh
 # Compares the readers of replies with Jedis, for generated kinds of replies that arrive whole and in pieces.
-# Usage: replies.sh [REGEX [ROUNDS]]. REGEX selects rows, such as 'MGET|SCAN'.
+# Usage: replies.sh [REGEX [ROUNDS [JVMS]]]. REGEX selects rows, such as 'MGET|SCAN'.
 set -eu
-exec "$(dirname "$0")/run-class.sh" -Xms256m -Xmx256m -XX:+AlwaysPreTouch io.clusterwire.benchmarks.replies.CompareReaders "$@"
+exec "$(dirname "$0")/run-class.sh" io.clusterwire.benchmarks.replies.CompareReaders "$@"

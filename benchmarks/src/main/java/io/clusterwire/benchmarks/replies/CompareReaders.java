@@ -1,17 +1,21 @@
 package io.clusterwire.benchmarks.replies;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.clusterwire.benchmarks.Figures;
 import io.clusterwire.benchmarks.replies.ReadingCell.Arrival;
 import io.netty.util.ResourceLeakDetector;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,11 +23,16 @@ import org.jspecify.annotations.Nullable;
  * {@link Arrival}.
  *
  * <p>Each round runs every cell with both libraries in turn, so the compiler cannot specialize code for one input. The
- * first half of the rounds is not counted. A cell is the median of the ratios of the others.
+ * first half of the rounds is not counted. The result of a JVM is the median of the ratios of the others. JVMs compile
+ * the same code differently, so a cell is the median of several JVMs, which run one after another.
  */
 public final class CompareReaders {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
     private static final int DEFAULT_ROUNDS = 40;
+    private static final int DEFAULT_JVMS = 3;
+    private static final String COUNT = "[1-9][0-9]{0,5}";
+    /** Marks the results of a JVM, which may also print a log. */
+    private static final String RATIO = "ratio ";
     /** A turn reads the replies so many times. */
     private static final int PASSES = 2;
 
@@ -35,31 +44,78 @@ public final class CompareReaders {
 
     private CompareReaders() {}
 
-    /** The arguments are a regular expression that selects rows, and the number of rounds. Both are optional. */
-    public static void main(String[] args) throws IOException {
-        Pattern rows = Pattern.compile(args.length > 0 ? args[0] : "");
-        List<ReplyKind> kinds = ReplyKind.all().stream()
+    /** The arguments are a regular expression that selects rows, and the numbers of rounds and JVMs. All are optional. */
+    public static void main(String[] args) throws IOException, InterruptedException {
+        String rows = args.length > 0 ? args[0] : "";
+        String rounds = args.length > 1 ? args[1] : Integer.toString(DEFAULT_ROUNDS);
+        String jvms = args.length > 2 ? args[2] : Integer.toString(DEFAULT_JVMS);
+        if (kinds(rows).isEmpty() || args.length > 3 || !rounds.matches(COUNT) || !jvms.matches(COUNT)) {
+            System.err.println(
+                    "usage: replies.sh [REGEX [ROUNDS [JVMS]]], where REGEX matches one of " + ReplyKind.all());
+            System.exit(1);
+        }
+        List<double[]> runs = new ArrayList<>();
+        for (int jvm = 1; jvm <= Integer.parseInt(jvms); jvm++) {
+            System.err.println("JVM " + jvm + " of " + jvms);
+            runs.add(measureInNewJvm(rows, rounds));
+        }
+        System.out.print(table(kinds(rows), runs));
+    }
+
+    static List<ReplyKind> kinds(String regex) {
+        Pattern rows = Pattern.compile(regex);
+        return ReplyKind.all().stream()
                 .filter(kind -> rows.matcher(kind.toString()).find()
                         || rows.matcher(kind.shape()).find())
                 .toList();
-        String rounds = args.length > 1 ? args[1] : Integer.toString(DEFAULT_ROUNDS);
-        if (kinds.isEmpty() || args.length > 2 || !rounds.matches("[1-9][0-9]{0,5}")) {
-            System.err.println("usage: replies.sh [REGEX [ROUNDS]], where REGEX matches one of " + ReplyKind.all());
-            System.exit(1);
-        }
-        ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
-        System.out.print(table(kinds, Integer.parseInt(rounds)));
     }
 
-    /** {@return a table in Markdown} */
-    static String table(List<ReplyKind> kinds, int rounds) throws IOException {
-        List<ReadingCell> cells = new ArrayList<>();
-        for (ReplyKind kind : kinds) {
-            ReplyKind.Replies replies = kind.replies();
-            Arrays.stream(Arrival.values()).forEach(arrival -> cells.add(new ReadingCell(kind, replies, arrival)));
+    /** {@return the ratio of each cell, row by row} */
+    static double[] measureInNewJvm(String rows, String rounds) throws IOException, InterruptedException {
+        Process jvm = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xms256m",
+                        "-Xmx256m",
+                        "-XX:+AlwaysPreTouch",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        OneJvm.class.getName(),
+                        rows,
+                        rounds)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        String output = new String(jvm.getInputStream().readAllBytes(), UTF_8);
+        if (jvm.waitFor() != 0) {
+            throw new IOException("The measuring JVM exited with status " + jvm.exitValue() + ". " + output);
         }
-        double[] ratios = new CompareReaders().measure(cells, rounds);
-        cells.forEach(ReadingCell::release);
+        return output.lines()
+                .filter(line -> line.startsWith(RATIO))
+                .mapToDouble(line -> Double.parseDouble(line.substring(RATIO.length())))
+                .toArray();
+    }
+
+    /** Prints a line for each cell. The arguments are the regular expression and the number of rounds. */
+    static final class OneJvm {
+        private OneJvm() {}
+
+        public static void main(String[] args) throws IOException {
+            ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
+            List<ReadingCell> cells = new ArrayList<>();
+            for (ReplyKind kind : kinds(args[0])) {
+                ReplyKind.Replies replies = kind.replies();
+                Arrays.stream(Arrival.values()).forEach(arrival -> cells.add(new ReadingCell(kind, replies, arrival)));
+            }
+            for (double ratio : new CompareReaders().measure(cells, Integer.parseInt(args[1]))) {
+                System.out.println(RATIO + ratio);
+            }
+            cells.forEach(ReadingCell::release);
+        }
+    }
+
+    /** {@return a table in Markdown, with the median of the runs in each cell} */
+    static String table(List<ReplyKind> kinds, List<double[]> runs) {
+        double[] ratios = new double[runs.get(0).length];
+        Arrays.setAll(ratios, cell -> median(runs.stream().mapToDouble(run -> run[cell])));
 
         int columns = Arrival.values().length;
         long counted = kinds.stream().filter(kind -> !kind.usesArrayOf()).count();
@@ -93,11 +149,13 @@ public final class CompareReaders {
             }
         }
         return Arrays.stream(ratios)
-                .mapToDouble(all -> {
-                    Arrays.sort(all, rounds / 2, rounds);
-                    return all[(rounds / 2 + rounds) / 2];
-                })
+                .mapToDouble(all -> median(Arrays.stream(all, rounds / 2, rounds)))
                 .toArray();
+    }
+
+    private static double median(DoubleStream values) {
+        double[] sorted = values.sorted().toArray();
+        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
     }
 
     /** The first pass loads the caches and is not counted. */

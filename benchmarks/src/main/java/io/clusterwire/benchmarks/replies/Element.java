@@ -28,7 +28,15 @@ enum Element {
     ENTRY(
             entries(),
             Element::entry,
-            reply -> ((List<?>) reply).stream().map(Element::entry).toList());
+            reply -> ((List<?>) reply).stream().map(Element::entry).toList()),
+    /** 4 to 40 bytes. */
+    SHORT(ReplyDecoder.BYTES, reply -> reply, reply -> reply),
+    /** 1 to 10 kB. */
+    MEDIUM(ReplyDecoder.BYTES, reply -> reply, reply -> reply),
+    /** A time in seconds or milliseconds, or in one of three cases -1 or -2, as for HPEXPIRETIME. */
+    TIME(ReplyDecoder.LONG, reply -> reply, reply -> reply),
+    /** The reply to any simple command: a status, an integer, a short string or a null. Neither library converts it. */
+    MIXED(ReplyDecoder.VALUE, reply -> reply, reply -> reply);
 
     record Entry(@Nullable String id, @Nullable Object fields) {}
 
@@ -65,6 +73,19 @@ enum Element {
             case INTEGER -> out.integer((long) Math.pow(10, 7 * random.nextDouble()));
             case STATUS -> out.simpleString(random.nextInt(4) == 0 ? "QUEUED" : "OK");
             case SCORE -> out.doubleValue(random.nextInt(1_000_000) / 100.0);
+            case SHORT -> TEXT.write(out, random);
+            case MEDIUM -> out.bulkString(new byte[random.nextInt(1000, 10_000)]);
+            case TIME -> {
+                long millis = 1_700_000_000_000L + random.nextInt(1 << 30);
+                int form = random.nextInt(3);
+                yield out.integer(form == 0 ? -1 - random.nextInt(2) : form == 1 ? millis / 1000 : millis);
+            }
+            case MIXED -> {
+                int form = random.nextInt(10);
+                yield form == 0
+                        ? out.nullValue()
+                        : form <= 3 ? out.simpleString("OK") : (form <= 6 ? INTEGER : TEXT).write(out, random);
+            }
             case ENTRY -> {
                 int fields = random.nextInt(1, 5);
                 out.array(2).bulkString(1_700_000_000_000L + random.nextInt(1 << 30) + "-0");

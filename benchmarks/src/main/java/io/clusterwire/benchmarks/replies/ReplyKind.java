@@ -8,6 +8,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -45,10 +46,13 @@ record ReplyKind(Element element, Aggregate aggregate, int size, boolean usesArr
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Replies(byte[] bytes, int count) {}
 
-    /** {@return every combination} Large elements are only in short aggregates, and pairs have strings or scores. */
+    /**
+     * {@return every combination of the elements up to ENTRY, and some other kinds} Large elements are only in short
+     * aggregates, and pairs have strings or scores.
+     */
     static List<ReplyKind> all() {
         List<ReplyKind> kinds = new ArrayList<>();
-        for (Element element : Element.values()) {
+        for (Element element : EnumSet.range(Element.BYTES, Element.ENTRY)) {
             for (Aggregate aggregate : Aggregate.values()) {
                 for (int size : aggregate.sizes) {
                     boolean isPaired = element == Element.TEXT || element == Element.SCORE;
@@ -58,6 +62,11 @@ record ReplyKind(Element element, Aggregate aggregate, int size, boolean usesArr
                 }
             }
         }
+        kinds.add(new ReplyKind(Element.MEDIUM, Aggregate.ONE, 1, false));
+        kinds.add(new ReplyKind(Element.SHORT, Aggregate.LIST, 4, false));
+        kinds.add(new ReplyKind(Element.TEXT, Aggregate.LIST, 3, false));
+        kinds.add(new ReplyKind(Element.TIME, Aggregate.LIST, 3, false));
+        kinds.add(new ReplyKind(Element.MIXED, Aggregate.LIST, 9, false));
         kinds.add(new ReplyKind(Element.BYTES, Aggregate.PAGE, 20, true));
         kinds.add(new ReplyKind(Element.TEXT, Aggregate.PAGE, 20, true));
         kinds.add(new ReplyKind(Element.ENTRY, Aggregate.LIST, 100, true));
@@ -91,7 +100,10 @@ record ReplyKind(Element element, Aggregate aggregate, int size, boolean usesArr
         ReplyDecoder<?> list = ReplyDecoder.listOf(element.ours);
         return switch (aggregate) {
             case ONE -> element.ours;
-            case LIST -> usesArrayOf ? ReplyDecoder.listOf(Element.entriesByArrayOf()) : list;
+            case LIST ->
+                element == Element.MIXED
+                        ? ReplyDecoder.VALUE
+                        : usesArrayOf ? ReplyDecoder.listOf(Element.entriesByArrayOf()) : list;
             case MAP, PAIRS -> ReplyDecoder.mapOf(STRING, element.ours);
             case PAGE ->
                 usesArrayOf
@@ -129,12 +141,16 @@ record ReplyKind(Element element, Aggregate aggregate, int size, boolean usesArr
         String name = switch (aggregate + " " + element) {
             case "ONE BYTES" -> "GET as byte[]";
             case "ONE LARGE" -> "GET, 10 to 50 kB";
+            case "ONE MEDIUM" -> "GET, 1 to 10 kB";
             case "ONE TEXT" -> "GET as String";
             case "ONE INTEGER" -> "INCR";
             case "ONE STATUS" -> "SET";
             case "ONE SCORE" -> "ZSCORE";
             case "LIST BYTES" -> "MGET, # values as byte[]";
             case "LIST LARGE" -> "MGET, # values of 10 to 50 kB";
+            case "LIST SHORT" -> "MGET, # short values as byte[]";
+            case "LIST TIME" -> "HPEXPIRETIME, # times or -1";
+            case "LIST MIXED" -> "EXEC, # mixed replies as VALUE";
             case "LIST TEXT" -> "MGET, # values as String";
             case "LIST INTEGER" -> "EVAL, # integers";
             case "LIST STATUS" -> "EXEC, # statuses";

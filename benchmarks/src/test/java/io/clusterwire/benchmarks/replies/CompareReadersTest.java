@@ -2,6 +2,9 @@ package io.clusterwire.benchmarks.replies;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.resp.ReplyDecoder;
+import io.clusterwire.resp.RespAggregate;
+import io.clusterwire.resp.RespValue;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -29,14 +32,29 @@ class CompareReadersTest {
     }
 
     @Test
-    void shouldPrintARatioForEachWayOfArrival() throws IOException {
-        ReplyKind kind = new ReplyKind(Element.TEXT, ReplyKind.Aggregate.LIST, 4, false);
-        assertThat(CompareReaders.table(List.of(kind), 2))
+    void shouldPrintARatioForEachWayOfArrival() throws Exception {
+        String rows = "list of 4 text";
+        assertThat(CompareReaders.table(CompareReaders.kinds(rows), List.of(CompareReaders.measureInNewJvm(rows, "2"))))
                 .startsWith("| replies | heap, whole |")
                 .containsPattern("\\| MGET, 4 values as String( \\| [\\d.]+){5} \\|\n\\| \\*\\*geometric mean");
     }
 
+    @Test
+    void shouldPrintTheMedianOfTheJvms() {
+        List<double[]> runs =
+                List.of(new double[] {1, 9, 2, 1, 5}, new double[] {2, 1, 3, 1, 4}, new double[] {9, 3, 4, 7, 6});
+        assertThat(CompareReaders.table(CompareReaders.kinds("INCR"), runs))
+                .contains("| INCR | 2.0 | 3.0 | 3.0 | 1.0 | 5.0 |");
+    }
+
     private static Object comparable(Object result) {
+        if (result instanceof RespValue value) {
+            return switch (value.type()) {
+                case ARRAY -> comparable(((RespAggregate) value).children());
+                case INTEGER -> value.longValue();
+                default -> comparable(ReplyDecoder.BYTES.decode(value));
+            };
+        }
         if (result instanceof Map<?, ?> map) {
             Map<Object, Object> copy = new HashMap<>();
             map.forEach((key, value) -> copy.put(key, comparable(value)));
