@@ -33,6 +33,8 @@ final class ReplyBuilder extends InputWindow {
     private final int safeLength;
     /** Null if only one reply is read, for which its arrays are not worth allocating. */
     private final @Nullable StringCopier strings;
+    /** Null in that case too, and under very low limits. */
+    private final @Nullable ScalarRuns runs;
 
     boolean resp3 = true;
 
@@ -45,6 +47,7 @@ final class ReplyBuilder extends InputWindow {
         this.strings = strings;
         maxDepth = limits.depth();
         safeLength = safeLength(limits);
+        runs = ScalarRuns.of(this, strings, safeLength);
     }
 
     /** {@return the length of a line or string, and the number of children, up to which a token exceeds no limit} */
@@ -74,6 +77,36 @@ final class ReplyBuilder extends InputWindow {
         OpenValue outermost = saved;
         saved = null;
         return outermost;
+    }
+
+    /**
+     * Reads a reply from its start. A short array that does not start with a pair needs none of the decisions of
+     * {@link #aggregate}. {@link ScalarRuns} exist only if the limits allow {@link OpenValue#FEW} children.
+     */
+    @Nullable
+    Object reply(ByteBuf in, byte[] bytes, ReplyDecoder<?> decoder) {
+        long word = ArrayLines.word(bytes, at);
+        int next = at + Words.headerLength(word);
+        int size = Words.headerNumber(word);
+        ScalarRuns loops = runs;
+        if ((byte) word != '*' || !Words.isHeader(word) || size > OpenValue.FEW || next >= limit || loops == null) {
+            return value(in, bytes, decoder, 0);
+        }
+        if (decoder == ReplyDecoder.VALUE) {
+            at = next;
+            RespValue[] values = new RespValue[size];
+            int read = loops.toValues(bytes, values);
+            return read == size
+                    ? new RespAggregate(RespType.ARRAY, false, values)
+                    : fill(in, bytes, RespType.ARRAY, size, decoder, values, read, 1);
+        }
+        if (decoder.form != OpenValue.Form.LIST || decoder.isListOfArrays || bytes[next] == '*') {
+            return value(in, bytes, decoder, 0);
+        }
+        at = next;
+        List<@Nullable Object> list = new ArrayList<>(size);
+        int read = loops.toList(bytes, decoder.ofChild(0), list, 0, size);
+        return read == size ? list : appendRest(in, bytes, RespType.ARRAY, size, decoder, list, read, 1);
     }
 
     /**
@@ -193,10 +226,22 @@ final class ReplyBuilder extends InputWindow {
         Object children = decoder.form == OpenValue.Form.LIST
                 ? new ArrayList<>(size)
                 : OpenValue.newChildren(decoder, type, size, size, replyLength());
-        if (!decoder.form.appends()) {
-            return fill(in, bytes, type, size, decoder, children, depth + 1);
-        }
-        int read = append(in, bytes, decoder, children, 0, size, depth + 1);
+        return decoder.form.appends()
+                ? appendRest(in, bytes, type, size, decoder, children, 0, depth + 1)
+                : fill(in, bytes, type, size, decoder, children, 0, depth + 1);
+    }
+
+    /** Reads the children of a list or layout, from an index on. */
+    private Object appendRest(
+            ByteBuf in,
+            byte[] bytes,
+            RespType type,
+            int size,
+            ReplyDecoder<?> decoder,
+            Object children,
+            int from,
+            int depth) {
+        int read = append(in, bytes, decoder, children, from, size, depth);
         if (read < size) {
             saved = new OpenValue(saved, decoder, type, size, children, read, null);
             return UNREAD;
@@ -224,7 +269,16 @@ final class ReplyBuilder extends InputWindow {
             int from,
             int to,
             int depth) {
+        ScalarRuns loops = runs;
         for (int i = from; i < to; i++) {
+            if (loops != null) {
+                int first = i;
+                i = loops.toList(bytes, element, list, first, to);
+                if (i == to) {
+                    break;
+                }
+                loops = i > first ? loops : null; // A run that ends at once is not tried again.
+            }
             Object child = value(in, bytes, element, depth);
             if (child == UNREAD) {
                 return i;
@@ -245,15 +299,25 @@ final class ReplyBuilder extends InputWindow {
         return to;
     }
 
-    /** Reads all children for any other form. The common forms avoid {@link OpenValue#put} too (replies.sh, HGETALL). */
+    /**
+     * Reads the children for any other form. Only for values may {@code from} be above 0. The common forms avoid
+     * {@link OpenValue#put} too (replies.sh, HGETALL).
+     */
     @SuppressWarnings("unchecked") // The form determines the type.
     private Object fill(
-            ByteBuf in, byte[] bytes, RespType type, int size, ReplyDecoder<?> decoder, Object children, int depth) {
+            ByteBuf in,
+            byte[] bytes,
+            RespType type,
+            int size,
+            ReplyDecoder<?> decoder,
+            Object children,
+            int from,
+            int depth) {
         OpenValue.Form form = decoder.form;
         ReplyDecoder<?> even = decoder.ofChild(0);
         ReplyDecoder<?> odd = decoder.ofChild(1);
         Object previous = null;
-        for (int i = 0; i < size; i++) {
+        for (int i = from; i < size; i++) {
             ReplyDecoder<?> own = form == OpenValue.Form.TUPLE ? decoder.ofChild(i) : (i & 1) == 0 ? even : odd;
             Object child = value(in, bytes, own, depth);
             if (child == UNREAD) {

@@ -161,7 +161,7 @@ abstract class ReplyReader extends TokenReader {
         int available = Math.min(Words.writerIndex(in) - start, maxReply);
         builder.replyStartsAt(start);
         byte[] bytes = builder.open(in, start, available);
-        Object result = builder.value(in, bytes, decoder, 0);
+        Object result = builder.reply(in, bytes, decoder);
         if (result == UNREAD) {
             partial.takeOver(builder, decoder);
         }

@@ -38,6 +38,10 @@ final class Statuses {
         return TEXTS[status].length() + 3;
     }
 
+    static RespText value(int status) {
+        return VALUES[status];
+    }
+
     /** {@return the result of a decoder for a status, or {@link Conversions#UNREAD}} */
     static @Nullable Object result(int status, ReplyDecoder<?> decoder) {
         if (decoder == ReplyDecoder.STRING) {

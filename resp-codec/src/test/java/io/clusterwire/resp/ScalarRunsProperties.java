@@ -1,0 +1,135 @@
+package io.clusterwire.resp;
+
+import static io.clusterwire.resp.ReplyDecoder.BYTES;
+import static io.clusterwire.resp.ReplyDecoder.LONG;
+import static io.clusterwire.resp.ReplyDecoder.STRING;
+import static io.clusterwire.resp.ReplyDecoder.VALUE;
+import static io.clusterwire.resp.ReplyDecoder.listOf;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.testing.BufferShape;
+import io.clusterwire.testing.Repetitions;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** The loops for runs of scalars give the same outcome as the tokens, and as the builder without these loops. */
+class ScalarRunsProperties {
+    private static final List<ReplyDecoder<?>> DECODERS = List.of(listOf(LONG), listOf(BYTES), listOf(STRING), VALUE);
+    private static final List<BufferShape> SHAPES =
+            List.of(BufferShape.HEAP, BufferShape.HEAP_SLICE, BufferShape.DIRECT);
+    private static final List<String> OTHERS = List.of(
+            "$-1\r\n",
+            "*-1\r\n",
+            "_\r\n",
+            "+OK\r\n",
+            "+QUEUED\r\n",
+            "+OKAY\r\n",
+            "-ERR\r\n",
+            ",1.10\r\n",
+            ":+1\r\n",
+            "*2\r\n:1\r\n:2\r\n",
+            ">1\r\n+push\r\n:1\r\n",
+            "|1\r\n+k\r\n+v\r\n:1\r\n");
+
+    private final Random random = new Random(1);
+
+    @Test
+    void shouldAgreeOnRandomArrays() {
+        for (int round = 0; round < Repetitions.of(6000); round++) {
+            int size = random.nextInt(random.nextInt(10) == 0 ? 200 : OpenValue.FEW + 3);
+            int usual = random.nextInt(3);
+            StringBuilder text = new StringBuilder("*" + size + "\r\n");
+            for (int i = 0; i < size; i++) {
+                text.append(element(usual == 2 || random.nextInt(12) == 0 ? random.nextInt(3) : usual));
+            }
+            ReplyDecoder<?> decoder = random.nextInt(8) == 0 ? EntryPoints.anyDecoder(random) : any(DECODERS);
+            boolean isNested = random.nextInt(8) == 0;
+            new EntryPoints(
+                            (isNested ? "*1\r\n" : "") + text + element(usual),
+                            limits(),
+                            random.nextInt(8) == 0 ? 2 : 3)
+                    .assertSameOutcome(isNested ? listOf(decoder) : decoder, any(SHAPES), random);
+        }
+    }
+
+    @Test
+    void shouldAgreeOnEveryDamagedByteAndEveryEnd() {
+        for (String element :
+                List.of(":7\r\n", ":-1\r\n", ":-1234567890\r\n", "$2\r\n12\r\n", "$-1\r\n", "+OK\r\n", "+QUEUED\r\n")) {
+            String reply = "*2\r\n" + element + element;
+            for (int at = 0; at < reply.length(); at++) {
+                List<String> texts = new ArrayList<>(List.of(reply.substring(0, at + 1)));
+                for (char damage : "\r\n0-,:$\u00ad".toCharArray()) {
+                    texts.add(reply.substring(0, at) + damage + reply.substring(at + 1));
+                }
+                texts.add(reply.substring(0, at) + reply.substring(at + 1));
+                for (String text : texts) {
+                    for (ReplyDecoder<?> decoder : DECODERS) {
+                        new EntryPoints(text, RespLimits.DEFAULT, 3).assertSameOutcome(decoder, any(SHAPES), random);
+                    }
+                }
+            }
+        }
+    }
+
+    /** Without this, the other tests would also pass with loops that stop at once. */
+    @Test
+    void shouldReadUsualScalarsWithoutTheBuilder() {
+        assertThat(run(":0\r\n:-2\r\n:12345678\r\n:-170000000000000\r\n:+1\r\n", LONG))
+                .containsExactly(0L, -2L, 12_345_678L, -170_000_000_000_000L);
+        assertThat(run("$1\r\na\r\n$-1\r\n$0\r\n\r\n$2\r\nb", STRING)).containsExactly("a", null, "");
+        assertThat(run("+OK\r\n:1\r\n$1\r\na\r\n$-1\r\n*0\r\n", VALUE))
+                .containsExactly(
+                        RespText.simple("OK"), RespScalar.of(1), RespText.bulk("a"), RespScalar.NULL_BULK_STRING);
+    }
+
+    private static List<Object> run(String text, ReplyDecoder<?> element) {
+        InputWindow window = new InputWindow() {};
+        window.openArray(0, 0, text.length());
+        ScalarRuns runs = ScalarRuns.of(window, new StringCopier(), Integer.MAX_VALUE);
+        List<Object> results = new ArrayList<>();
+        if (element == VALUE) {
+            RespValue[] values = new RespValue[10];
+            int count = runs.toValues(text.getBytes(ISO_8859_1), values);
+            results.addAll(Arrays.asList(values).subList(0, count));
+        } else {
+            runs.toList(text.getBytes(ISO_8859_1), element, results, 0, 10);
+        }
+        return results;
+    }
+
+    private String element(int kind) {
+        if (kind == 0) {
+            StringBuilder line = new StringBuilder(random.nextInt(3) == 0 ? ":-" : ":");
+            random.ints(1 + random.nextInt(18), 0, 10).forEach(line::append);
+            return line + "\r\n";
+        }
+        if (kind == 1) {
+            StringBuilder text = new StringBuilder();
+            random.ints(random.nextInt(random.nextInt(30) == 0 ? 1100 : 70), 0, random.nextInt(4) == 0 ? 256 : 128)
+                    .forEach(text::appendCodePoint);
+            return random.nextInt(6) == 0 ? "$-1\r\n" : "$" + text.length() + "\r\n" + text + "\r\n";
+        }
+        return any(OTHERS);
+    }
+
+    private RespLimits limits() {
+        int limit = 1 + random.nextInt(24);
+        return switch (random.nextInt(12)) {
+            case 0 -> RespLimits.DEFAULT.withBulk(limit);
+            case 1 -> RespLimits.DEFAULT.withElements(limit);
+            case 2 -> RespLimits.DEFAULT.withLine(limit);
+            case 3 -> RespLimits.DEFAULT.withNumber(limit);
+            case 4 -> RespLimits.DEFAULT.withDepth(1);
+            default -> RespLimits.DEFAULT;
+        };
+    }
+
+    private <T> T any(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}
