@@ -269,7 +269,8 @@ final class ReplyBuilder extends InputWindow {
             int from,
             int to,
             int depth) {
-        ScalarRuns loops = runs;
+        // For byte[], runs that end at each new copy of the window are slower (replies.sh, list of 100 bytes, direct).
+        ScalarRuns loops = element == ReplyDecoder.BYTES && limit < end ? null : runs;
         for (int i = from; i < to; i++) {
             if (loops != null) {
                 int first = i;
