@@ -44,7 +44,7 @@ public final class CompareReaders {
 
     private CompareReaders() {}
 
-    /** The arguments are a regular expression that selects rows, and the numbers of rounds and JVMs. All are optional. */
+    /** The optional arguments are a regular expression that selects rows, and the numbers of rounds and JVMs. */
     public static void main(String[] args) throws IOException, InterruptedException {
         String rows = args.length > 0 ? args[0] : "";
         String rounds = args.length > 1 ? args[1] : Integer.toString(DEFAULT_ROUNDS);
