@@ -236,6 +236,19 @@ class ChangingClusterTest {
                 .isOne();
     }
 
+    /** Node c was replaced between the views of a and b, so only b has lost its address. */
+    @Test
+    void shouldOfferNoMeetWithANodeThatIsGone() {
+        String dump = view('c', "0-99", "100-16383")
+                + view('a', "0-99", "100-16383")
+                + view('b', "0-99", "100-16383").replace("h:3@13 master", ":0@0 master,noaddr");
+
+        assertThat(nodes(dump + changes('c', ""), "check").out()).contains("CLUSTER MEET");
+        assertThat(nodes(dump + "h:3> INFO changes\n# Changes\nslots_unanswered:\n", "check")
+                        .out())
+                .doesNotContain("CLUSTER MEET");
+    }
+
     /** A probe that takes too long, such as the count of stranded keys, does not show that the node has failed. */
     @Test
     @EnabledOnOs({OS.LINUX, OS.MAC})

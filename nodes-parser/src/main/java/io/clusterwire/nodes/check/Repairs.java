@@ -123,6 +123,11 @@ final class Repairs {
                 .filter(Objects::nonNull)
                 .forEach(former -> replaced.add(former.id()));
         reachable.keySet().removeAll(replaced);
+        // Views from before the end of a node still list it as healthy.
+        group.gone.stream()
+                .map(facts -> facts.view.myself().orElseThrow().id())
+                .filter(id -> !alive.contains(id))
+                .forEach(reachable::remove);
         strays = StrayRepair.of(group.strays, alive, replication, open);
         Set<NodeId> returning = new HashSet<>(replaced);
         group.strays.stream()
