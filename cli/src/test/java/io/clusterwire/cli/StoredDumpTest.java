@@ -17,16 +17,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Opens dumps that released collect scripts saved of Valkey 9.1: format 1 of commit 0a671ca; format 2 of commit
  * 6f4746a ({@code collected-usage}), which adds keyspace, memory and stranded keys; format 3 of commit 34a38a9
- * ({@code collected-probes}), which adds probes and their failures; and format 4 ({@code collected-changes}), which
- * adds the slots that changed meanwhile. Each {@code .show.jsonl} is what that commit read from its dump. Never write
- * those files again.
+ * ({@code collected-probes}), which adds probes and their failures; format 4 ({@code collected-changes}), which
+ * adds the slots that changed meanwhile; and format 5 of 0.1.0-M9 ({@code collected-owners}), which adds their last
+ * owners and changes of membership. Each {@code .show.jsonl} is what that release read from its dump. Never write those
+ * files again.
  */
 class StoredDumpTest {
     private static final String FOLDER = "src/test/resources/released/";
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"collected", "collected-broken", "collected-usage", "collected-probes", "collected-changes"})
+            strings = {
+                "collected",
+                "collected-broken",
+                "collected-usage",
+                "collected-probes",
+                "collected-changes",
+                "collected-owners"
+            })
     void readsEveryValueThatTheReleaseRead(String name) throws IOException {
         CliRun show = CliRun.of("nodes", "show", "--format", "json", FOLDER + name + ".txt");
 
@@ -80,6 +88,15 @@ class StoredDumpTest {
         assertThat(codes("collected-changes.txt"))
                 .contains("topology-changed")
                 .doesNotContain("slot-owner-differs", "reported-trouble");
+    }
+
+    /** After all views, the replica took over and crashed. Only the last owners show that it has slots. */
+    @Test
+    void usesTheLastOwnersOfFormat5() {
+        CliRun check = CliRun.of("nodes", "check", FOLDER + "collected-owners.txt");
+
+        assertThat(check.status()).isOne();
+        assertThat(check.out().replaceAll("\\s+", " ")).contains("Clients are sent there for slots 0-8191");
     }
 
     private static List<String> codes(String dump) throws IOException {
