@@ -122,6 +122,7 @@ class EventDuringCollectIT {
     }
 
     private void verify(List<CollectScenario> scenarios) throws Exception {
+        Programs.cli(); // Without it the test is skipped, which only this thread can do.
         assertThat(scenarios).isNotEmpty();
         Path kept = Files.createDirectories(
                 Path.of("target", "collected").resolve(Programs.server().getFileName()));
