@@ -144,8 +144,8 @@ public final class ClientBuilder {
      *
      * @param template has a group and a type of channel, and is copied. Its options apply, except for automatic reading
      *     and half closure; its resolver is not used. Its handler, if any, must be sharable and comes first in each
-     *     pipeline. If the group is shut down, the client closes. What its handler or its allocator throws ends that
-     *     connection, and the commands are retried as after any loss
+     *     pipeline. If the group is shut down, the client closes before its event loop ends. What its handler or its
+     *     allocator throws ends that connection, and the commands are retried as after any loss
      * @return this builder
      * @throws IllegalArgumentException if the group or the type of channel is missing
      */

@@ -10,6 +10,7 @@ import io.clusterwire.resp.Push;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.FutureListener;
+import io.netty.util.concurrent.SingleThreadEventExecutor;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +61,7 @@ final class Driver {
     private final Map<Integer, NodeConnection> connections = new HashMap<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final Runnable takeInputs = this::takeInputs;
-    /** Runs on another thread, after the last task of the loop. */
+    /** Runs on Netty's global executor, for a loop that has ended without running the hook of {@link #start}. */
     private final FutureListener<Object> loopEnded = ignored -> takeInputs();
 
     private final CompletableFuture<@Nullable Void> closed;
@@ -96,8 +98,15 @@ final class Driver {
     @SuppressWarnings("FutureReturnValueIgnored") // It is the future that is listened to.
     void start() {
         lookups.start(current -> post(core -> core.authenticate(current.user(), current.password(), now())));
+        // The hook ends the calls on the loop itself, because the global executor may be waiting for them.
+        post(core -> changeHook(SingleThreadEventExecutor::addShutdownHook));
         loop.terminationFuture().addListener(loopEnded);
-        wake();
+    }
+
+    private void changeHook(BiConsumer<SingleThreadEventExecutor, Runnable> change) {
+        if (loop.inEventLoop() && loop instanceof SingleThreadEventExecutor executor) {
+            change.accept(executor, takeInputs);
+        }
     }
 
     /** Sends calls, or fails them. Thread-safe. */
@@ -294,6 +303,7 @@ final class Driver {
         alarm.cancel();
         connections.values().forEach(NodeConnection::close);
         connections.clear();
+        changeHook(SingleThreadEventExecutor::removeShutdownHook);
         loop.terminationFuture().removeListener(loopEnded);
         lookups.close();
         transport.close();

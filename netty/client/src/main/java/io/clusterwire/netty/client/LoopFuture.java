@@ -1,6 +1,7 @@
 package io.clusterwire.netty.client;
 
 import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.GlobalEventExecutor;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -39,8 +40,13 @@ class LoopFuture<T extends @Nullable Object> extends CompletableFuture<T> {
         return super.get(timeout, unit);
     }
 
+    /** Returns whether this thread ends the calls of a client: its loop, or Netty's global executor after the loop. */
+    static boolean isClientThread(EventLoop loop) {
+        return loop.inEventLoop() || (loop.isShutdown() && GlobalEventExecutor.INSTANCE.inEventLoop());
+    }
+
     private void checkThread() {
-        if (!isDone() && loop != null && loop.inEventLoop()) {
+        if (!isDone() && loop != null && isClientThread(loop)) {
             throw new IllegalStateException("waiting on the event loop of the client would stop it;"
                     + " use thenCompose, or wait on another thread");
         }
