@@ -27,7 +27,7 @@ public final class ClientBuilder {
 
     private final Seeds seeds;
     private ClientOptions options = ClientOptions.DEFAULT;
-    private @Nullable SslContext sslContext;
+    private @Nullable Supplier<SslContext> sslContexts;
     private @Nullable String serverName;
     private boolean verifyNames = true;
     private @Nullable Supplier<Credentials> credentials;
@@ -71,10 +71,27 @@ public final class ClientBuilder {
      * @throws IllegalArgumentException if it is the context of a server
      */
     public ClientBuilder tls(SslContext context) {
-        if (!context.isClient()) {
-            throw new IllegalArgumentException("tls: the context of a server (expected: SslContextBuilder.forClient)");
-        }
-        sslContext = context;
+        Tls.checked(context, "tls");
+        return tlsSupplier(() -> context);
+    }
+
+    /**
+     * Uses TLS as {@link #tls} does, but asks a supplier for the context of each new connection. So a renewed
+     * certificate needs no new client. Open connections keep their context. Of this method and {@link #tls}, the last
+     * call applies.
+     *
+     * <p>If the supplier throws, also an {@link Error}, or returns null or the context of a server, that attempt to
+     * connect fails. The client logs the cause and retries with backoff, as for an unreachable node. Calls that time
+     * out meanwhile have the cause too.
+     *
+     * @param supplier returns a context as for {@link #tls}, which is still owned by the caller. Called off the event
+     *     loop, on the client's threads for name lookups, and perhaps on several at once. It may block to read files,
+     *     and the connection waits meanwhile. It may start calls, but must not wait for them
+     * @return this builder
+     * @since 0.1.0-M9
+     */
+    public ClientBuilder tlsSupplier(Supplier<SslContext> supplier) {
+        sslContexts = Objects.requireNonNull(supplier, "supplier");
         return this;
     }
 
@@ -205,11 +222,14 @@ public final class ClientBuilder {
      * @throws UncheckedIOException if the trust store of the JVM is needed and cannot be read
      */
     public ClusterClient connect() {
-        Transport transport = new Transport(bootstrap, tlsSettings(), keepAliveSeconds);
+        Supplier<SslContext> contexts = chooseSslContexts();
+        Tls tls = contexts == null ? null : new Tls(serverName, verifyNames, options.timeout());
+        Transport transport = new Transport(bootstrap, tls, keepAliveSeconds);
         Lookups lookups = new Lookups(
                 mapping,
                 resolver,
-                credentials == null ? null : new CredentialsSource(credentials, credentialsInterval));
+                credentials == null ? null : new CredentialsSource(credentials, credentialsInterval),
+                contexts);
         Driver driver;
         try {
             driver = new Driver(
@@ -233,8 +253,12 @@ public final class ClientBuilder {
         return limits.reply() == RespLimits.DEFAULT.reply() ? options.withLimits(limits.withReply(heap / 8)) : options;
     }
 
-    private @Nullable Tls tlsSettings() {
-        if (sslContext == null && !seeds.tls()) {
+    /** Returns null without TLS. */
+    private @Nullable Supplier<SslContext> chooseSslContexts() {
+        if (sslContexts != null) {
+            return sslContexts;
+        }
+        if (!seeds.tls()) {
             if (serverName != null) {
                 throw new IllegalStateException(
                         "serverName without TLS (expected: rediss://, valkeys:// or a call of tls)");
@@ -242,11 +266,8 @@ public final class ClientBuilder {
             return null;
         }
         try {
-            return new Tls(
-                    sslContext == null ? SslContextBuilder.forClient().build() : sslContext,
-                    serverName,
-                    verifyNames,
-                    options.timeout());
+            SslContext ofJvm = SslContextBuilder.forClient().build();
+            return () -> ofJvm;
         } catch (SSLException e) {
             throw new UncheckedIOException(e);
         }

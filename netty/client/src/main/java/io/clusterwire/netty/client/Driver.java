@@ -48,6 +48,7 @@ final class Driver {
     final EventLoop loop;
     final Transport transport;
     final AddressOrder addressOrder = new AddressOrder();
+    final InputQueue queue;
     final Replies replies;
     final @Nullable Observer observer;
     /** A thread that waited for {@link #closed} instead could have to run the users' callbacks, or wait for them. */
@@ -57,7 +58,6 @@ final class Driver {
     private final Lookups lookups;
     private final Consumer<? super Push> pushes;
     private final CallTracker calls;
-    private final InputQueue queue;
     private final Map<Integer, NodeConnection> connections = new HashMap<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final Runnable takeInputs = this::takeInputs;

@@ -1,6 +1,8 @@
 package io.clusterwire.netty.client;
 
+import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -13,11 +15,19 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Does what may block before a connection is opened, off the event loop: gets the credentials, maps the address and looks up the name. */
+/**
+ * Does what may block before a connection is opened, off the event loop: gets the credentials and the TLS context, maps
+ * the address and looks up the name.
+ */
 final class Lookups {
+    /** What a connection needs. The context is null without TLS. */
+    record Found(
+            List<InetSocketAddress> addresses, @Nullable SslContext sslContext) {}
+
     interface FailureListener {
         /** A permanent failure would happen again at the next attempt. */
         void failed(Throwable cause, boolean permanent);
@@ -33,6 +43,7 @@ final class Lookups {
     private final UnaryOperator<InetSocketAddress> mapping;
     private final Resolver resolver;
     private final @Nullable CredentialsSource credentials;
+    private final @Nullable Supplier<SslContext> sslContexts;
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
             THREADS,
             THREADS,
@@ -41,10 +52,15 @@ final class Lookups {
             new LinkedBlockingQueue<>(),
             new DefaultThreadFactory("clusterwire-lookup", true));
 
-    Lookups(UnaryOperator<InetSocketAddress> mapping, Resolver resolver, @Nullable CredentialsSource credentials) {
+    Lookups(
+            UnaryOperator<InetSocketAddress> mapping,
+            Resolver resolver,
+            @Nullable CredentialsSource credentials,
+            @Nullable Supplier<SslContext> sslContexts) {
         this.resolver = resolver;
         this.mapping = mapping;
         this.credentials = credentials;
+        this.sslContexts = sslContexts;
         threads.allowCoreThreadTimeOut(true);
     }
 
@@ -56,15 +72,16 @@ final class Lookups {
     }
 
     /** Calls one of the listeners on another thread. Returns what withdraws the lookup if it has not started. */
-    Runnable find(InetSocketAddress node, Consumer<List<InetSocketAddress>> found, FailureListener failure) {
+    Runnable find(InetSocketAddress node, Consumer<Found> found, FailureListener failure) {
         Runnable task = () -> {
             try {
                 if (credentials != null) {
                     credentials.refresh();
                 }
-                found.accept(resolver.resolve(
-                        Objects.requireNonNull(mapping.apply(node), "the address mapping returned null")));
-            } catch (UnknownHostException | TimeoutException | InterruptedException e) {
+                List<InetSocketAddress> addresses = resolver.resolve(
+                        Objects.requireNonNull(mapping.apply(node), "the address mapping returned null"));
+                found.accept(new Found(addresses, sslContext()));
+            } catch (IOException | TimeoutException | InterruptedException e) {
                 failure.failed(e, false);
             } catch (ExecutionException e) {
                 failure.failed(Objects.requireNonNullElse(e.getCause(), e), true);
@@ -74,6 +91,18 @@ final class Lookups {
         };
         threads.execute(task);
         return () -> threads.remove(task);
+    }
+
+    /** Any failure may be temporary, because the supplier may read files that are being replaced. */
+    private @Nullable SslContext sslContext() throws IOException {
+        if (sslContexts == null) {
+            return null;
+        }
+        try {
+            return Tls.checked(Objects.requireNonNull(sslContexts.get(), "it returned null"), "tlsSupplier");
+        } catch (Throwable e) {
+            throw new IOException("the supplier of the TLS context has failed: " + e, e);
+        }
     }
 
     static List<InetSocketAddress> resolve(InetSocketAddress address) throws UnknownHostException {

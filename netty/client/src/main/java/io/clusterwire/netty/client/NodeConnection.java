@@ -9,6 +9,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.DecoderException;
+import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -39,6 +40,7 @@ final class NodeConnection {
     private @Nullable Channel channel;
     private @Nullable Throwable cause;
     private List<InetSocketAddress> addresses = List.of();
+    private @Nullable SslContext sslContext;
     private int current = -1;
     private @Nullable Future<?> silenceTimer;
     private boolean wasSilent;
@@ -56,7 +58,8 @@ final class NodeConnection {
         cancelLookup = lookups.find(
                 node,
                 found -> driver.post(core -> {
-                    addresses = driver.addressOrder.sort(found);
+                    addresses = driver.addressOrder.sort(found.addresses());
+                    sslContext = found.sslContext();
                     core.resolved(link, addresses.size());
                     connectNext(core);
                 }),
@@ -69,7 +72,7 @@ final class NodeConnection {
         }
         try {
             InetSocketAddress address = addresses.get(++current);
-            ChannelFuture attempt = transport.connect(node, address, hasNextAddress(), new Reader());
+            ChannelFuture attempt = transport.connect(node, address, sslContext, hasNextAddress(), new Reader());
             channel = attempt.channel();
             attempt.addListener(done -> driver.post(same -> attempted(same, attempt)));
         } catch (RuntimeException | Error e) {

@@ -14,15 +14,15 @@ import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The TLS settings of a client.
+ * The TLS settings that all connections of a client share. {@link Lookups} gets the context for each.
  *
  * @param serverName the name of all nodes; null for the host of each
  */
-record Tls(SslContext context, @Nullable String serverName, boolean verifyNames, Duration callTimeout) {
+record Tls(@Nullable String serverName, boolean verifyNames, Duration callTimeout) {
     private static final long SHORTEST_HANDSHAKE = 2_000;
     private static final long LONGEST_HANDSHAKE = 8_000;
 
-    SslHandler newHandler(Channel channel, InetSocketAddress node) {
+    SslHandler newHandler(SslContext context, Channel channel, InetSocketAddress node) {
         // Certificates and SNI have no final dot.
         String name = (serverName == null ? node.getHostString() : serverName).replaceFirst("\\.$", "");
         SslHandler handler = context.newHandler(channel.alloc(), name, node.getPort());
@@ -40,6 +40,15 @@ record Tls(SslContext context, @Nullable String serverName, boolean verifyNames,
         // Commands must not leave after the core has given up their link. 0 would mean no limit.
         handler.setCloseNotifyFlushTimeoutMillis(1);
         return handler;
+    }
+
+    /** Returns the context if a client can use it. */
+    static SslContext checked(SslContext context, String source) {
+        if (!context.isClient()) {
+            throw new IllegalArgumentException(
+                    source + ": the context of a server (expected: SslContextBuilder.forClient)");
+        }
+        return context;
     }
 
     /** Returns whether one side has rejected the other, so that another attempt would end the same way. */

@@ -12,9 +12,11 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -72,9 +74,15 @@ final class Transport {
      * Starts to connect.
      *
      * @param node the address before it was mapped and looked up, which the certificate has to name
+     * @param sslContext null without TLS
      * @param hasOthers whether the node has more addresses to try
      */
-    ChannelFuture connect(InetSocketAddress node, InetSocketAddress address, boolean hasOthers, ChannelHandler reader) {
+    ChannelFuture connect(
+            InetSocketAddress node,
+            InetSocketAddress address,
+            @Nullable SslContext sslContext,
+            boolean hasOthers,
+            ChannelHandler reader) {
         Bootstrap bootstrap = template.clone(loop)
                 .option(ChannelOption.AUTO_READ, true)
                 .option(ChannelOption.ALLOW_HALF_CLOSURE, null);
@@ -85,7 +93,7 @@ final class Transport {
             @Override
             protected void initChannel(Channel channel) {
                 try {
-                    initialize(channel, node);
+                    initialize(channel, node, sslContext);
                 } finally {
                     // It also gets the exception.
                     channel.pipeline().addLast(reader);
@@ -100,7 +108,7 @@ final class Transport {
         return bootstrap.connect(address);
     }
 
-    private void initialize(Channel channel, InetSocketAddress node) {
+    private void initialize(Channel channel, InetSocketAddress node, @Nullable SslContext sslContext) {
         if (keepAliveSeconds > 0) {
             keepAlive(channel.config());
         }
@@ -109,7 +117,7 @@ final class Transport {
             channel.pipeline().addLast(given);
         }
         if (tls != null) {
-            channel.pipeline().addLast(tls.newHandler(channel, node));
+            channel.pipeline().addLast(tls.newHandler(Objects.requireNonNull(sslContext), channel, node));
         }
     }
 

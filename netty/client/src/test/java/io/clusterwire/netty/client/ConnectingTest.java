@@ -21,6 +21,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.netty.util.NetUtil;
 import java.io.File;
+import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -29,7 +30,9 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import javax.net.ssl.ExtendedSSLSession;
@@ -100,6 +103,64 @@ class ConnectingTest {
     void shouldRefuseAnUnknownAuthority() throws Exception {
         startTls();
         assertRefused(node.client("valkeys://localhost").verifyNames(false), SSLException.class);
+    }
+
+    @Test
+    void shouldAskForTheContextOfEachConnectionWithoutDelayingOthers() throws Exception {
+        SslContext tls = startTls();
+        AtomicReference<CompletableFuture<SslContext>> answer =
+                new AtomicReference<>(CompletableFuture.completedFuture(tls));
+        BlockingQueue<Thread> askers = new LinkedBlockingQueue<>();
+        ClusterClient client = node.client()
+                .serverName("node.test")
+                .tlsSupplier(() -> {
+                    askers.add(Thread.currentThread());
+                    return answer.get().join();
+                })
+                .connect();
+        client.call("GET", "k").get();
+        askers.clear();
+        answer.set(new CompletableFuture<>());
+        CompletableFuture<RespValue> waiting = client.session("a").call("GET", "a");
+        assertThat(askers.take().getName()).startsWith("clusterwire-lookup");
+        assertThat(client.call("GET", "b").get().text()).isEqualTo("b");
+        assertThat(waiting).isNotDone();
+        answer.get().complete(tls);
+        assertThat(waiting.get().text()).isEqualTo("a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"exception,no file", "error,no class", "null,returned null", "server,the context of a server"})
+    void shouldRetryAfterAFailureOfTheTlsSupplier(String kind, String message) throws Exception {
+        SslContext tls = startTls();
+        AtomicReference<String> state = new AtomicReference<>(kind);
+        ClusterClient client = node.client()
+                .serverName("node.test")
+                .tlsSupplier(() -> switch (state.get()) {
+                    case "exception" -> throw new UncheckedIOException(new SSLException("no file"));
+                    case "error" -> throw new NoClassDefFoundError("no class");
+                    case "null" -> null;
+                    case "server" -> node.tls;
+                    default -> tls;
+                })
+                .connect();
+        CompletableFuture<RespValue> patient = client.call("GET", "k");
+        ClientException failure = firstFailureWithCause(client);
+        assertThat(failure.reason()).isEqualTo(Reason.TIMEOUT);
+        assertThat(failure).hasMessageContaining(message).rootCause().hasMessageContaining(message);
+        assertThat(node.clientChannels).isEmpty();
+
+        state.set("repaired");
+        assertThat(patient.get().text()).isEqualTo("k");
+    }
+
+    @Test
+    void shouldUseTheLastOfContextAndSupplier() throws Exception {
+        SslContext tls = startTls();
+        SslContext distrustful = SslContextBuilder.forClient().build();
+        ClientBuilder builder = node.client().serverName("node.test");
+        assertServed(builder.tls(distrustful).tlsSupplier(() -> tls));
+        assertRefused(builder.tls(distrustful), SSLException.class);
     }
 
     @Test
