@@ -56,6 +56,7 @@ class JarIT {
         try (FileSystem jar = FileSystems.newFileSystem(Path.of("target/clusterwire-examples.jar"))) {
             assertThat(Files.readString(jar.getPath("META-INF/THIRD-PARTY.txt")))
                     .containsPattern("MPL 2.0.*h2-mvstore")
+                    .containsPattern("Apache.*caffeine")
                     .containsPattern("Apache.*sqlite-jdbc");
             assertThat(Files.readString(jar.getPath("META-INF/DATABASES.txt")))
                     .contains("public domain", "META-INF/maven/org.xerial/sqlite-jdbc/LICENSE.zentus");

@@ -8,17 +8,17 @@ import io.clusterwire.client.ReadRule;
 import io.clusterwire.it.support.Live;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.netty.client.Batch;
-import io.clusterwire.netty.client.ClientBuilder;
 import io.clusterwire.netty.client.ClusterClient;
-import io.clusterwire.resp.Push;
-import io.clusterwire.resp.RespAggregate;
+import io.clusterwire.netty.client.ClusterCommands;
 import io.clusterwire.testkit.ClusterExtension;
 import io.clusterwire.testkit.TestNode;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiFunction;
-import java.util.function.Function;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationHandler;
+import io.micrometer.observation.ObservationRegistry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -31,47 +31,40 @@ class ClientManualIT {
     static final ClusterExtension LIVE = LiveServers.extension(1, 1);
 
     @Test
-    @SuppressWarnings("FutureReturnValueIgnored") // The cache drops futures.
-    void shouldReadItsOwnWriteThroughTheNearCacheAndKeepNoFailure() {
-        String address = LIVE.cluster().uris().get(0);
-        Map<String, CompletableFuture<String>> cache = new ConcurrentHashMap<>();
-        ClientBuilder builder = ClusterClient.builder(address)
-                .options(ClientOptions.DEFAULT.withSetup("CLIENT", "TRACKING", "ON"))
-                .onPush(push -> {
-                    if (push.kind().equals(Push.INVALIDATE)) {
-                        if (push.get(0) instanceof RespAggregate keys) {
-                            keys.children().forEach(key -> cache.remove(key.text()));
-                        } else {
-                            cache.clear();
-                        }
-                    }
-                });
-        try (ClusterClient client = builder.connect()) {
-            Function<String, CompletableFuture<String>> read = key -> {
-                CompletableFuture<String> entry =
-                        cache.computeIfAbsent(key, missing -> client.call(STRING, "GET", key));
-                return entry.whenComplete((value, failure) -> {
-                    if (value == null) {
-                        cache.remove(key, entry);
-                    }
-                });
-            };
-            BiFunction<String, String, CompletableFuture<String>> write = (key, value) ->
-                    client.call(STRING, "SET", key, value).whenComplete((reply, failure) -> cache.remove(key));
-
-            for (int price = 0; price < 100; price++) {
-                String seen = write.apply("price", "" + price)
-                        .thenCompose(reply -> read.apply("price"))
-                        .join();
-                assertThat(seen).isEqualTo("" + price);
+    void shouldTraceCallsInTheContextOfTheirCaller() throws InterruptedException {
+        BlockingQueue<Observation.Context> spans = new LinkedBlockingQueue<>();
+        ObservationRegistry registry = ObservationRegistry.create();
+        registry.observationConfig().observationHandler(new ObservationHandler<>() {
+            @Override
+            public boolean supportsContext(Observation.Context context) {
+                return context.getName().equals("redis.call");
             }
 
-            client.call("RPUSH", "list", "x").join();
-            assertThat(read.apply("list").handle((value, failure) -> failure).join())
-                    .hasMessageContaining("WRONGTYPE");
-            assertThat(read.apply("missing").join()).isNull();
-            assertThat(cache).doesNotContainKeys("list", "missing");
+            @Override
+            public void onStop(Observation.Context context) {
+                spans.add(context);
+            }
+        });
+        Observation request = Observation.createNotStarted("request", registry);
+        try (ClusterClient client = ClusterClient.connect(LIVE.cluster().uris().get(0))) {
+            ClusterCommands traced = new TracedCommands(client, registry);
+            request.observe(() -> {
+                traced.call(STRING, "SET", "name", "Ada").join();
+                traced.pipeline(new Batch().add("INCR", "name")).get(0).join();
+                traced.transaction(new Batch().add("GET", "name")).join();
+                traced.call(STRING, "BLPOP", "queue", "0").cancel(false);
+            });
+            // The cancellation has reached the client.
+            LIVE.cluster().await("no command", () -> client.counters().join().unfinishedCommands() == 0);
         }
+
+        List<String> found = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            Observation.Context span = spans.take();
+            assertThat(span.getParentObservation()).isSameAs(request);
+            found.add(span.getContextualName() + (span.getError() == null ? "" : " failed"));
+        }
+        assertThat(found).containsExactlyInAnyOrder("SET", "INCR failed", "MULTI", "BLPOP failed");
     }
 
     @Test
