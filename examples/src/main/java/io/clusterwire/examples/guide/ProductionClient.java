@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class ProductionClient implements AutoCloseable {
     public static final ClientOptions OPTIONS =
             ClientOptions.DEFAULT.withTimeout(Duration.ofSeconds(30)).withLoad(10_000, 1_000, 256 << 20);
+    private static final int CONCURRENT_CALLS = 200;
     public static final int BATCH_SIZE = 100;
     private static final int CONCURRENT_BATCHES = 4;
     private static final int PRODUCER_BYTES = 16 << 20;
@@ -32,6 +34,7 @@ public final class ProductionClient implements AutoCloseable {
 
     public static final ClientOptions CACHE_OPTIONS = OPTIONS.withFailFast(true).withTimeout(Duration.ofSeconds(1));
 
+    private final Semaphore calls = new Semaphore(CONCURRENT_CALLS, true);
     private final Semaphore batches = new Semaphore(CONCURRENT_BATCHES, true);
     private final Semaphore producerBytes = new Semaphore(PRODUCER_BYTES, true);
     private final ClusterClient client;
@@ -64,9 +67,25 @@ public final class ProductionClient implements AutoCloseable {
         }
     }
 
-    /** Returns the client, for calls whose thread waits for the reply. */
+    /** Returns the client, for calls whose thread waits for the reply. More than 200 threads need callAndWait. */
     public ClusterClient client() {
         return client;
+    }
+
+    /**
+     * Makes one call, and returns its result or throws its CompletionException. At most 200 threads do so at a time,
+     * and the others wait for their turn. Use it on virtual threads, whose number has no limit.
+     *
+     * @since 0.1.0-M9
+     */
+    public <T extends @Nullable Object> T callAndWait(Function<ClusterClient, CompletableFuture<T>> call)
+            throws InterruptedException {
+        calls.acquire();
+        try {
+            return call.apply(client).join();
+        } finally {
+            calls.release();
+        }
     }
 
     /** Sends at most BATCH_SIZE commands, and returns when all have ended. Check each of the results. */

@@ -60,6 +60,11 @@ final class GuideTasks {
         assertThat(user).isEqualTo(Map.of("name", "Ada"));
     }
 
+    String readInTurn(String key) throws InterruptedException {
+        String value = production.callAndWait(client -> client.call(STRING, "GET", key));
+        return value;
+    }
+
     void pipeline() {
         Batch batch = new Batch().add("SET", "a", "1").add("INCR", "b");
         List<CompletableFuture<RespValue>> replies = client.pipeline(batch);

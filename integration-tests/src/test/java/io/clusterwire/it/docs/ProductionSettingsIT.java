@@ -17,9 +17,11 @@ import io.clusterwire.examples.guide.ProductionClient;
 import io.clusterwire.it.docs.Workers.Failure;
 import io.clusterwire.it.support.Live;
 import io.clusterwire.it.support.LiveServers;
+import io.clusterwire.it.support.StallWatch;
 import io.clusterwire.netty.client.Batch;
 import io.clusterwire.netty.client.ClientBuilder;
 import io.clusterwire.netty.client.ClusterClient;
+import io.clusterwire.resp.RespText;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
 import io.clusterwire.testing.Programs;
@@ -27,9 +29,13 @@ import io.clusterwire.testkit.TestCluster;
 import io.clusterwire.testkit.TestNode;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -61,7 +67,6 @@ class ProductionSettingsIT {
     private static String address;
 
     private final Set<String> outcomes = ConcurrentHashMap.newKeySet();
-    private final AtomicLong slowestMillis = new AtomicLong();
     private final AtomicLong messages = new AtomicLong();
     private final Workers workers = new Workers(cluster);
     private ProductionClient production;
@@ -96,10 +101,7 @@ class ProductionSettingsIT {
     private void connect(ClientOptions options) throws InterruptedException {
         ClientBuilder builder = ClusterClient.builder(address)
                 .onPush(push -> messages.addAndGet(push.isMessage() ? 1 : 0))
-                .listener((name, node, duration, outcome) -> {
-                    slowestMillis.accumulateAndGet(duration.toMillis(), Math::max);
-                    outcomes.add(outcome);
-                });
+                .listener((name, node, duration, outcome) -> outcomes.add(outcome));
         production = new ProductionClient(builder, options);
         client = production.client();
         tasks = new GuideTasks(production);
@@ -189,6 +191,81 @@ class ProductionSettingsIT {
         assertThat(outcomes).containsOnly("OK");
     }
 
+    /** The node replies only when all threads have arrived, so that their number does not depend on the machine. */
+    @Test
+    void shouldRefuseNothingOfABurstOfVirtualThreads() throws Exception {
+        connect(OPTIONS);
+        client.call(STRING, "SET", "a", "1").join();
+        // Before JDK 21, platform threads take their place: fewer, but more than the limit for one node.
+        boolean isVirtual = Runtime.version().feature() >= 21;
+        ThreadFactory factory = isVirtual ? virtualThreads() : Thread::new;
+        List<FutureTask<String>> reads = Stream.generate(() -> new FutureTask<>(() -> tasks.readInTurn("a")))
+                .limit(isVirtual ? 10_000 : OPTIONS.callsPerNode() + 200)
+                .toList();
+        List<Thread> threads = reads.stream().map(factory::newThread).toList();
+        TestNode node = cluster.primaryOf("a");
+        node.delayReplies(Duration.ofHours(1));
+        threads.forEach(Thread::start);
+        cluster.await(
+                "all threads to wait",
+                () -> threads.stream()
+                        .allMatch(thread -> thread.getState() == Thread.State.WAITING || !thread.isAlive()));
+
+        assertThat(client.counters().join().unfinishedCommands()).isEqualTo(THREADS);
+        node.heal();
+        for (FutureTask<String> read : reads) {
+            assertThat(read.get()).isEqualTo("1");
+        }
+    }
+
+    private static ThreadFactory virtualThreads() throws ReflectiveOperationException {
+        Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
+        return (ThreadFactory)
+                Class.forName("java.lang.Thread$Builder").getMethod("factory").invoke(builder);
+    }
+
+    @Test
+    void shouldFailAScanThatHoldsUpWritesAtASlowNodeAndContinueItLater() throws InterruptedException {
+        connect(OPTIONS);
+        client.call(STRING, "MSET", "a", "1", "b", "1").join();
+        TestNode node = cluster.primaryOf("a");
+        node.delayReplies(Duration.ofHours(1));
+        var waiting = client.call(LONG, "INCR", "a");
+        workers.start(1, "write", () -> client.call(LONG, "INCR", "b").join());
+        Iterator<RespText> scan = client.scan().iterator();
+        Set<String> found = new HashSet<>();
+
+        assertOvertaken(() -> scan.forEachRemaining(key -> found.add(key.text())));
+        assertOvertaken(() -> client.call("DBSIZE").join());
+        assertOvertaken(() -> client.call("KEYS", "*").join());
+        workers.awaitRound();
+        assertThat(waiting).isNotDone();
+
+        node.heal();
+        assertThat(waiting.join()).isEqualTo(2);
+        assertThat(workers.finish()).isEmpty();
+        scan.forEachRemaining(key -> found.add(key.text()));
+        assertThat(found).containsOnly("a", "b");
+    }
+
+    @Test
+    void shouldFailAScanThatHoldsUpWritesAtACrashedNode() throws InterruptedException {
+        connect(OPTIONS);
+        cluster.primaryOf("a").kill();
+        var waiting = client.call("SET", "a", "1");
+        workers.start(1, "write", () -> client.call(LONG, "INCR", "b").join());
+
+        assertOvertaken(() -> client.scan().forEach(key -> {}));
+        assertThat(waiting).isNotDone();
+        assertThat(workers.finish()).isEmpty();
+    }
+
+    private static void assertOvertaken(Runnable call) {
+        assertThatThrownBy(call::run)
+                .cause()
+                .matches(cause -> cause instanceof ClientException failure && failure.isOvertaken());
+    }
+
     @Test
     void shouldOutlastACrash() throws InterruptedException {
         startGuideTasks();
@@ -218,19 +295,25 @@ class ProductionSettingsIT {
         });
     }
 
-    /** A machine that stalls for a second causes rightful refusals, so a round with a slow call is not judged. */
+    /** A machine that stalls causes rightful refusals, so such an attempt is repeated. */
     @Test
     void shouldRefuseNoCacheReadOnAHealthyCluster() throws InterruptedException {
         startCacheReads(CACHE_OPTIONS);
         Set<String> judged = Set.of();
-        // The first quick round may still see the end of a stall.
-        for (int quickRounds = 0; quickRounds < 2; ) {
-            slowestMillis.set(0);
-            outcomes.clear();
-            workers.awaitRound();
-            judged = Set.copyOf(outcomes);
-            workers.awaitRound(); // A slow call of the judged round has now ended too.
-            quickRounds = slowestMillis.get() < 500 ? quickRounds + 1 : 0;
+        for (int attempt = 0; attempt < 4; attempt++) {
+            try (StallWatch stalls = new StallWatch()) {
+                // The effects of the start, or of an earlier stall, end here.
+                workers.awaitRound();
+                awaitHit("{a}0");
+                awaitHit("{b}0");
+                outcomes.clear();
+                workers.awaitRound();
+                workers.awaitRound();
+                judged = Set.copyOf(outcomes);
+                if (judged.equals(Set.of("OK")) || stalls.longest().toMillis() < 500) {
+                    break;
+                }
+            }
         }
 
         assertThat(judged).containsOnly("OK");
