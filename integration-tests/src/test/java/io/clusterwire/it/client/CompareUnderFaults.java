@@ -30,7 +30,9 @@ final class CompareUnderFaults {
         System.out.println("| fault | " + String.join(" | ", clients.keySet()) + " |");
         System.out.println("|---".repeat(clients.size() + 1) + "|");
         for (Disturbance disturbance : Disturbance.values()) {
-            if (isChosen(disturbance, Disturbance.values(), chosen)) {
+            // The counts after a crash depend on when a client happens to reconnect. CompareAfterCrash measures that.
+            boolean isWanted = disturbance != Disturbance.CRASH || chosen.contains(disturbance.name());
+            if (isWanted && isChosen(disturbance, Disturbance.values(), chosen)) {
                 compare(disturbance, clients, seconds);
             }
         }
