@@ -4,6 +4,7 @@ import io.clusterwire.netty.client.ClientBuilder;
 import io.clusterwire.netty.client.ClientListener;
 import io.clusterwire.netty.client.ClusterClient;
 import io.clusterwire.testkit.TestCluster;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.InetSocketAddress;
@@ -29,10 +30,14 @@ final class Main {
                 }
             });
             try (ClusterClient client = builder.connect()) {
+                Gauge.builder("redis.commands.unfinished", () -> client.counters().join().unfinishedCommands()).register(registry);
                 client.ready().join();
                 client.call("GET", "a").join();
                 client.call("GET", "b").join();
                 client.call("GET", "a", "too many").join();
+                if (registry.get("redis.commands.unfinished").gauge().value() != 0) {
+                    throw new IllegalStateException("the gauge is not 0 after the last reply");
+                }
             }
         }
         System.out.println("GET OK " + count(registry, "OK") + ", GET ERROR " + count(registry, "ERROR") + ", topologies "
