@@ -100,7 +100,8 @@ public final class SlotPlan {
         /**
          * {@return the same, but nothing moves while every primary is within a threshold of its share}
          *
-         * @param percent of the share, 0 or more; redis-cli uses 2 by default. One slot or less never counts as off
+         * @param percent of the share, 0 or more; redis-cli uses 2 by default. One slot or less does not count as
+         *     off, except that a primary of weight 0 always loses all its slots
          * @throws IllegalArgumentException if it is negative
          */
         public Rebalance threshold(BigDecimal percent) {

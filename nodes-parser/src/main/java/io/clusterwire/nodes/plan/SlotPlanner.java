@@ -166,9 +166,15 @@ final class SlotPlanner {
         denominator = divisor;
     }
 
-    /** Whether a primary is more than one slot away from its exact share, and further than the threshold allows. */
+    /**
+     * Whether a primary is more than one slot away from its exact share, and further than the threshold allows. A
+     * primary of weight 0 is off while it has any slot.
+     */
     private boolean isOff(Share share, BigDecimal threshold) {
         BigInteger exact = BigInteger.valueOf(share.whole).multiply(denominator).add(share.part);
+        if (exact.signum() == 0) {
+            return share.count() > 0;
+        }
         BigInteger distance = BigInteger.valueOf(share.count())
                 .multiply(denominator)
                 .subtract(exact)

@@ -72,6 +72,21 @@ class SlotPlanTest {
     }
 
     @Test
+    void shouldDrainTheOnlySlotOfEachPrimaryOfWeightZero() {
+        ClusterView view =
+                view(primary(1, "0-8190"), primary(2, "8191-16381"), primary(3, "16382"), primary(4, "16383"));
+        SlotPlan.Rebalance drain =
+                SlotPlan.Rebalance.EVEN.weight(id(3), BigDecimal.ZERO).weight(id(4), new BigDecimal("0.0"));
+
+        for (SlotPlan.Rebalance how : List.of(drain, drain.threshold(new BigDecimal("1000")))) {
+            SlotPlan plan = SlotPlan.rebalance(view, how);
+
+            assertThat(plan.moves()).extracting(SlotPlan.Move::from).containsExactly(id(3), id(4));
+            assertThat(SlotPlan.rebalance(plan.applyTo(view), how).moves()).isEmpty();
+        }
+    }
+
+    @Test
     void shouldHoldTheThresholdExactly() {
         // Shares are 8192; 8192 * 2 % is 163.84, so 163 is within and 164 is off.
         ClusterView within = view(primary(1, "0-8354"), primary(2, "8355-16383"));
