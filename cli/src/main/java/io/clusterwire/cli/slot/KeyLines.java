@@ -37,6 +37,8 @@ final class KeyLines {
     private int length;
 
     private long count;
+    private long firstLineWithCr;
+    private long firstLineEndingInBlank;
 
     /** With {@code exact}, a byte order mark is a part of the first key. */
     KeyLines(InputStream source, boolean nul, boolean exact) throws IOException {
@@ -72,7 +74,20 @@ final class KeyLines {
             to = bytes.length;
         }
         boolean lineEnd = at++ < length && end == '\n';
-        action.accept(bytes, from, lineEnd && to > from && bytes[to - 1] == '\r' ? to - 1 : to);
+        int keyEnd = lineEnd && to > from && bytes[to - 1] == '\r' ? to - 1 : to;
+        if (end == '\n') {
+            noteInvisibleBytes(bytes, from, keyEnd);
+        }
+        action.accept(bytes, from, keyEnd);
+    }
+
+    private void noteInvisibleBytes(byte[] bytes, int from, int to) {
+        if (firstLineWithCr == 0 && Words.indexOf(bytes, from, to, '\r') < to) {
+            firstLineWithCr = count;
+        }
+        if (firstLineEndingInBlank == 0 && to > from && (bytes[to - 1] == ' ' || bytes[to - 1] == '\t')) {
+            firstLineEndingInBlank = count;
+        }
     }
 
     /** Reads a key that does not end in the buffer. */
@@ -104,6 +119,16 @@ final class KeyLines {
             throw new IOException(
                     "malformed UTF-16 after a byte order mark (give binary keys with -0 or --escaped)", e);
         }
+    }
+
+    /** Returns the number of the first line, from 1, that has a CR outside its line end; 0 if there is none. */
+    long firstLineWithCr() {
+        return firstLineWithCr;
+    }
+
+    /** Returns the number of the first line, from 1, that ends in a space or tab; 0 if there is none. */
+    long firstLineEndingInBlank() {
+        return firstLineEndingInBlank;
     }
 
     /** Returns the number of keys read. */

@@ -156,8 +156,21 @@ public final class SlotCommand implements Callable<Integer> {
             KeyLines.Action unescaping = (bytes, from, to) ->
                     key(where, lines.count(), new String(bytes, from, to - from, StandardCharsets.UTF_8), action);
             lines.forEach(escaped ? unescaping : action);
+            warn(
+                    lines.firstLineWithCr(),
+                    "a CR without LF is part of the key (if the lines end in CR: tr '\\r' '\\n' < FILE | clusterwire slot)");
+            if (!escaped) {
+                warn(lines.firstLineEndingInBlank(), "a space or tab at the end of a line is part of the key");
+            }
         } catch (IOException e) {
             throw Input.unreadable(Input.STANDARD_INPUT, e);
+        }
+    }
+
+    /** Warns of a line of standard input; 0 stands for none. */
+    private void warn(long line, String warning) {
+        if (line > 0) {
+            complain("-: line " + line + ": warning: " + warning, ExitStatus.OK);
         }
     }
 

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,43 @@ class KeyListTest {
                 .extracting(line -> Integer.parseInt(line.split("\t", 2)[0]))
                 .startsWith(12182)
                 .containsExactlyElementsOf(Stream.of(keys).map(SlotHash::slot).toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void shouldWarnOnceOfLinesThatEndInCrAlone(String charset) {
+        Map<String, Integer> firstLines =
+                Map.of("a\rb\r", 1, "a\rb\n", 1, "a\r", 1, "a\r\nb\nc\rd\ne\rf\n", 3, "k".repeat(70_000) + "\rb", 1);
+
+        firstLines.forEach((text, line) -> {
+            CliRun run = CliRun.with(("\ufeff" + text).getBytes(Charset.forName(charset)), "slot");
+
+            assertThat(run.status()).isZero();
+            assertThat(run.lines()).hasSize(text.split("\n").length);
+            assertThat(run.err()).containsOnlyOnce("warning").contains("line " + line + ": warning: a CR without LF");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"b ", "b\t", " "})
+    void shouldWarnOnceOfABlankAtTheEndOfAKey(String key) {
+        CliRun run = CliRun.with(("a a\r\n" + key + "\r\nc \r\n").getBytes(UTF_8), "slot");
+
+        assertThat(run.status()).isZero();
+        assertThat(run.lines()[1]).startsWith(SlotHash.slot(key) + "\t");
+        assertThat(run.err()).containsOnlyOnce("warning").contains("line 2: warning: a space or tab");
+    }
+
+    @Test
+    void shouldNotWarnOfCrLfOrOfACrInAnExactKey() {
+        // One of the line ends is divided between two buffers.
+        String list = "a\r\n".repeat(70_000);
+
+        assertThat(CliRun.with(list.getBytes(UTF_8), "slot").err()).isEmpty();
+        assertThat(CliRun.with("a\rb\0".getBytes(UTF_8), "slot", "-0").err()).isEmpty();
+        assertThat(CliRun.with("\"a\\x0db\"\n".getBytes(UTF_8), "slot", "--escaped")
+                        .err())
+                .isEmpty();
     }
 
     @Test
