@@ -6,6 +6,7 @@ import io.clusterwire.cli.console.ExitStatus;
 import io.clusterwire.cli.console.Format;
 import io.clusterwire.cli.console.Terminal;
 import io.clusterwire.cli.console.Version;
+import io.clusterwire.cli.nodes.AgreeingViews.Group;
 import io.clusterwire.cli.nodes.AgreeingViews.Part;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.Problem;
@@ -25,7 +26,7 @@ import picocli.CommandLine.Option;
         name = "show",
         description = {
             "Shows a cluster: each primary with its replicas, or everything as JSON.",
-            "Views that agree share one table."
+            "Views share one table if they agree, or differ only in slots that changed during the collect."
         },
         footer = {"", "Example: clusterwire nodes show --sample"},
         mixinStandardHelpOptions = true,
@@ -58,7 +59,7 @@ final class NodesShowCommand implements Callable<Integer> {
         for (String name : names) {
             reporting(() -> inputs.files(name).forEach(file -> reporting(() -> read(file))));
         }
-        List<List<Part>> groups = AgreeingViews.of(parts);
+        List<Group> groups = AgreeingViews.of(parts);
         for (int i = 0; i < groups.size(); i++) {
             if (parts.size() > 1 || names.size() > 1) {
                 terminal.out().line((i == 0 ? "" : "\n") + heading(groups.get(i)));
@@ -107,14 +108,23 @@ final class NodesShowCommand implements Callable<Integer> {
         status = ExitStatus.gravest(status, DumpViews.isFlawed(part.dump()) ? ExitStatus.FINDINGS : ExitStatus.OK);
     }
 
-    private static String heading(List<Part> group) {
+    private static String heading(Group group) {
+        if (group.changed().isEmpty()) {
+            return heading(group.parts(), "agree");
+        }
+        return heading(group.parts(), "differ only in slots that changed during the collect")
+                + "\nchanged slots: " + NodeNames.slots(group.changed())
+                + "\nnewest view: " + name(group.shown(), false);
+    }
+
+    private static String heading(List<Part> group, String relation) {
         Part one = group.get(0);
         String form = " (" + one.dump().format() + ")";
         if (group.size() == 1) {
             return name(one, true) + form;
         }
         boolean severalFiles = group.stream().anyMatch(part -> !part.file().equals(one.file()));
-        return group.size() + " views agree: "
+        return group.size() + " views " + relation + ": "
                 + group.stream()
                         .limit(SHOWN_NAMES)
                         .map(part -> name(part, severalFiles))
@@ -128,12 +138,12 @@ final class NodesShowCommand implements Callable<Integer> {
                 .strip();
     }
 
-    private void print(List<Part> group) {
-        Observation one = group.get(0).observation();
+    private void print(Group group) {
+        Observation one = group.shown().observation();
         if (one.dump().view().map(ClusterView::nodes).orElse(List.of()).isEmpty()) {
             DumpTable.print(one, terminal.out());
         } else {
-            ShardTable.print(group.stream().map(Part::observation).toList(), terminal);
+            ShardTable.print(group, terminal);
         }
     }
 }

@@ -6,6 +6,8 @@ import io.clusterwire.cli.console.Style;
 import io.clusterwire.cli.console.Style.Tone;
 import io.clusterwire.cli.console.Terminal;
 import io.clusterwire.cli.console.TextTable;
+import io.clusterwire.cli.nodes.AgreeingViews.Group;
+import io.clusterwire.cli.nodes.AgreeingViews.Part;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterNode.OpenSlot;
 import io.clusterwire.nodes.ClusterView;
@@ -44,6 +46,9 @@ final class ShardTable {
 
     private final List<Observation> observations;
     private final ClusterView view;
+    /** The slots about which the other views are outdated. */
+    private final SlotSet changed;
+
     private final TextTable table;
     private final Map<NodeId, List<ClusterNode>> replicas = new HashMap<>();
     /** The line of each node in its own view, which alone has its open slots. */
@@ -56,9 +61,10 @@ final class ShardTable {
     private final Map<NodeId, String> addresses = new HashMap<>();
     private final Map<String, String> vars;
 
-    private ShardTable(List<Observation> observations, Terminal terminal) {
-        this.observations = observations;
-        this.view = observations.get(0).dump().view().orElseThrow();
+    private ShardTable(Group group, Terminal terminal) {
+        this.observations = group.parts().stream().map(Part::observation).toList();
+        this.view = group.shown().dump().view().orElseThrow();
+        this.changed = group.changed();
         this.table = TextTable.sparse(new Style(terminal.colour())).row(Tone.QUIET, HEAD);
         this.vars = new LinkedHashMap<>(view.vars());
         for (ClusterNode node : view.nodes()) {
@@ -89,7 +95,7 @@ final class ShardTable {
     }
 
     /** Prints one table for listings with nodes that {@link AgreeingViews} has grouped. */
-    static void print(List<Observation> agreeing, Terminal terminal) {
+    static void print(Group agreeing, Terminal terminal) {
         ShardTable shards = new ShardTable(agreeing, terminal);
         terminal.out().line(shards.summary()).line("");
         shards.addRows();
@@ -168,7 +174,7 @@ final class ShardTable {
                         keyCount < 0 ? "" : String.valueOf(keyCount),
                         slots == 0 ? "" : String.valueOf(slots),
                         slots == 0 ? "" : String.format(Locale.ROOT, "%.1f%%", 100.0 * slots / SlotHash.SLOT_COUNT),
-                        ranges(node.isMyself() ? node : ownLines.getOrDefault(node.id(), node))));
+                        ranges(node)));
     }
 
     private String state(ClusterNode node) {
@@ -201,17 +207,24 @@ final class ShardTable {
         return millis == null ? "" : millis / 1000 + " s ago";
     }
 
-    private static String ranges(ClusterNode node) {
+    private String ranges(ClusterNode node) {
         List<String> words = new ArrayList<>();
         if (node.slotRangeCount() > 0) {
             words.add(NodeNames.slots(node.slots()));
         }
-        node.migrating().forEach(open -> words.add(text(open) + " to " + NodeNames.shortened(open.node())));
-        node.importing().forEach(open -> words.add(text(open) + " from " + NodeNames.shortened(open.node())));
+        ClusterNode own = node.isMyself() ? node : ownLines.getOrDefault(node.id(), node);
+        SlotSet outdated = node.isMyself() ? SlotSet.EMPTY : changed;
+        addMoves(words, own.migrating(), " to ", outdated);
+        addMoves(words, own.importing(), " from ", outdated);
         return String.join("; ", words);
     }
 
-    private static String text(OpenSlot open) {
-        return "moving " + SlotSet.ofRange(open.slots().first(), open.slots().last());
+    private static void addMoves(List<String> words, List<OpenSlot> moves, String direction, SlotSet outdated) {
+        for (OpenSlot open : moves) {
+            SlotSet slots = SlotSet.ofRange(open.slots().first(), open.slots().last());
+            if (!outdated.containsAll(slots)) {
+                words.add("moving " + slots + direction + NodeNames.shortened(open.node()));
+            }
+        }
     }
 }

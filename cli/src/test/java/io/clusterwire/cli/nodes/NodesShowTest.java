@@ -226,6 +226,66 @@ class NodesShowTest {
                 .containsOnlyOnce("suspected");
     }
 
+    /** The view of node 1, 2 or 3 while slots move from node 1 to node 2, with the record of what changed there later. */
+    private static String duringReshard(int node, int moved, String open, String changed) {
+        String view = """
+            192.0.2.%1$d:6379> CLUSTER NODES
+            <1> 192.0.2.1:6379@16379 master - 0 0 1 connected %2$d-8191%4$s
+            <2> 192.0.2.2:6379@16379 master - 0 0 2 connected 0-%3$d 8192-16383
+            <3> 192.0.2.3:6379@16379 slave <1> 0 0 1 connected
+
+            192.0.2.%1$d:6379> INFO changes
+            # Changes
+            slots_changed:%5$s
+            """.formatted(node, moved, moved - 1, open, changed);
+        return view.replace(node + ":6379@16379 ", node + ":6379@16379 myself,").replaceAll("<(.)>", "$1".repeat(40));
+    }
+
+    private static CliRun show(String dump, String format) {
+        return CliRun.with(dump.getBytes(StandardCharsets.UTF_8), "nodes", "show", "--format", format);
+    }
+
+    @Test
+    void shouldPrintOnlyTheNewestViewOfAReshard() {
+        String dump = duringReshard(1, 10, " [10->-<2>]", "10-29")
+                + duringReshard(2, 20, "", "20-29")
+                + duringReshard(3, 30, "", "");
+
+        assertThat(show(dump, "text").lines())
+                .containsExactly(
+                        "3 views differ only in slots that changed during the collect:"
+                                + " 192.0.2.1:6379, 192.0.2.2:6379, 192.0.2.3:6379 (nodes)",
+                        "changed slots: 10-29",
+                        "newest view: 192.0.2.3:6379",
+                        "degraded: 2 shards, 3 nodes, 16384 of 16384 slots served",
+                        "",
+                        "NODE              ID        STATE  SLOTS  SHARE  RANGES",
+                        "192.0.2.2:6379    22222222  up     8222   50.2%  0-29,8192-16383",
+                        "192.0.2.1:6379    11111111  up     8162   49.8%  30-8191",
+                        "  192.0.2.3:6379  33333333  up");
+        assertThat(show(dump, "json").lines()).hasSize(3);
+    }
+
+    @Test
+    void shouldKeepAViewApartThatDiffersInASlotThatDidNotChange() {
+        String dump =
+                duringReshard(1, 10, "", "11-29") + duringReshard(2, 20, "", "20-29") + duringReshard(3, 30, "", "");
+
+        assertThat(show(dump, "text").out())
+                .startsWith("- 192.0.2.1:6379 (nodes)")
+                .contains(" 10-8191", "2 views differ only", " 30-8191");
+    }
+
+    @Test
+    void shouldNotExcuseTheDifferencesBetweenTwoCollects() throws IOException {
+        Files.writeString(folder.resolve("a"), duringReshard(1, 10, "", "10-29") + duringReshard(2, 10, "", "10-29"));
+        Files.writeString(folder.resolve("b"), duringReshard(1, 20, "", "10-29") + duringReshard(2, 20, "", "10-29"));
+
+        assertThat(CliRun.of("nodes", "show", folder.toString()).out())
+                .contains("2 views agree", " 10-8191", " 20-8191")
+                .doesNotContain("differ");
+    }
+
     @Test
     void shouldNotCallTheSlotsThatAnExcerptLacksServed() {
         CliRun run = CliRun.with((LINE + "...\n").getBytes(StandardCharsets.UTF_8), "nodes", "show");
