@@ -16,6 +16,7 @@ date() {
     echo $((time + 1000)) | tee clock
 }
 sleep() { :; }
+getent() { echo "192.0.2.1 STREAM h"; }
 
 listing() {
     printf '%s\n' "$view_now" | sed "/@1$1 /!s/ \[.*//; s/@1$1 /&myself,/"
@@ -36,8 +37,10 @@ eval 'answer() {
     case "$1 $2" in
         '"$REPLIES"'
         *rehearsal*) echo ERR syntax error ;;
+        5*MYID) echo "<e>" ;;
         5*NODES) echo "<e> h:5@15 myself,master - 0 0 0 connected 12" ;;
         *NODES) listing "$1" ;;
+        *MYID) listing "$1" | awk "/myself/ { print \$1 }" ;;
         *keyspace) printf "# Keyspace\ndb0:keys=5,expires=0\n" ;;
         ?\ INFO) info ;;
         *CLUSTER\ INFO) printf "cluster_state:ok\ncluster_current_epoch:3\n" ;;

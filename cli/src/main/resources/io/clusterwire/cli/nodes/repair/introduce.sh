@@ -8,10 +8,54 @@ knows() {
     done
 }
 
+# is_ip HOST: whether it is an IP address, and not a name.
+is_ip() {
+    case $1 in
+        *:*) ;;
+        '' | *[!0-9.]*) return 1 ;;
+    esac
+}
+
+# host_of NODE
+host_of() {
+    set -- "${1#*@}"
+    say "${1%:*}"
+}
+
+# is_loopback HOST
+is_loopback() {
+    case $1 in
+        localhost | 127.* | ::1) ;;
+        *) return 1 ;;
+    esac
+}
+
+# leads_to IP OTHER NODE: whether the other node replies at this address, and the node can use that address too.
+leads_to() {
+    is_ip "$1" || return 1
+    ! is_loopback "$1" || is_loopback "$(host_of "$3")" || return 1
+    call_unless_hung "$1:${2##*:}" CLUSTER MYID && [ "$reply" = "${2%%@*}" ]
+}
+
+# find_ip OTHER NODE: sets $ip to the address at which the node can meet the other one. CLUSTER MEET takes no host name.
+find_ip() {
+    ip=$(host_of "$1")
+    is_ip "$ip" && return
+    for ip in $(getent ahosts "$ip" 2>/dev/null | awk '!seen[$1]++ { print $1 }'); do
+        leads_to "$ip" "$1" "$2" && return
+    done
+    # getent can be missing, and a name can be known only where the command of --cli runs.
+    ask "$1" CLIENT INFO
+    ip=$(say "$reply" | tr -d '[]' | sed -n 's/.* laddr=\([^ ]*\):[0-9]* .*/\1/p')
+    leads_to "$ip" "$1" "$2" || stop "CLUSTER MEET needs an IP address, and the script finds none for ${1#*@}." \
+        "Collect from the IP addresses of the nodes, or send CLUSTER MEET with that address to ${2#*@}"
+}
+
 # has_met NODE OTHER: as knows; and the other one lists no former address for itself, which only a MEET corrects.
 has_met() {
     look "$2"
-    [ "$(members "$me" -)" = "$2" ] && knows "$1" "$2"
+    ! is_ip "$(host_of "$2")" || [ "$(members "$me" -)" = "$2" ] || return 1
+    knows "$1" "$2"
 }
 
 # introduce NODE OTHER: lets the node meet the other one.
@@ -21,9 +65,9 @@ introduce() {
     rehearse "$1" 'CLUSTER MEET'
     look "$2"
     bus_port=$(field 2 "$me" | sed -n 's/^[^@]*@\([0-9]*\).*/\1/p')
-    met=${2#*@}
-    send "$1" CLUSTER MEET "${met%:*}" "${met##*:}" ${bus_port:+"$bus_port"}
-    await "${1#*@} has met $met" knows "$1" "$2"
+    find_ip "$2" "$1"
+    send "$1" CLUSTER MEET "$ip" "${2##*:}" ${bus_port:+"$bus_port"}
+    await "${1#*@} has met ${2#*@}" knows "$1" "$2"
 }
 
 # require_no_other_cluster NODE MEMBER: stops if the node knows other nodes, and none of them is in the cluster of the member.

@@ -46,6 +46,7 @@ rejoin() {
     [ "${owner%%@*}" != "${1%%@*}" ] || return 0
     require_no_other_cluster "$1" "$owner"
     rehearse "$1" 'CLUSTER MEET' 'CLUSTER REPLICATE'
+    find_ip "$owner" "$1"
     require_room_for_copy "$1" "$owner"
     has_no_slots "$1" || ensure_claims_lose "$1"
     join_cluster "$1" "$owner"

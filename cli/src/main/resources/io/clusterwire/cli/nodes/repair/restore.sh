@@ -43,6 +43,7 @@ epoch_lead=10
 # reclaim STRAY MEMBER OLD-ID SLOTS: prepares a node that is still alone, so that its claim to exactly these slots wins.
 reclaim() {
     rehearse "$1" 'CLUSTER ADDSLOTS' 'CLUSTER DELSLOTS' 'CLUSTER SET-CONFIG-EPOCH' 'CLUSTER MEET'
+    find_ip "$2" "$1"
     for replica in $followers; do
         rehearse "$replica" 'CLUSTER REPLICATE'
     done
