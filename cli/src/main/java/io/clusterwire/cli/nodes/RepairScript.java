@@ -29,7 +29,9 @@ final class RepairScript {
         #   --gone                          confirms that the nodes that do not reply will never return
         #   --skip STEP                     leaves out the step with this number
         #
-        # No step discards the larger or newer copy of a shard unless you name a node:
+        # The script stops before it discards a copy of a shard that it knows to be larger or newer. It cannot always
+        # know which copy is newer, for example after a restart from an append-only file. The dry run then says
+        # "not checked": compare the copies yourself before you allow data-loss. These options choose a copy:
         #
         #   --keep HOST:PORT                the copy of this node wins
         #   --merge HOST:PORT               copies the keys that only this stray node has into the cluster

@@ -203,6 +203,28 @@ class ScriptsTest {
         assertThat(changes()).containsExactly("4 CLUSTER FAILOVER FORCE");
     }
 
+    /** The stray node has restarted from an append-only file: it has as many keys as the replica, and no offset. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        100 | false | possibly newer copy, with 5 keys
+        14  | false | and lost its link 4 s before its primary went down
+        -1  | false | and has not been synchronised since it started
+        13  | true  | not checked: whether 127.0.0.5:5 has newer values than 127.0.0.4:4
+        """)
+    void shouldAskBeforeAStaleReplicaReplacesACopyWithoutOffset(int linkDown, boolean promoted, String text)
+            throws Exception {
+        String view = FAILED.replace("fail - 0 0", "fail - 0 1700000000000");
+        String replies = DOWN + "4*replication) echo master_link_down_since_seconds:" + linkDown + ";;"
+                + "*TIME) printf '1700000010\\n5\\n';;";
+        String script = repair(view + STRAY);
+
+        assertThat(run(script, view, replies, "--allow=data-loss", "--gone").out())
+                .contains(text);
+        assertThat(changes()).isEqualTo(promoted ? List.of("4 CLUSTER FAILOVER FORCE") : List.of());
+        run(script, view, replies, "--allow=data-loss", "--gone", "--discard=127.0.0.5:5");
+        assertThat(changes()).containsExactly("4 CLUSTER FAILOVER FORCE");
+    }
+
     @ParameterizedTest
     @CsvSource({"--discard=127.0.0.6:6, 4", "--keep=127.0.0.4:4, 4", "--keep=127.0.0.6:6, 6"})
     void shouldPromoteTheReplicaThatTheOperatorChooses(String choice, int port) throws Exception {

@@ -3,13 +3,17 @@ package io.clusterwire.it.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.it.operator.Handbook.Result;
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.slot.NodeId;
 import io.clusterwire.testing.PlainClient;
 import io.clusterwire.testing.Programs;
 import io.clusterwire.testkit.TestNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -76,6 +80,72 @@ class ShardRecoveryIT {
                 .contains("discards: the 4 keys of " + replica + " are replaced by the 204 keys of " + primary);
         assertRepaired(keys, DATA_LOSS);
         assertThat(replica.view().myself().orElseThrow().primaryId()).isEqualTo(primary.id());
+    }
+
+    @Test
+    void aPrimaryFromAnAppendOnlyFileKeepsItsNewerValuesIfTheOperatorSaysSo() throws Exception {
+        Programs.cli();
+        incidents = new Incidents(true, false, Access.HANDBOOK, "appendonly", "yes", "appendfsync", "always");
+        handbook = new Handbook(incidents, folder);
+        primary = incidents.primary(0);
+        replica = incidents.replica(0);
+        List<String> keys = incidents.write(0, 0, 4, 0);
+        incidents.breakReplication(0);
+        keys.forEach(key -> incidents.census.write(primary, key, 3));
+        incidents.cluster.await("an old break", () -> {
+            String seconds = replica.info("master_link_down_since_seconds");
+            return !seconds.isEmpty() && Long.parseLong(seconds) > 7;
+        });
+        incidents.loseNodesConf(primary);
+        incidents.settle();
+        handbook.check();
+
+        Result stopped = handbook.repair(DATA_LOSS);
+
+        assertThat(stopped.status()).as(stopped.all()).isEqualTo(1);
+        assertThat(stopped.err())
+                .contains("possibly newer copy, with 4 keys", "has 4 keys, and lost its link", "--keep " + primary);
+        assertThat(replica.isPrimary()).isFalse();
+        assertRepaired(keys, DATA_LOSS, "--keep", primary.toString());
+        assertThat(keys).allMatch(key -> primary.text("GET", key).endsWith("..."));
+    }
+
+    /** A node that no other has contacted does not know its own address, so the dump has only the name by which it was reached. */
+    @ParameterizedTest(name = "with the script: {0}")
+    @ValueSource(booleans = {false, true})
+    void aNodeThatIsKnownOnlyByItsHostNameIsMet(boolean withScript) throws Exception {
+        Programs.cli();
+        incidents = new Incidents(false, false);
+        handbook = new Handbook(incidents, folder);
+        primary = incidents.primary(0);
+        TestNode member = incidents.primary(1);
+        List<String> keys = incidents.write(0, 0, 4, 0);
+        incidents.save(primary);
+        NodeId formerId = primary.id();
+        incidents.kill(primary);
+        incidents.settle();
+        member.text("CLUSTER", "FORGET", formerId.toString());
+        incidents.primary(2).text("CLUSTER", "FORGET", formerId.toString());
+        Files.delete(incidents.folder(primary).resolve("nodes.conf"));
+        incidents.start(primary);
+        String report = handbook.collect(member.toString(), "localhost:" + primary.port())
+                .out();
+
+        if (withScript) {
+            assertThat(handbook.repair().out()).contains("meet localhost:", "CLUSTER MEET 127.0.0.1 " + primary.port());
+            assertRepaired(keys, DATA_LOSS);
+        } else {
+            String meet = report.lines()
+                    .filter(line -> line.contains("CLUSTER MEET "))
+                    .findFirst()
+                    .orElseThrow();
+            assertThat(meet).contains("localhost");
+            assertThat(handbook.run(meet).all()).isEqualTo("OK\n");
+        }
+
+        incidents.cluster.await(
+                "the meeting", () -> member.view().owner(0).map(ClusterNode::id).equals(Optional.of(primary.id())));
+        assertThat(Census.heldBy(primary)).containsAll(keys);
     }
 
     @ParameterizedTest

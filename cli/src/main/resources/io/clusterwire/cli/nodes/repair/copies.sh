@@ -21,6 +21,25 @@ forgets_offset() {
     esac
 }
 
+# The seconds by which a replica can lose its link before the last PONG of a primary that has crashed.
+link_tolerance=3
+
+# is_stale NODE: whether it is a replica that had no link while its primary still ran. Sets $since to the reason.
+is_stale() {
+    ask "$1" INFO replication
+    down=$(value master_link_down_since_seconds)
+    [ -n "$down" ] || return 1
+    since="has not been synchronised since it started"
+    [ "$down" != -1 ] || return 0
+    look "$1"
+    pong=$(field 6 "$(line_of "$(field 4 "$me")")")
+    rehearse "$1" TIME || require_no_obstacle
+    ask "$1" TIME
+    early=$(say "$reply" | awk -v down="$down" -v pong="$pong" 'NR == 1 { printf "%.0f", (pong > 0 ? down - ($1 - pong / 1000) : 0) }')
+    since="lost its link $early s before its primary went down"
+    [ "$early" -gt "$link_tolerance" ]
+}
+
 # weigh LOSER KEEPER: sets $lost_keys and $keys, and $better to what the copy of the loser is: larger, newer or possibly
 # newer, both or nothing. Sets $age to a remark on the comparison.
 weigh() {
@@ -36,10 +55,18 @@ weigh() {
         better="${better:+$better and }newer"
     elif exceeds "$history" "$lost_history" offsets; then
         age="$age, but the later replication offset: the other keys may have been deleted or have expired"
-    elif { forgets_offset "$lost_version" || forgets_offset "$version"; } && ! are_comparable "$lost_history" "$history"; then
+    elif are_comparable "$lost_history" "$history"; then
+        return 0
+    elif forgets_offset "$lost_version" || forgets_offset "$version"; then
         better="${better:+$better and }possibly newer"
         age="$age.
   The script cannot tell which copy is newer: before Redis 7.0, a primary loses its replication offset at a restart"
+    elif is_stale "$2"; then
+        better="${better:+$better and }possibly newer"
+        age="$age, and $since.
+  Keys that both have can have newer values at ${1#*@}, which only --keep preserves"
+    else
+        not_checked "whether ${1#*@} has newer values than ${2#*@}: their replication offsets cannot be compared"
     fi
 }
 

@@ -28,24 +28,9 @@ choose() {
     done
 }
 
-# The seconds by which a replica can lose its link before the last PONG of a primary that has crashed.
-link_tolerance=3
-
 # require_current REPLICA: stops if the replica lost its link before $old went down. That primary then has newer data on its disk.
 require_current() {
-    ask "$1" INFO replication
-    down=$(value master_link_down_since_seconds)
-    [ -n "$down" ] || return 0
-    since="has not been synchronised since it started"
-    if [ "$down" != -1 ]; then
-        look "$1"
-        pong=$(field 6 "$(line_of "$old")")
-        rehearse "$1" TIME || require_no_obstacle
-        ask "$1" TIME
-        early=$(say "$reply" | awk -v down="$down" -v pong="$pong" 'NR == 1 { printf "%.0f", (pong > 0 ? down - ($1 - pong / 1000) : 0) }')
-        [ "$early" -gt "$link_tolerance" ] || return 0
-        since="lost its link $early s before its primary went down"
-    fi
+    is_stale "$1" || return 0
     [ "$gone" = yes ] || stop "${1#*@} has $best_keys keys, but $since. The old primary has the newer copy, and would discard it." \
         "Start the old primary, or add --gone if it will never return"
     say "  ${1#*@} $since: later writes are lost"
