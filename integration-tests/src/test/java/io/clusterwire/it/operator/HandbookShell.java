@@ -18,11 +18,14 @@ public final class HandbookShell {
     public static final String CHECK = "All work starts with";
     public static final String ADD = "To add a primary";
     public static final String DRAIN = "To drain a primary";
+    public static final String REMOVE = "To remove both";
     public static final String FAILOVER = "To restart the primary";
     public static final String DRY_RUN = "Print the repair script, and read its dry run";
     public static final String REPAIR = "Repair, and check again";
     public static final String SHARED_SLOTS = "List the slots that two chosen nodes claim";
     public static final String ADD_SLOTS = "add the slots one by one";
+    public static final String EDIT_NODES_CONF = "delete the IMPORTING states";
+    public static final String CAPTURE = "Record the traffic";
 
     /** The exit status of a block, and all that it printed. */
     public record Outcome(int status, String output) {}
@@ -51,7 +54,7 @@ public final class HandbookShell {
     /** Returns the text of the handbook. */
     public static String page() throws IOException {
         StringBuilder text = new StringBuilder();
-        for (String name : List.of("check-a-cluster", "maintenance", "incidents", "scripts")) {
+        for (String name : List.of("check-a-cluster", "maintenance", "incidents", "scripts", "packet-captures")) {
             text.append(Files.readString(Path.of("../docs/operations", name + ".md")));
         }
         return text.toString();

@@ -61,7 +61,7 @@ class MaintenanceIT {
     }
 
     @Test
-    void addingAndDrainingAPrimaryLosesNoWrite() throws Throwable {
+    void addingDrainingAndRemovingAPrimaryLosesNoWrite() throws Throwable {
         TestNode added = incidents.addNode(null);
         TestNode replica = incidents.addNode(null);
         shell.place("10.0.0.4", added.address());
@@ -74,8 +74,22 @@ class MaintenanceIT {
                     .as("the dump before the move")
                     .containsPattern("master_port:" + added.port() + "\\s+master_link_status:up");
             assertThat(replica.info("master_port")).isEqualTo("" + added.port());
+
+            HandbookShell.Outcome early = shell.paste(HandbookShell.REMOVE);
+            assertThat(early.output()).contains("still has slots");
+            assertThat(early.status()).isNotZero();
+            assertThat(replica.info("master_port")).isEqualTo("" + added.port());
+
             shell.follow(HandbookShell.DRAIN);
             assertThat(added.view().myself().orElseThrow().slotCount()).isZero();
+
+            shell.follow(HandbookShell.REMOVE);
+            added.kill();
+            replica.kill();
+            assertThat(incidents.running())
+                    .hasSize(6)
+                    .allSatisfy(node -> assertThat(node.view().nodes()).hasSize(6));
+            assertThat(shell.follow(HandbookShell.CHECK)).contains("ok: all slots are served (6 views)");
         });
     }
 
