@@ -9,4 +9,9 @@ final class Builders {
     static ClusterBuilder create() {
         return IS_PROXIED ? TestCluster.builder().proxied() : TestCluster.builder();
     }
+
+    /** Saves the start of a JVM for each cluster of servers. Such a cluster cannot isolate a node. */
+    static ClusterBuilder withoutRelay(ClusterBuilder builder) {
+        return builder.setting("cluster-announce-bus-port", "0");
+    }
 }

@@ -56,8 +56,11 @@ class MissingLocaleIT {
     public static void main(String[] arguments) {
         ClusterBuilder builder = TestCluster.builder().unformed(1);
         if (arguments[0].equals("tls")) {
-            builder.tls();
-        } else if (arguments[0].equals("silent")) {
+            builder.tls(); // This run covers keytool and the relay.
+        } else {
+            Builders.withoutRelay(builder);
+        }
+        if (arguments[0].equals("silent")) {
             try (TestCluster probe = builder.start()) {
                 if (probe.node(0).version().isAtLeast(7, 2, 0)) {
                     builder.setting("loglevel", "nothing");

@@ -21,15 +21,15 @@ class ServerExpiryIT extends ExpiryContract {
 
     @BeforeAll
     static void readVersion() {
-        try (TestCluster probe =
-                TestCluster.builder().servers(Programs.server()).unformed(1).start()) {
+        ClusterBuilder builder = Builders.withoutRelay(TestCluster.builder());
+        try (TestCluster probe = builder.servers(Programs.server()).unformed(1).start()) {
             version = probe.node(0).version();
         }
     }
 
     @Override
     ClusterBuilder builder() {
-        return Builders.create().servers(Programs.server());
+        return Builders.withoutRelay(Builders.create()).servers(Programs.server());
     }
 
     @Test
