@@ -197,6 +197,7 @@ public final class ClusterBuilder {
 
     /**
      * Uses fixed ports in place of free ones. Node 0 gets this port, node 1 the next, and so on; added nodes continue the series.
+     * The kit waits up to 5 seconds for a port that is in use, because the servers of an earlier JVM end just after it.
      *
      * @param port 1024..55535. The bus port of each node is 10000 higher and must be free too
      * @return this builder
