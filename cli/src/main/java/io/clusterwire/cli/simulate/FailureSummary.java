@@ -184,6 +184,7 @@ final class FailureSummary {
         return view == null
                 ? id.toString()
                 : view.node(id)
+                        .filter(node -> node.host() != null)
                         .map(node -> node.host() + ":" + node.portOrTlsPort())
                         .orElse(id.toString());
     }

@@ -144,6 +144,15 @@ class SimulateCommandTest {
     }
 
     @Test
+    void shouldNameAPromotedNodeWithoutAHostByItsId() throws IOException {
+        String text = DUMP.replace("myself,", "").replace("10.0.0.2:6379@16379 ", ":6379@16379 myself,");
+
+        assertThat(simulateText(text, "--fail", "zone:a", "--zone", "10.0.0.1=a")
+                        .out())
+                .contains("promoted: 67ed2db8d677e59ec4a4cefb06858cf2a1a89fa1 in 3 of 3");
+    }
+
+    @Test
     void shouldFailAZoneOfTheDumpOrOfAnOption() throws IOException {
         String text = DUMP + "\navailability-zone\na\n";
 
