@@ -120,10 +120,14 @@ class UnknownFieldsDumpTest {
                 "0,5,a,1,A,later=1,b,2,later=1",
                 "0,5,a,1,A,later=1,6,b,2,B,later=1", // An entry has lost a slot.
                 "0,5,a,1,A,later=1,6,9",
+                "0,5,redis-0,1,A,ip=x,redis-1,2", // A replica is cut off after its port.
+                "0,5,redis-0,1,A,redis-1,2",
                 "0,5,a,1,A,later", // A field with an empty value, or the host of a replica that is cut off.
                 "slots=0,5,nodes=id=B,port=2,ip=b,role=master,id=A,later=a,1,port=9,port=1,ip=a,role=replica",
                 "slots=0,5,nodes=id=A,port=1,ip=a,role=master,later=1,port=2,ip=b,role=replica",
                 "slots=0,5,nodes=id=A,port=1,ip=a,role=master,stray,health=fail",
+                "slots=0,5,nodes=id=A,port=1,ip=a,role=master,id=B,po", // Cut off, so this is no id of the shard.
+                "slots=6,9,nodes=id=B,port=2,ip=b,role=master,slots,stray,0,5,nodes=id=A,port=1,ip=a,role=master",
             })
     void shouldNotTakeDamageForANewField(String text) {
         assertThat(UnreadText.isIn(plain(text))).isTrue();
@@ -137,12 +141,26 @@ class UnknownFieldsDumpTest {
                 "slots=0,5,nodes=id=A,port=1,ip=a,role=master,health=online"
             })
     void shouldNotTakeAHeadingForANewField(String text) throws IOException {
-        String listing = printed(text, "").get(0);
-        byte[] both = (listing + "second server\n" + listing).getBytes(UTF_8);
+        for (String listing : printed(text, "").subList(0, 2)) {
+            for (String heading : List.of("second server\n", "second server\n\n")) {
+                byte[] both = (listing + heading + listing).getBytes(UTF_8);
 
-        assertThat(DumpReader.observe(new ByteArrayInputStream(both), null))
-                .extracting(each -> each.dump().content())
-                .containsExactly(plain(text).content(), plain(text).content());
+                assertThat(DumpReader.observe(new ByteArrayInputStream(both), null))
+                        .extracting(each -> each.dump().content())
+                        .containsExactly(plain(text).content(), plain(text).content());
+            }
+        }
+    }
+
+    @Test
+    void shouldNotTakeAnOmissionForANewField() throws IOException {
+        String text =
+                printed("0,5,a,1,A,ip=x,@9,12,b,2,B,ip=y", "output=omitted,").get(1);
+
+        assertThat(DumpReader.observe(new ByteArrayInputStream(text.getBytes(UTF_8)), null))
+                .flatExtracting(each -> each.dump().problems())
+                .extracting(Problem::code)
+                .contains(Problem.SHORTENED);
     }
 
     @ParameterizedTest

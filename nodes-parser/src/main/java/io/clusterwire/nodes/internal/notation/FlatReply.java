@@ -149,17 +149,19 @@ public final class FlatReply {
     }
 
     private RespValue node(Members members) {
+        boolean named = FlatTokens.isName(tokens.text(at));
         List<RespValue> node = new ArrayList<>(List.of(text(), number()));
         if (members != Members.ADDRESS) {
             node.add(text());
         }
         if (members == Members.METADATA) {
-            node.add(metadata());
+            node.add(metadata(named));
         }
         return RespAggregate.of(RespType.ARRAY, false, node);
     }
 
-    private RespValue metadata() {
+    /** Reads the metadata of a node. It is {@code named} if its host, such as {@code redis-0}, looks like a field. */
+    private RespValue metadata(boolean named) {
         List<RespValue> metadata = new ArrayList<>();
         Set<String> seen = new HashSet<>();
         boolean empty = tokens.text(at).isEmpty();
@@ -168,13 +170,18 @@ public final class FlatReply {
             if (METADATA.contains(tokens.text(at)) && at + 1 < tokens.size()) {
                 seen.add(tokens.text(at));
                 metadata.addAll(List.of(text(), text()));
-            } else if (!empty && isNewMetadata(at)) {
+            } else if (!empty && isNewMetadata(at) && !(named && isCutOffNode(at))) {
                 addNewMetadata(metadata, seen);
             } else {
                 break;
             }
         }
         return RespAggregate.of(RespType.ARRAY, false, metadata);
+    }
+
+    /** Whether the listing ends with a host and a port. A new field would be on earlier nodes too. */
+    private boolean isCutOffNode(int index) {
+        return index + 2 == tokens.size() && isAddress(index) && !newNames.contains(tokens.text(index));
     }
 
     /** Reads new fields up to the next known name, node or entry. Keeps them if each is a name with one value. */
@@ -244,6 +251,9 @@ public final class FlatReply {
 
     private RespValue shardSlots() {
         List<RespValue> slots = new ArrayList<>();
+        if (isNewField(OF_SHARD)) {
+            tokens.report(at++, problems, Problem.BAD_REPLY, "a slot");
+        }
         skipEmpty();
         while (isNumber(at, Integer.MAX_VALUE)) {
             slots.add(number());
@@ -269,7 +279,11 @@ public final class FlatReply {
         while (next < tokens.size() && !OF_SHARD.contains(tokens.text(next)) && !OF_NODE.contains(tokens.text(next))) {
             next++;
         }
-        return !OF_NODE.contains(tokens.text(next));
+        String after = tokens.text(at + 2);
+        boolean cutOff = at + 3 == tokens.size()
+                && !after.isEmpty()
+                && OF_NODE.stream().anyMatch(name -> name.startsWith(after));
+        return !cutOff && !OF_NODE.contains(tokens.text(next));
     }
 
     private RespValue links() {
