@@ -158,7 +158,8 @@ public final class SlotCommand implements Callable<Integer> {
             lines.forEach(escaped ? unescaping : action);
             warn(
                     lines.firstLineWithCr(),
-                    "a CR without LF is part of the key (if the lines end in CR: tr '\\r' '\\n' < FILE | clusterwire slot)");
+                    "a CR without LF is part of the key"
+                            + " (if the lines end in CR: tr '\\r' '\\n' < FILE | clusterwire slot)");
             if (!escaped) {
                 warn(lines.firstLineEndingInBlank(), "a space or tab at the end of a line is part of the key");
             }
