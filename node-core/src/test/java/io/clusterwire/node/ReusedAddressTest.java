@@ -131,4 +131,20 @@ class ReusedAddressTest extends TestNode {
         assertThat(cluster.areJoined()).isFalse();
         cluster.await("all know each other", 10_000, cluster::areJoined);
     }
+
+    /** Such a member closes each connection on which a frame with the short header arrives. */
+    @Test
+    void shouldMeetThatMemberAgainWhileAllOthersPublish() {
+        TestCluster cluster = TestCluster.of(3, 1, TestCluster::fast);
+        assertThat(cluster.host(3).command(commands -> commands.reset(false, cluster.now)))
+                .isNull();
+        for (int millis = 0; millis < 10_000; millis += 5) {
+            for (Host host : cluster.hosts.subList(0, 3)) {
+                host.act(() -> host.core.publish(BusMessageType.PUBLISH, new byte[1], new byte[1]));
+            }
+            cluster.run(5);
+        }
+        assertThat(cluster.areJoined()).isTrue();
+        assertThat(cluster.host(3).messages).isNotEmpty();
+    }
 }

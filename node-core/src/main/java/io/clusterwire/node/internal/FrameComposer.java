@@ -134,7 +134,12 @@ public final class FrameComposer {
     private static void composePublished(Frame out, Link link, @Nullable Frame published) {
         if (published != null) {
             KnownNode receiver = link.member();
-            out.light = link.isAnswered() && receiver != null && receiver.is(NodeFlags.LIGHT_HDR_PUBLISH);
+            // A node that does not connect back may have forgotten this core. It would then close the connection at
+            // each short header, before MEET can be repeated there.
+            out.light = link.isAnswered()
+                    && receiver != null
+                    && receiver.inbound() != null
+                    && receiver.is(NodeFlags.LIGHT_HDR_PUBLISH);
             out.channel = published.channel;
             out.content = published.content;
         }
