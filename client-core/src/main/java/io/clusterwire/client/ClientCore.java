@@ -52,10 +52,13 @@ import org.jspecify.annotations.Nullable;
  * <p>Time is a number of milliseconds that never decreases; its origin makes no difference. The same inputs give the same events, byte for byte.
  * Not thread-safe: one thread at a time may call a core.
  *
- * <h2>Failing nodes</h2>
+ * <h2>Unavailable nodes</h2>
+ *
+ * <p>A node is <em>unavailable</em> if it is silent or gives only errors for 1 second. A slow node is not unavailable,
+ * but {@link ClientOptions#withFailFast} counts both as <em>failing</em>.
  *
  * <ul>
- *   <li>If a node is silent or gives only errors for 1 second, commands without keys go to other nodes. So do reads that replicas may serve. Such a
+ *   <li>If a node is unavailable, commands without keys go to other nodes. So do reads that replicas may serve. Such a
  *       read is retried once if it was already sent, except for a script or under {@link ResendRule#NEVER}.
  *   <li>A read that stays at a silent replica delays other commands for its slot. If one waits, the read fails as
  *       overtaken after 7 seconds, or shortly before that command would time out. It does not fail in this way while
@@ -104,11 +107,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <h2>Commands for all nodes</h2>
  *
- * <p>The core keeps the order with one queue for each slot. A command such as FLUSHALL waits in all queues. While a node fails, these rules apply:
+ * <p>The core keeps the order with one queue for each slot. A command such as FLUSHALL waits in all queues. While a node is unavailable, these rules apply:
  *
  * <ul>
  *   <li>If the command has not started, it fails as {@linkplain ClientException#isOvertaken() overtaken}, and later commands go on.
- *   <li>If the command has started, only the failing shard keeps waiting for it. It fails as overtaken if the node refuses connections, or if a slot
+ *   <li>If the command has started, only that node's shard keeps waiting for it. It fails as overtaken if the node refuses connections, or if a slot
  *       changes its owner.
  *   <li>If a node does not answer FLUSHALL, FUNCTION LOAD or the like, but answers on another connection, all commands wait for at most 10 seconds. The
  *       unanswered command then fails with {@code CONNECTION_LOST}.
@@ -586,8 +589,8 @@ public final class ClientCore<C> {
     }
 
     /**
-     * Limits {@link #memory()} for later commands, in addition to {@link ClientOptions#withLoad}. Commands for failing
-     * nodes may fill a quarter of the limit. A further eighth is divided equally among the shards.
+     * Limits {@link #memory()} for later commands, in addition to {@link ClientOptions#withLoad}. Commands for
+     * unavailable nodes may fill a quarter of the limit. A further eighth is divided equally among the shards.
      *
      * @param bytes the limit; initially there is none. At zero or less, all commands fail with {@code OVERLOAD}
      */
@@ -597,8 +600,9 @@ public final class ClientCore<C> {
 
     /**
      * Passes on new messages for a log, about what the core retries by itself: connections, subscriptions, changes of
-     * credentials and queries for the topology. Optional; call it after {@link Event#NONE}. At most 1,000 messages
-     * wait.
+     * credentials and queries for the topology. With {@link ClientOptions#withFailFast}, there is also one message when
+     * the commands for a node start to fail fast, and one when it serves them again. Optional; call it after
+     * {@link Event#NONE}. At most 1,000 messages wait.
      *
      * @param failures gets the cause of a failure once, however often it repeats
      * @param recoveries gets a message when the same task succeeds at the same node; none if a node is replaced

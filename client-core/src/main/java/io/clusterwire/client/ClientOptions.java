@@ -333,6 +333,8 @@ public final class ClientOptions {
      * keys shows that the node serves keys again: servers answer PUBLISH, INFO or WATCH also while they refuse keys.
      *
      * <ul>
+     *   <li>No command fails for a node that has been healthy for two seconds and has a working connection. So after a
+     *       pause in the traffic, one burst may wait for its timeout.
      *   <li>Late replies fail only the commands whose timeout is too short for the last of them.
      *   <li>A connection that works is still used while the node refuses new ones, or while another one is silent.
      *   <li>If a cluster that is down accepts reads, only writes fail.
@@ -372,8 +374,9 @@ public final class ClientOptions {
      * {@return these options with other limits for unfinished commands} A command above a limit fails at once.
      *
      * <p>Each part of a split command counts. A split command is admitted whole or not at all. Commands for a node that does not read wait within
-     * these limits. Limits that are set here apply as given, so only {@code newCallsPerNode} keeps a failing node from
-     * filling the other two. Of the default totals, failing nodes together get half if the cluster has several shards.
+     * these limits. Limits that are set here apply as given, so only {@code newCallsPerNode} keeps one node from
+     * filling the other two. Of the default totals, {@linkplain ClientCore unavailable nodes} together get half if the
+     * cluster has several shards.
      * The default totals also have a further eighth, for shards that have few unfinished commands.
      *
      * @param newCalls commands in all

@@ -3,6 +3,7 @@ package io.clusterwire.client;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -65,6 +66,23 @@ class FailFastRecoveryTest {
         String owner = hasSuccessor ? "A2" : "A";
         scenario.call("GET d1", CallOptions.DEFAULT).call("GET d2", CallOptions.DEFAULT);
         scenario.expect(List.of(owner + ": GET d1", owner + ": GET d2"));
+    }
+
+    @Test
+    void acceptsAllMessagesAsSoonAsARestartedNodeIsConnected() {
+        Scenario scenario = new Scenario(ClientOptions.DEFAULT.withFailFast(true)).run();
+        scenario.nodes.answerWith("PUBLISH a x", ":0");
+        scenario.refusing.add("A");
+        scenario.disconnect("A");
+        scenario.call("GET d1", CallOptions.DEFAULT).after(2_000);
+        scenario.refusing.clear();
+        while (!scenario.takeDecisions().contains("A: GET d1")) {
+            scenario.after(10);
+        }
+
+        scenario.nodes.answerWith("PUBLISH a x", "later");
+        scenario.call("PUBLISH a x", CallOptions.DEFAULT).call("PUBLISH a x", CallOptions.DEFAULT);
+        scenario.expect(List.of("A: PUBLISH a x", "A: PUBLISH a x"));
     }
 
     private static void keepCalling(Scenario scenario, Waiter waiter, long millis) {

@@ -2,6 +2,7 @@ package io.clusterwire.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,37 @@ class FaultReportsTest {
         await();
         assertThat(failures).containsExactly("changing the credentials at A:1 has failed: ERR unknown command");
         assertThat(recoveries).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '/', textBlock = """
+        +x                                           / 800  / its replies come after the timeout
+        +x                                           / 3000 / it is silent
+        -LOADING data                                / 1    / A:1 replied LOADING data
+        -CLUSTERDOWN and only accepts read commands  / 1    / A:1 replied CLUSTERDOWN and only accepts read commands
+        """)
+    void reportsOnceThatCommandsFailFastAndOnceThatTheyDoNot(String reply, long delay, String cause) {
+        Scenario cache = new Scenario(ClientOptions.DEFAULT.withFailFast(true).withTimeout(Duration.ofMillis(500)));
+        cache.run().nodes.answerWith("SET a1 x", reply);
+        cache.nodes.answerWith("GET d1", reply.contains("read commands") ? "+x" : reply);
+        cache.nodes.answerWith("PUBLISH i x", ":0");
+        cache.delayReplies("A", delay);
+        useFor12Seconds(cache);
+        assertThat(failures).containsExactly("commands for A:1 fail fast: " + cause);
+        assertThat(recoveries).isEmpty();
+
+        List.of("SET a1 x", "GET d1").forEach(command -> cache.nodes.answerWith(command, "+x"));
+        cache.delayReplies("A", 1);
+        useFor12Seconds(cache);
+        assertThat(failures).hasSize(1);
+        assertThat(recoveries).containsExactly("commands for A:1 no longer fail fast");
+    }
+
+    private void useFor12Seconds(Scenario cache) {
+        for (int i = 0; i < 240; i++) {
+            List.of("SET a1 x", "GET d1", "PUBLISH i x").forEach(command -> cache.call(command, CallOptions.DEFAULT));
+            cache.after(50).core.reportFaults(failures::add, recoveries::add);
+        }
     }
 
     @Test

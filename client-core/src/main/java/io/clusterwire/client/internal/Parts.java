@@ -116,7 +116,7 @@ public final class Parts {
                 timeout);
         recovery = new Recovery(timers, topology, order, nodeOrder, endings, dispatcher, resends, subscriptions, cache);
 
-        ServiceReports reports = new ServiceReports(options, timers);
+        ServiceReports reports = new ServiceReports(options, timers, connections.faults);
         ErrorReplies errors = new ErrorReplies(
                 timers,
                 random,

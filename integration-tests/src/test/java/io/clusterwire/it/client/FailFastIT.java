@@ -22,7 +22,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -145,6 +147,66 @@ class FailFastIT {
         cluster.await("the successor", () -> "cached".equals(getOrNull("{a}old")));
         cluster.await("a filled cache", () -> read("{a}miss").equals(getOrNull("{a}miss")));
         assertThat(replica.text("GET", "{a}miss")).isEqualTo("row {a}miss");
+    }
+
+    @Test
+    void shouldRefuseNoMessageWhenANodeRestarts() {
+        connect(ReadRule.PRIMARY);
+        node.kill();
+        awaitRefusals();
+        node.restart();
+        // INFO opens the connection, and does not show that the node serves anything else.
+        client.call(LONG_WAIT.withNode(node.address()), "INFO", "server").join();
+
+        assertThat(client.pipeline(LONG_WAIT, batch("PUBLISH"))).noneMatch(FailFastIT::failsFast);
+    }
+
+    @Test
+    void shouldAcceptAWholePipelineAfterARecoveryWithoutTraffic() throws InterruptedException {
+        connect(ReadRule.PRIMARY);
+        node.delayReplies(Duration.ofMillis(1_200));
+        for (int i = 0; i < 2; i++) {
+            client.pipeline(batch("SET")).forEach(FailFastIT::failsFast);
+            Thread.sleep(700);
+        }
+        node.heal();
+        Thread.sleep(3_000);
+
+        assertThat(client.pipeline(batch("SET"))).noneMatch(FailFastIT::failsFast);
+    }
+
+    private static Batch batch(String command) {
+        Batch batch = new Batch();
+        for (int i = 0; i < 100; i++) {
+            batch.add(command, "{a}" + i, "x");
+        }
+        return batch;
+    }
+
+    @Test
+    void shouldLogASlowNodeAndItsRecovery() {
+        connect(ReadRule.PRIMARY);
+        Logger log = Logger.getLogger("io.clusterwire.netty.client");
+        List<String> lines = new CopyOnWriteArrayList<>();
+        log.setFilter(record -> !lines.add(record.getLevel() + " " + record.getMessage()));
+        try {
+            String subject = " commands for " + node.host() + ":" + node.port();
+            node.delayReplies(Duration.ofMillis(1_500));
+            for (int i = 0; i < 3; i++) {
+                awaitRefusals();
+            }
+            node.heal();
+            cluster.await("the recovery", () -> {
+                getOrNull("a");
+                return lines.contains("INFO" + subject + " no longer fail fast");
+            });
+
+            assertThat(lines)
+                    .filteredOn(line -> line.startsWith("WARNING" + subject + " fail fast: "))
+                    .hasSize(1);
+        } finally {
+            log.setFilter(null);
+        }
     }
 
     @Test

@@ -160,6 +160,7 @@ public final class Connections {
             close(link, Link.End.REFUSED, Trouble.temporary(link.node() + " is no member of the cluster any more"));
         } else if (result == Greeting.Result.READY || result == Greeting.Result.UNKNOWN_NODE) {
             faults.succeeded(task(link));
+            link.node().linkOpened(link);
             ready(link);
         } else if (result == Greeting.Result.UNCHECKED && link.calls().allMatch(Connections::needsNoMember)) {
             ready(link);

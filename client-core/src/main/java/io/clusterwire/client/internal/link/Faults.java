@@ -1,5 +1,7 @@
 package io.clusterwire.client.internal.link;
 
+import io.clusterwire.client.internal.state.Node;
+import io.clusterwire.client.internal.state.Purpose;
 import io.clusterwire.client.internal.state.Trouble;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -21,8 +23,8 @@ public final class Faults {
 
     /** Notes a failure, unless the task has had one of this kind since its last success. */
     public void failed(String task, Object kind, Trouble trouble) {
-        if (failing.computeIfAbsent(task, key -> new HashSet<>()).add(kind) && messages.size() < MOST) {
-            messages.add(new Message(task + " has failed: " + trouble.text(), true));
+        if (failing.computeIfAbsent(task, key -> new HashSet<>()).add(kind)) {
+            add(task + " has failed: " + trouble.text(), true);
         }
         if (failing.size() > MOST) {
             failing.remove(failing.keySet().iterator().next());
@@ -30,8 +32,29 @@ public final class Faults {
     }
 
     public void succeeded(String task) {
-        if (failing.remove(task) != null && messages.size() < MOST) {
-            messages.add(new Message(task + " no longer fails", false));
+        if (failing.remove(task) != null) {
+            add(task + " no longer fails", false);
+        }
+    }
+
+    /** A command has failed fast. Only the first one since the node's last recovery gives a message. */
+    public void failedFast(Node node, Purpose purpose) {
+        if (node.startRefusals(purpose)) {
+            Trouble cause = node.causeOfRefusal();
+            add("commands for " + node + " fail fast: " + (cause == null ? "it is silent" : cause.text()), true);
+        }
+    }
+
+    /** A node has served a command quickly. */
+    public void served(Node node, Purpose purpose, long now) {
+        if (node.endRefusals(purpose, now)) {
+            add("commands for " + node + " no longer fail fast", false);
+        }
+    }
+
+    private void add(String text, boolean isFailure) {
+        if (messages.size() < MOST) {
+            messages.add(new Message(text, isFailure));
         }
     }
 

@@ -259,7 +259,7 @@ public final class ErrorReplies {
                 return true;
             }
         }
-        dispatcher.sendAgain(call, timers.now() + 1 + decision.delayMillis(refusals, random));
+        dispatcher.sendAgain(call, timers.now() + 1 + reports.backoff(decision.delayMillis(refusals, random)));
         return true;
     }
 

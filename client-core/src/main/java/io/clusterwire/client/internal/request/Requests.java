@@ -172,9 +172,10 @@ public final class Requests {
         boolean waits = waited == null
                 ? (hasOrder && backlog.hasOrdered()) || backlog.delays(scope, need)
                 : (waited.scope != scope || waited.need != need) && backlog.delays(scope, need);
-        Node failing = spreads && scope.isAllData() && waited == null ? dispatcher.failingPrimary(deadline) : null;
-        if (failing != null) {
-            calls.refuse(owner, failing.refusal(), session); // In the backlog, it would wait for that node.
+        Trouble failure =
+                spreads && scope.isAllData() && waited == null ? dispatcher.refusalForAllKeys(deadline) : null;
+        if (failure != null) {
+            calls.refuse(owner, failure, session); // In the backlog, it would wait for the failing node.
         } else if (waits || !unknown.isEmpty()) {
             ByteBuf copy = Unpooled.copiedBuffer(in.slice(start, in.readerIndex() - start));
             Backlog.Entry entry = backlog

@@ -10,6 +10,7 @@ import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.Pending;
+import io.clusterwire.client.internal.state.Purpose;
 import io.clusterwire.client.internal.state.ReplyHandler;
 import io.clusterwire.client.internal.state.Session;
 import io.clusterwire.client.internal.state.Shard;
@@ -66,13 +67,19 @@ public final class Dispatcher implements SlotOrder.Outlet {
             return true;
         }
         call.keepOrder(false); // It has not entered the order of its slot.
-        endings.abort(command, node.refusal());
+        endings.abort(command, refusal(node, call.traits().purpose()));
         return false;
     }
 
-    /** {@return a failing primary for which a new command for all keys is refused; null if there is none} */
-    public @Nullable Node failingPrimary(long deadline) {
-        return failFast.failingPrimary(deadline);
+    /** {@return the failure of a new command for all keys; null if it does not fail fast} */
+    public @Nullable Trouble refusalForAllKeys(long deadline) {
+        Node node = failFast.failingPrimary(deadline);
+        return node == null ? null : refusal(node, Purpose.OTHER);
+    }
+
+    private Trouble refusal(Node node, Purpose purpose) {
+        connections.faults.failedFast(node, purpose);
+        return node.refusal();
     }
 
     /** Sends a call, or lets it wait for its turn. */

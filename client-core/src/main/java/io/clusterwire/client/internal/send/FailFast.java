@@ -19,19 +19,21 @@ import org.jspecify.annotations.Nullable;
  * Decides which new calls {@link ClientOptions#withFailFast} refuses. A call is refused if there is evidence that it
  * would wait in vain, and if an earlier call, the probe, will notice when that ends.
  *
+ * <p>The evidence must be current. The probe renews it under steady traffic. It expires in a pause, and when the node
+ * accepts a new connection, because the node may have recovered. FailFastInvariantsTest checks both directions.
+ *
  * <table>
  * <caption>The evidence, and the probe that it needs</caption>
  * <tr><th>Evidence</th><th>Concerns</th><th>Probe</th></tr>
  * <tr><td>An overdue connection</td>
  *     <td>Its calls. Until the node serves keys again, also all calls without a working shared connection</td>
  *     <td>Any call, also one that was given up</td></tr>
- * <tr><td>The node {@linkplain io.clusterwire.client.internal.state.NodeHealth#keepsFailing keeps failing}</td>
+ * <tr><td>The node {@linkplain Node#isDown is down}</td>
  *     <td>Calls that cannot be written at once</td>
  *     <td>Any call that waits for the node</td></tr>
  * <tr><td>A {@link Service} has errors or late replies</td>
- *     <td>Calls of its purpose. The service for keys also concerns {@link Purpose#OTHER}, and all calls at a node
- *         that hangs</td>
- *     <td>A call of that service. It must reach the node if the new call would</td></tr>
+ *     <td>Calls of its purpose. The service for keys also concerns {@link Purpose#OTHER}</td>
+ *     <td>A call of that service that the failures concern</td></tr>
  * </table>
  */
 public final class FailFast {
@@ -78,12 +80,11 @@ public final class FailFast {
         long now = timers.now();
         for (Node node : cluster.primaries()) {
             boolean isSilent = node.health().isSilent();
-            boolean isDown =
-                    isSilent ? !node.servesDespiteSilence() : node.health().keepsFailing(now) && !node.hasWorkingLink();
+            boolean isDown = isSilent ? !node.servesDespiteSilence() : node.isDown(now) && !node.hasWorkingLink();
             for (Service<CoreCall> service : node.services()) {
                 CoreCall probe = service.probe();
                 if (probe != null
-                        && (isDown || service.failsBefore(deadline, now))
+                        && (isDown || (service.fails(false, deadline, now, now) && node.stillFails(service, now)))
                         && (isSilent || waitsFor(node, probe))) {
                     return node;
                 }
@@ -120,7 +121,7 @@ public final class FailFast {
         if (areAllDown(cluster.members())) {
             return cluster.members().get(0);
         }
-        Node node = choice.choose(call);
+        Node node = order.wouldWait(call) ? cluster.nodeOf(call.slot(), null) : choice.choose(call);
         return node != null && (node.health().hangs(timers.now()) || works(linkOf(node, call))) ? node : null;
     }
 
@@ -138,7 +139,7 @@ public final class FailFast {
     private boolean isFailing(Node node, CoreCall call) {
         return meetsSilence(node, call)
                 || meetsOutage(node, call)
-                || call.isFailedBy(node.service(call.traits().purpose()), timers.now());
+                || meetsFailure(node, node.service(call.traits().purpose()), call);
     }
 
     private boolean refuses(Node node, CoreCall call) {
@@ -150,25 +151,23 @@ public final class FailFast {
             return true;
         }
         Purpose purpose = call.traits().purpose();
-        boolean followsKeys = purpose == Purpose.OTHER || node.health().hangs(timers.now());
         return refuses(node, node.service(purpose), call)
-                || (followsKeys && refuses(node, node.service(Purpose.KEYS), call));
+                || (purpose == Purpose.OTHER && refuses(node, node.service(Purpose.KEYS), call));
     }
 
     private boolean refuses(Node node, Service<CoreCall> service, CoreCall call) {
-        if (!call.isFailedBy(service, timers.now()) || !hasWaitingProbe(node, service, call)) {
+        if (!meetsFailure(node, service, call) || !hasWaitingProbe(node, service, call)) {
             return false;
         }
         CoreCall probe = Objects.requireNonNull(service.probe());
-        if (probe.isLikelyRefused()) {
-            return true;
-        }
         // The reply to WATCH proves nothing, so the command after it must get through.
-        if (probe.traits().purpose() == Purpose.WATCH && call.traits().purpose() == Purpose.KEYS) {
-            return false;
-        }
-        Link link = probe.link();
-        return (link != null && link.isReady()) || !canBeWritten(node, call);
+        return probe.isLikelyRefused()
+                || probe.traits().purpose() != Purpose.WATCH
+                || call.traits().purpose() != Purpose.KEYS;
+    }
+
+    private boolean meetsFailure(Node node, Service<CoreCall> service, CoreCall call) {
+        return call.isFailedBy(service, timers.now()) && node.stillFails(service, timers.now());
     }
 
     private boolean meetsSilence(Node node, CoreCall call) {
@@ -185,7 +184,11 @@ public final class FailFast {
 
     /** A node at {@code maxclients} keeps failing to accept connections, but serves those that it has. */
     private boolean meetsOutage(Node node, CoreCall call) {
-        return !node.health().isSilent() && node.health().keepsFailing(timers.now()) && !canBeWritten(node, call);
+        if (node.health().isSilent() || !node.isDown(timers.now())) {
+            return false;
+        }
+        // A node that refuses keys still delivers messages, so PUBLISH needs only the connection.
+        return !(call.traits().isPublish() ? works(linkOf(node, call)) : canBeWritten(node, call));
     }
 
     /** {@return whether an earlier command will show the end of a silence} Any byte does, so no caller has to wait. */

@@ -92,7 +92,9 @@ public final class NodeChoice {
         if (options.readRule() != ReadRule.REPLICA_ONLY) {
             nodes.add(shard.primary());
         }
-        nodes.removeIf(node -> rank(node, node == shard.primary()) >= UNUSABLE);
+        // A node that is loading counts as unusable, but only the probe can show that it still fails.
+        nodes.removeIf(node -> rank(node, node == shard.primary()) >= UNUSABLE
+                && !(node.hasWorkingLink() && (node == shard.primary() || fails(node, read))));
         Purpose purpose = read.traits().purpose();
         return nodes.stream()
                 .filter(node -> !fails(node, read))

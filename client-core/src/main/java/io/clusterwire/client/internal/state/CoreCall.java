@@ -37,6 +37,7 @@ public final class CoreCall extends Pending {
     private boolean hasReadKeys;
     private long sequence;
     private long startedAt;
+    private long writtenAt;
     private long deadline;
     private @Nullable ReplyHandler handler;
     private int part;
@@ -255,6 +256,7 @@ public final class CoreCall extends Pending {
         enter(Objects.requireNonNull(written.link));
         moveTo(CallState.WRITTEN);
         skip = written.skip;
+        writtenAt = written.writtenAt;
         return this;
     }
 
@@ -266,7 +268,8 @@ public final class CoreCall extends Pending {
     }
 
     /** Writes the first bytes of the command, and returns whether it is a retry after a lost reply. */
-    boolean writeTo(ByteBuf out, int count) {
+    boolean writeTo(ByteBuf out, int count, long now) {
+        writtenAt = now;
         out.writeBytes(bytes, 0, count);
         moveTo(CallState.WRITTEN);
         return attempts != null && attempts.takeResend();
@@ -283,7 +286,7 @@ public final class CoreCall extends Pending {
 
     public void admitTo(Service<CoreCall> service) {
         admittedBy = service;
-        service.admit(this, traits.isRead(), startedAt);
+        service.admit(this, isFailedBy(service, startedAt), startedAt);
     }
 
     public boolean isAdmittedBy(Service<CoreCall> service) {
@@ -331,6 +334,11 @@ public final class CoreCall extends Pending {
     /** {@return when the call was created} */
     public long startedAt() {
         return startedAt;
+    }
+
+    /** {@return when the last attempt was written} */
+    public long writtenAt() {
+        return writtenAt;
     }
 
     /** {@return when the call fails if it is not finished} */

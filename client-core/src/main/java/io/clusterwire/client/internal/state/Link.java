@@ -335,7 +335,7 @@ public final class Link extends Timer {
             if (count < call.length()) {
                 rest = call.command().slice(count, call.length() - count);
             }
-            if (call.writeTo(out, count)) {
+            if (call.writeTo(out, count, now)) {
                 counters.resent();
             }
             unanswered.add(call);

@@ -51,6 +51,9 @@ public final class Node {
     /** The last error or late reply of a service. Any reply clears the trouble of {@link #health}. */
     private @Nullable Trouble lastFailure;
 
+    /** For the log: the service for which commands have failed fast; null after a recovery. */
+    private @Nullable Service<CoreCall> refused;
+
     private @Nullable String zone;
     private @Nullable NodeId id;
 
@@ -162,11 +165,60 @@ public final class Node {
         }
     }
 
+    /** A connection is about to be ready. The node may have restarted, so only its next replies show what it serves. */
+    public void linkOpened(Link link) {
+        health.outdateErrors();
+        if (link.use() == Link.Use.ORDINARY && !hasWorkingLink()) {
+            services.forEach(Service::outdate);
+        }
+    }
+
+    /** {@return whether the node {@linkplain NodeHealth#keepsFailing keeps failing}, as far as the core knows now} */
+    public boolean isDown(long now) {
+        return health.keepsFailing(now) && health.hasCurrentError(hasWorkingLink(), now);
+    }
+
+    /** {@return whether a service has just failed, or the next late reply is on its way} After a pause, neither holds. */
+    public boolean stillFails(Service<CoreCall> service, long now) {
+        if (service.hasCurrentFailure(now)) {
+            return true;
+        }
+        for (Link link : ordinary) {
+            CoreCall first = link == null ? null : link.first();
+            if (first != null && now - first.writtenAt() >= NodeHealth.FAILING_AFTER) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** {@return the failure of a command that has failed fast} */
     public Trouble refusal() {
-        Trouble cause = health.trouble();
         return new Trouble(Reason.OVERLOAD, "not sent, because " + this + " is failing", null, true)
-                .after(cause != null || health.isSilent() ? cause : lastFailure);
+                .after(causeOfRefusal());
+    }
+
+    /** {@return why commands fail fast; null if the node is only silent} */
+    public @Nullable Trouble causeOfRefusal() {
+        Trouble cause = health.trouble();
+        return cause != null || health.isSilent() ? cause : lastFailure;
+    }
+
+    /** Notes that a command has failed fast. Returns whether it is the first one since the last recovery. */
+    public boolean startRefusals(Purpose purpose) {
+        boolean isFirst = refused == null;
+        // Only a reply for keys shows that keys are served again.
+        refused = refused == keys ? keys : service(purpose);
+        return isFirst;
+    }
+
+    /** Notes that a command was served quickly. Returns whether that is the recovery from refusals. */
+    public boolean endRefusals(Purpose purpose, long now) {
+        boolean ends = refused != null
+                && (purpose == Purpose.KEYS || refused == service(purpose))
+                && !refused.keepsFailing(now);
+        refused = ends ? null : refused;
+        return ends;
     }
 
     /** Sets the reason that {@link #refusal} gives. */

@@ -139,6 +139,11 @@ public final class NodeHealth {
         slowGreetings = inTime ? 0 : slowGreetings + 1;
     }
 
+    /** The node has accepted a connection, so its earlier errors may be over. */
+    void outdateErrors() {
+        errors.outdate();
+    }
+
     /** The node has answered a command. */
     public void answered(boolean ofCaller, boolean forReplicas, long now) {
         failures = 0;
@@ -230,6 +235,11 @@ public final class NodeHealth {
     /** {@return whether errors go on, and the node is not just idle after one error or migrating a slot} */
     public boolean keepsFailing(long now) {
         return isUnreachable() ? hasOldError(now) : errors.lasts(now) && !isLastErrorOfMigration;
+    }
+
+    /** {@return whether the last error still describes the node} Without a connection, it does during the backoff. */
+    boolean hasCurrentError(boolean isConnected, long now) {
+        return isConnected ? errors.isCurrent(now) : errors.isCurrent(retryAt, now);
     }
 
     /** {@return whether the node can be connected to, and can be expected to serve reads} */

@@ -14,7 +14,7 @@ public final class Service<C> {
 
     /** Whether the last error says that the node still serves reads. */
     private boolean refusesOnlyWrites;
-    /** The milliseconds from the submission of the last late call to its reply, or of a quicker call since then. */
+    /** The milliseconds that the last late reply took, or a quicker one since then. */
     private long latency;
 
     private @Nullable C probe;
@@ -25,10 +25,10 @@ public final class Service<C> {
         refusesOnlyWrites = onlyWrites;
     }
 
-    /** The node has answered a call after its deadline. Errors before that now count as a delay. */
-    public void answeredLate(boolean isRead, long startedAt, long now) {
+    /** A reply took longer than the timeout of its call. Errors before that now count as a delay. */
+    public void answeredLate(boolean isRead, long millis, long now) {
         lateReplies.add(isExempt(isRead) ? now : errors.since(now), now);
-        latency = now - startedAt;
+        latency = millis;
     }
 
     /** The node does not refuse commands like this one any more. */
@@ -39,9 +39,16 @@ public final class Service<C> {
         }
     }
 
-    /** The node has answered a call before its deadline, after this many milliseconds. */
+    /** The node has answered a call within its timeout, after this many milliseconds. */
     public void answeredWithin(long millis) {
         latency = Math.min(latency, millis);
+    }
+
+    /** A reply was in time for its own call, but too late for the usual timeout. That starts no streak. */
+    public void continueLateReplies(long now) {
+        if (lateReplies.isActive(now)) {
+            lateReplies.add(now, now);
+        }
     }
 
     public void endLateReplies() {
@@ -53,14 +60,23 @@ public final class Service<C> {
         return refusesOnlyWrites && isRead;
     }
 
-    /** {@return whether a call must expect an error, or a reply after its deadline} */
+    void outdate() {
+        errors.outdate();
+        lateReplies.outdate();
+    }
+
+    /** {@return whether a call would have got an error, or a reply after its deadline, when the node was last tried} */
     public boolean fails(boolean isRead, long deadline, long startedAt, long now) {
         return (errors.lasts(now) && !isExempt(isRead)) || (lateReplies.lasts(now) && deadline <= startedAt + latency);
     }
 
-    /** {@return whether a command for all keys with this deadline must expect the same} It waits for writes. */
-    public boolean failsBefore(long deadline, long now) {
-        return errors.lasts(now) || (lateReplies.lasts(now) && deadline <= now + latency);
+    boolean keepsFailing(long now) {
+        return errors.lasts(now) || lateReplies.lasts(now);
+    }
+
+    /** {@return whether the last failure still describes the node} */
+    boolean hasCurrentFailure(long now) {
+        return errors.isCurrent(now) || lateReplies.isCurrent(now);
     }
 
     /** {@return the time of the last error or late reply} */
@@ -68,9 +84,9 @@ public final class Service<C> {
         return Math.max(errors.lastAt(), lateReplies.lastAt());
     }
 
-    /** Makes an accepted call the probe, unless the errors do not concern it. */
-    void admit(C call, boolean isRead, long now) {
-        if (!isExempt(isRead) || !errors.lasts(now)) {
+    /** Makes an accepted call the probe, unless there are failures that do not concern it. */
+    void admit(C call, boolean isConcerned, long now) {
+        if (isConcerned || !keepsFailing(now)) {
             probe = call;
         }
     }

@@ -49,9 +49,9 @@ public final class ClientBuilder {
      * <p>In production, set {@link ClientOptions#withLoad}, whose limits apply as given and must fit into the heap.
      * Without it, unfinished commands of all such clients may together take about half of the maximum heap, within the
      * default limits. Above that, a call fails with {@code OVERLOAD}, unless the whole load fits into the free memory.
-     * The limit is an eighth of the heap for the commands of failing nodes, and for all commands once the JVM runs
-     * short of memory. To notice that, a client with a larger load keeps a soft reference to a sixteenth of the heap,
-     * at most 32 MiB. The client never requests a garbage collection.
+     * The limit is an eighth of the heap for the commands of unavailable nodes, and for all commands once the JVM
+     * runs short of memory. To notice that, a client with a larger load keeps a soft reference to a sixteenth of the
+     * heap, at most 32 MiB. The client never requests a garbage collection.
      *
      * @param newOptions the default is {@link ClientOptions#DEFAULT}
      * @return this builder
