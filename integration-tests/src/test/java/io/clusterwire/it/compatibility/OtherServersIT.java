@@ -166,14 +166,22 @@ class OtherServersIT {
         owner.call("XADD", stream, "*", "event", "earlier");
         try (ClusterClient client =
                 builder(cluster, "").options(PATIENT.withOrder(false)).connect()) {
-            CompletableFuture<RespValue> read = client.call("XREAD", "BLOCK", "60000", "STREAMS", stream, "$");
-            Await.until(
-                    "a blocked reader",
-                    OtherCluster.LIMIT,
-                    () -> read.isDone() || owner.text("INFO", "clients").contains("blocked_clients:1"));
-            owner.call("XADD", stream, "*", "event", "later");
-            assertThat(read.join().toString()).contains("later");
+            assertBlocks(owner, stream, client.call("XREAD", "BLOCK", "60000", "STREAMS", stream, "$"));
+            owner.call("XGROUP", "CREATE", stream, "all", "$");
+            assertBlocks(
+                    owner,
+                    stream,
+                    client.call("XREADGROUP", "GROUP", "all", "me", "BLOCK", "60000", "STREAMS", stream, ">"));
         }
+    }
+
+    private static void assertBlocks(Node owner, String stream, CompletableFuture<RespValue> read) throws Exception {
+        Await.until(
+                "a blocked reader",
+                OtherCluster.LIMIT,
+                () -> read.isDone() || owner.text("INFO", "clients").contains("blocked_clients:1"));
+        owner.call("XADD", stream, "*", "event", "later");
+        assertThat(read.join().toString()).contains("later");
     }
 
     private static String clientRule() throws IOException {
