@@ -80,8 +80,8 @@ final class Lookups {
                 }
                 List<InetSocketAddress> addresses = resolver.resolve(
                         Objects.requireNonNull(mapping.apply(node), "the address mapping returned null"));
-                found.accept(new Found(addresses, sslContext()));
-            } catch (IOException | TimeoutException | InterruptedException e) {
+                addSslContext(addresses, found, failure);
+            } catch (UnknownHostException | TimeoutException | InterruptedException e) {
                 failure.failed(e, false);
             } catch (ExecutionException e) {
                 failure.failed(Objects.requireNonNullElse(e.getCause(), e), true);
@@ -94,15 +94,17 @@ final class Lookups {
     }
 
     /** Any failure may be temporary, because the supplier may read files that are being replaced. */
-    private @Nullable SslContext sslContext() throws IOException {
-        if (sslContexts == null) {
-            return null;
-        }
+    private void addSslContext(List<InetSocketAddress> addresses, Consumer<Found> found, FailureListener failure) {
+        SslContext context;
         try {
-            return Tls.checked(Objects.requireNonNull(sslContexts.get(), "it returned null"), "tlsSupplier");
+            context = sslContexts == null
+                    ? null
+                    : Tls.checked(Objects.requireNonNull(sslContexts.get(), "it returned null"), "tlsSupplier");
         } catch (Throwable e) {
-            throw new IOException("the supplier of the TLS context has failed: " + e, e);
+            failure.failed(new IOException("the supplier of the TLS context has failed: " + e, e), false);
+            return;
         }
+        found.accept(new Found(addresses, context));
     }
 
     static List<InetSocketAddress> resolve(InetSocketAddress address) throws UnknownHostException {

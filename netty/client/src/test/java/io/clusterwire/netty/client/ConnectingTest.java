@@ -21,6 +21,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.netty.util.NetUtil;
 import java.io.File;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -161,6 +162,7 @@ class ConnectingTest {
         ClientBuilder builder = node.client().serverName("node.test");
         assertServed(builder.tls(distrustful).tlsSupplier(() -> tls));
         assertRefused(builder.tls(distrustful), SSLException.class);
+        assertRefused(builder.tlsSupplier(() -> tls).serverName("other.test"), SSLException.class);
     }
 
     @Test
@@ -197,6 +199,17 @@ class ConnectingTest {
                 .connect();
         assertThat(firstFailureWithCause(client)).hasCauseInstanceOf(UnknownHostException.class);
         assertRefused(node.client().addressMapping(any -> null), NullPointerException.class);
+    }
+
+    /** Kotlin, for example, has no checked exceptions. */
+    @Test
+    void shouldNotRetryAfterAnIoExceptionOfTheMapping() throws Exception {
+        assertRefused(node.client().addressMapping(any -> throwUnchecked(new IOException())), IOException.class);
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <E extends Exception> InetSocketAddress throwUnchecked(Exception thrown) throws E {
+        throw (E) thrown;
     }
 
     @Test
