@@ -40,7 +40,7 @@ final class CallFuture<T extends @Nullable Object> extends CancellableFuture<T> 
             CallOptions options,
             List<CommandCopy> commands,
             Function<ClientCore<?>, T> result) {
-        super(driver.loop);
+        super(driver.thread);
         this.driver = driver;
         this.session = session;
         this.options = Objects.requireNonNull(options, "options");

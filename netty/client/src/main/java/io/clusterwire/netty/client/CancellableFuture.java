@@ -1,6 +1,5 @@
 package io.clusterwire.netty.client;
 
-import io.netty.channel.EventLoop;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -14,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 abstract class CancellableFuture<T extends @Nullable Object> extends LoopFuture<T> {
     private volatile boolean withdrawn;
 
-    CancellableFuture(@Nullable EventLoop loop) {
-        super(loop);
+    CancellableFuture(@Nullable ClientThread thread) {
+        super(thread);
     }
 
     /** Stops the work. Called on any thread, perhaps more than once. */

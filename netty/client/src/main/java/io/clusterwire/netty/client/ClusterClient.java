@@ -181,7 +181,7 @@ public final class ClusterClient extends CommandSender implements ClusterCommand
     public void close() {
         driver.close(options.timeout());
         try {
-            if (!LoopFuture.isClientThread(driver.loop)) {
+            if (!driver.thread.isCurrent()) {
                 driver.ended.await();
                 driver.transport.join();
             }

@@ -12,7 +12,7 @@ final class DecodedFuture<T> extends CancellableFuture<@Nullable T> {
     private final CompletableFuture<RespValue> reply;
 
     private DecodedFuture(CompletableFuture<RespValue> reply) {
-        super(reply instanceof LoopFuture<?> ofClient ? ofClient.loop : null);
+        super(reply instanceof LoopFuture<?> ofClient ? ofClient.thread : null);
         this.reply = reply;
     }
 

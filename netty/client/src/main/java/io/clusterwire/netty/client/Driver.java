@@ -46,6 +46,7 @@ final class Driver {
     private static final long ORIGIN = System.nanoTime();
 
     final EventLoop loop;
+    final ClientThread thread;
     final Transport transport;
     final AddressOrder addressOrder = new AddressOrder();
     final InputQueue queue;
@@ -84,10 +85,11 @@ final class Driver {
         this.lookups = lookups;
         this.pushes = pushes;
         loop = transport.loop;
+        thread = new ClientThread(loop, ended);
         core = new ClientCore<>(options, seeds, ThreadLocalRandom.current().nextLong(), now());
         queue = new InputQueue(options);
         calls = new CallTracker(core, queue);
-        closed = new LoopFuture<>(loop);
+        closed = new LoopFuture<>(thread);
         alarm = new Alarm(loop, () -> post(same -> same.advance(now())));
     }
 
@@ -130,7 +132,7 @@ final class Driver {
 
     /** Reads a value of the core. Thread-safe. */
     <T> CompletableFuture<T> query(Function<ClientCore<CallFuture<?>>, T> getter) {
-        CompletableFuture<T> value = new LoopFuture<>(loop);
+        CompletableFuture<T> value = new LoopFuture<>(thread);
         postFor(value::completeExceptionally, core -> value.complete(getter.apply(core)));
         return value;
     }

@@ -35,7 +35,7 @@ final class Readiness extends CancellableFuture<@Nullable Void> {
 
     /** @param passed whether the check has succeeded for this client, after which it is not repeated */
     Readiness(Driver driver, ClientOptions options, AtomicBoolean passed) {
-        super(driver.loop);
+        super(driver.thread);
         this.driver = driver;
         this.passed = passed;
         usesReplicas = options.readRule() != ReadRule.PRIMARY;

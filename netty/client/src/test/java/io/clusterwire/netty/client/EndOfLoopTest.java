@@ -11,6 +11,7 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -86,6 +87,17 @@ class EndOfLoopTest {
         endLoopWhenIdle(client);
         waiting.get();
         assertThat(failure(call).reason()).isEqualTo(Reason.CLOSED);
+    }
+
+    /** The client has ended, so the stage does not depend on the global executor. */
+    @Test
+    void shouldLetTheGlobalExecutorWaitForAStageOfAnotherExecutor() throws Exception {
+        ClusterClient client = clientWithoutConnection();
+        CompletableFuture<Boolean> stage = client.call("PING").handleAsync((reply, failure) -> true, never -> {});
+        endLoopWhenIdle(client).sync();
+        Future<Throwable> waiting =
+                GlobalEventExecutor.INSTANCE.submit(() -> catchThrowable(() -> stage.get(1, TimeUnit.MILLISECONDS)));
+        assertThat(waiting.get()).isInstanceOf(TimeoutException.class);
     }
 
     @Test
