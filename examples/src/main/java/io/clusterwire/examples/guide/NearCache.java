@@ -30,6 +30,9 @@ public final class NearCache implements AutoCloseable {
 
     private final ClusterClient client;
 
+    /** Makes futures that, like the client's own, throw if a callback would stop the event loop by waiting for them. */
+    private final CompletableFuture<?> futureOfClient;
+
     /**
      * Starts a client of its own, which connects in the background.
      *
@@ -48,6 +51,7 @@ public final class NearCache implements AutoCloseable {
         client = builder.options(options.withSetup("CLIENT", "TRACKING", "ON"))
                 .onPush(this::invalidate)
                 .connect();
+        futureOfClient = client.counters();
     }
 
     private void invalidate(Push push) {
@@ -65,7 +69,7 @@ public final class NearCache implements AutoCloseable {
      * readers of a key share one GET, so cancelling the future does not cancel the command.
      */
     public CompletableFuture<@Nullable String> get(String key) {
-        CompletableFuture<@Nullable String> created = new CompletableFuture<>();
+        CompletableFuture<@Nullable String> created = futureOfClient.newIncompleteFuture();
         CompletableFuture<@Nullable String> present = cache.asMap().putIfAbsent(key, created);
         if (present != null) {
             return present.copy();

@@ -4,6 +4,7 @@ import static io.clusterwire.resp.ReplyDecoder.LONG;
 import static io.clusterwire.resp.ReplyDecoder.STRING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.clusterwire.examples.guide.NearCache;
 import io.clusterwire.examples.guide.ProductionClient;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -140,6 +142,14 @@ class NearCacheIT {
         node.heal();
         assertThat(third.join()).isEqualTo("1");
         assertThat(gets).hasValue(1);
+    }
+
+    /** Without a time limit, such a wait would stop the client for ever. */
+    @Test
+    void shouldRefuseToWaitForAMissOnTheEventLoop() {
+        CompletableFuture<Throwable> thrown = cache.client()
+                .call(STRING.map(pong -> catchThrowable(() -> cache.get("a").get(1, TimeUnit.SECONDS))), "PING");
+        assertThat(thrown.join()).isInstanceOf(IllegalStateException.class);
     }
 
     @Test
