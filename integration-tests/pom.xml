@@ -45,6 +45,13 @@
       <artifactId>embedded-redis</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- For the guide's snippet on tracing. -->
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-observation</artifactId>
+      <version>1.18.1</version>
+      <scope>test</scope>
+    </dependency>
     <!-- Other people's clients, asked the same as ours. -->
     <dependency>
       <groupId>io.lettuce</groupId>
