@@ -194,8 +194,9 @@ final class FailFastConversation {
         if (isRefused) {
             judgeRefusal(call);
         }
+        boolean isInTime = isPatient && primary.state == State.SLOW;
         // A call that waits for a command for all nodes is refused only in its turn.
-        if (isSteady && !isPatient && wideCalls.isEmpty() && mustFailFast(command, primary)) {
+        if (isSteady && !isInTime && wideCalls.isEmpty() && mustFailFast(command, primary)) {
             judgedFaults.add(primary.state);
             judgeWaiting(call, primary);
         }
@@ -215,12 +216,11 @@ final class FailFastConversation {
     }
 
     private boolean mustFailFast(String command, Server primary) {
-        if (cluster.now < noticedAt.getOrDefault(primary, Long.MAX_VALUE) || cluster.hasHalfOpenConnection(primary)) {
+        if (cluster.now < noticedAt.getOrDefault(primary, Long.MAX_VALUE)) {
             return false;
         }
         boolean needsKeys = command.matches("M?SET .*") || (command.startsWith("GET") && !readsReplicas);
-        // PUBLISH may wait for a command with keys of its slot.
-        boolean publishes = command.startsWith("PUBLISH") && !command.contains("{");
+        boolean publishes = command.startsWith("PUBLISH");
         return switch (primary.state) {
             case HEALTHY, MAXCLIENTS -> false;
             case CRASHED -> needsKeys;
