@@ -127,6 +127,8 @@ class UnknownFieldsDumpTest {
                 "slots=0,5,nodes=id=A,port=1,ip=a,role=master,later=1,port=2,ip=b,role=replica",
                 "slots=0,5,nodes=id=A,port=1,ip=a,role=master,stray,health=fail",
                 "slots=0,5,nodes=id=A,port=1,ip=a,role=master,id=B,po", // Cut off, so this is no id of the shard.
+                "slots=0,5,snip,8,9,nodes=id=A,port=1,ip=a,role=master", // A stray line hides a range.
+                "slots=0,5,lines=removed,8,9,nodes=id=A,port=1,ip=a,role=master",
                 "slots=6,9,nodes=id=B,port=2,ip=b,role=master,slots,stray,0,5,nodes=id=A,port=1,ip=a,role=master",
             })
     void shouldNotTakeDamageForANewField(String text) {

@@ -258,7 +258,20 @@ public final class FlatReply {
         while (isNumber(at, Integer.MAX_VALUE)) {
             slots.add(number());
         }
+        if (!slots.isEmpty() && isNewField(OF_SHARD) && isNumber(at - 1, MAX_SLOT) && hidesRangeAbove(slot(at - 1))) {
+            reportUnclear(at);
+        }
         return RespAggregate.of(RespType.ARRAY, false, slots);
+    }
+
+    /** Whether what looks like a new field could be a stray line before further ranges, which ascend. */
+    private boolean hidesRangeAbove(int lastSlot) {
+        for (int i = at; i < tokens.size() && !OF_SHARD.contains(tokens.text(i)); i++) {
+            if (isNumber(i, MAX_SLOT) && isNumber(i + 1, MAX_SLOT) && slot(i) > lastSlot) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private RespValue shardNodes() {
