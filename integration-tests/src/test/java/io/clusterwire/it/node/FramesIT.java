@@ -254,6 +254,13 @@ class FramesIT {
                         new Connection(new Address("127.0.0.1", member.address().getPort()), Duration.ofSeconds(10));
                 Connection other = LiveServers.connect(peer)) {
             cluster.await("the member to find the cluster working", member::isServing);
+            NodeId tapped = cluster.node(0).id();
+            cluster.await(
+                    "a connection in each direction, which the short header needs",
+                    () -> member.call(core -> core.state().links()).stream()
+                                    .filter(link -> link.node().equals(tapped))
+                                    .count()
+                            == 2);
             own.call("PUBLISH", "channel", "message");
             other.call("PUBLISH", "channel", "message");
             Set<String> differences = differences(
