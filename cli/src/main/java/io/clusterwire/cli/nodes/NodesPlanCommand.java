@@ -137,7 +137,7 @@ final class NodesPlanCommand implements Callable<Integer> {
                 .findings()
                 .filter(each -> each.code().equals(Finding.TOPOLOGY_CHANGED))
                 .findFirst();
-        if (!force && change.isPresent() && viewsConflict(check, dumps)) {
+        if (!force && change.isPresent() && !change.get().slots().isEmpty() && viewsConflict(check, dumps)) {
             terminal.complain(
                     "no plan from views that differ because slots changed (collect again; --force plans anyway)");
             return ExitStatus.FINDINGS;

@@ -24,8 +24,9 @@ public final class ViewChoice {
 
     private record Candidate(String name, Observation observation, ClusterView view) {
         /**
-         * What counts, the most important first: the view is of a node that knows others, is complete, lists all members, has seen the last election or
-         * slot move, and is not of a node that is cut off.
+         * What counts, the most important first: the view is of a node that knows others, is complete, lists all
+         * members, has seen the last election or slot move, and is not of a node that is cut off or was gone at the end
+         * of the collect script.
          */
         long[] merits() {
             Dump dump = observation.dump();
@@ -50,6 +51,7 @@ public final class ViewChoice {
                 -view.nodes().stream()
                         .filter(node -> node.hasFlag(ClusterNode.SUSPECTED))
                         .count(),
+                observation.usage().containsKey("slots_unanswered") ? 0 : 1,
                 view.nodes().size()
             };
         }

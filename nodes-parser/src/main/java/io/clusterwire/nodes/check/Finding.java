@@ -137,8 +137,9 @@ public record Finding(
     public static final String STRANDED_KEYS = "stranded-keys";
 
     /**
-     * Slots changed their owner, or were being moved, while the collect script ran. The views are not compared for the
-     * slots that changed, and warnings have no repair.
+     * Slots changed their owner or were being moved, or members were added or removed, while the collect script ran.
+     * The views are not compared for the slots that changed, and warnings have no repair. The finding has no slots if
+     * only the members changed.
      */
     public static final String TOPOLOGY_CHANGED = "topology-changed";
 
