@@ -29,6 +29,8 @@ final class RepairScript {
         #   --gone                          confirms that the nodes that do not reply will never return
         #   --skip STEP                     leaves out the step with this number
         #
+        # CLUSTER MEET needs --allow data-loss even for a node that was empty in the dump: it may have keys by now.
+        #
         # The script stops before it discards a copy of a shard that it knows to be larger or newer. It cannot always
         # know which copy is newer, for example after a restart from an append-only file. The dry run then says
         # "not checked": compare the copies yourself before you allow data-loss. These options choose a copy:

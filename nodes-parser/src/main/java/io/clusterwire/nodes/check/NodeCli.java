@@ -115,8 +115,13 @@ final class NodeCli {
         return new RepairStep(call(command), risk, note);
     }
 
-    /** Lets this node meet another one. Servers refuse a host name in CLUSTER MEET, so the shell looks it up. */
+    /** Lets this node, as it is in the dump, meet another one. */
     RepairStep meet(NodeCli other, String note) {
+        return meet(other, blank ? RepairStep.Risk.OUTAGE : RepairStep.Risk.DATA_LOSS, note);
+    }
+
+    /** The same with a given risk. Servers refuse a host name in CLUSTER MEET, so the shell looks it up. */
+    RepairStep meet(NodeCli other, RepairStep.Risk risk, String note) {
         String ip = ShellWords.quote(other.host);
         String lookup = "";
         if (!AgreementCheck.isLiteral(other.host)) {
@@ -125,7 +130,6 @@ final class NodeCli {
         }
         int busPort = other.node.busPort();
         String ports = other.port + (busPort > 0 && busPort != other.port + BUS_PORT_OFFSET ? " " + busPort : "");
-        RepairStep.Risk risk = blank ? RepairStep.Risk.OUTAGE : RepairStep.Risk.DATA_LOSS;
         return step(risk, note + lookup, "CLUSTER MEET " + ip + " " + ports);
     }
 

@@ -140,7 +140,7 @@ final class StrayRepair {
                                 + " The script of --repair can copy them into the cluster first."))
                 : foreign ? List.of(node.listKeys(FOREIGN)) : stepsToRejoin(node, primary);
         String summary = "Bring " + node.address() + " back as a replica in the shard of " + primary.address()
-                + "; its own keys are deleted.";
+                + "; its own keys are deleted." + (node.blank ? " It had none when the dump was collected." : "");
         return Repair.of(
                 Repair.Kind.REJOIN,
                 node.id(),
@@ -196,7 +196,7 @@ final class StrayRepair {
                     + 1;
             steps.add(node.step(Risk.DATA_LOSS, note, "CLUSTER SET-CONFIG-EPOCH " + Long.toUnsignedString(epoch)));
         }
-        steps.add(node.meet(member, note));
+        steps.add(node.meet(member, Risk.DATA_LOSS, note)); // By then even an empty node claims the slots.
         boolean lastCopy = formers.getOrDefault(owner.id(), false)
                 && cluster.replicasOf(owner.id()).stream()
                         .allMatch(replica -> ViewFacts.isHealthy(replica) || formers.containsKey(replica.id()));
