@@ -80,6 +80,31 @@ class ChangingClusterTest {
         assertThat(run.err()).contains("warning: topology-changed: Slots 0-9 (10) were changing");
     }
 
+    /** The new node c has not yet learned the slots of a. */
+    @Test
+    void shouldPlanAndShowWhileANodeJoins() {
+        String dump = view('b', "0-99", "100-16383") + view('c', "", "100-16383") + changes('b', "") + changes('c', "")
+                + "members_changed:1\n";
+        CliRun plan = nodes(dump, "plan --rebalance");
+        CliRun show = nodes(dump, "show");
+
+        assertThat(plan.status()).as(plan.err()).isZero();
+        assertThat(plan.err()).contains("warning: topology-changed: The members were changing");
+        assertThat(show.status()).as(show.err()).isZero();
+        assertThat(show.out()).contains("h:2", "h:3").doesNotContain("changed slots");
+    }
+
+    /** Node a gave its slots to b after its view, and stopped. No epoch has changed. */
+    @Test
+    void shouldNotPlanFromTheViewOfANodeThatIsGone() {
+        String dump = view('a', "0-99", "100-16383") + view('b', "", "0-16383") + changes('b', "")
+                + "h:1> INFO changes\n# Changes\nslots_unanswered:\n";
+        CliRun plan = nodes(dump, "plan --to h:3 --slots 16000");
+
+        assertThat(plan.status()).as(plan.err()).isZero();
+        assertThat(plan.out()).contains("h:2").doesNotContain("h:1");
+    }
+
     @Test
     void shouldNotApplyTheChangesOfAnOlderDump() {
         String dump = MOVED + changes('b', "0-9");
@@ -297,6 +322,7 @@ class ChangingClusterTest {
     @CsvSource(delimiter = '|', textBlock = """
         1 | refused | <c>=0-99           | 0
         1 | refused | <c>=0-98;<a>=99    | 1
+        1 | refused | <c>=0-98           | 1
         1 | refused | <c>=99-0           | 1
         1 | refused | c=0-99             | 1
         1 | BUSY    | <c>=0-99           | 0
@@ -308,6 +334,18 @@ class ChangingClusterTest {
     void shouldJudgeANodeWithoutViewByTheLastOwners(int port, String reply, String owners, int status) {
         String dump = view('b', "0-99", "100-16383") + "Could not connect to node at h:" + port + ": " + reply + "\n\n"
                 + changes('b', "0-99") + "last_owners:" + owners + "\n";
+        CliRun run = nodes(dump, "check");
+
+        assertThat(run.status()).as(run.out()).isEqualTo(status);
+    }
+
+    /** Node a has been reset after the view of b, as by {@code --cluster del-node}. */
+    @ParameterizedTest
+    @CsvSource({"<b>=0-99, 0", "<b>=0-98, 1", "<b>=0-98;<a>=99, 1"})
+    void shouldPassARemovedPrimaryOnlyIfOthersHaveItsSlots(String owners, int status) {
+        String dump = view('b', "0-99", "100-16383")
+                + "h:1> CLUSTER NODES\n<a> h:1@11 myself,master - 0 0 1 connected\n\n" + changes('a', "")
+                + changes('b', "0-99") + "last_owners:" + owners + "\nmembers_changed:1\n";
         CliRun run = nodes(dump, "check");
 
         assertThat(run.status()).as(run.out()).isEqualTo(status);
@@ -336,6 +374,18 @@ class ChangingClusterTest {
 
         assertThat(report).contains("-p 3 CLUSTER MEET");
         assertThat(report.contains("data-loss")).as(report).isEqualTo(risky);
+    }
+
+    /** The MEET comes after the empty node has claimed the slots of a, whose replicas then delete their keys. */
+    @Test
+    void shouldWarnOfDataLossIfAnEmptyNodeMeetsAsAnOwner() {
+        String dump = view('b', "0-99", "100-16383")
+                + "h:1> CLUSTER NODES\n<d> h:1@11 myself,master - 0 0 0 connected\nh:1> INFO keyspace\n# Keyspace\n\n"
+                + changes('b', "") + changes('a', "");
+
+        assertThat(nodes(dump, "check --format json").out())
+                .contains("CLUSTER ADDSLOTS", "CLUSTER MEET")
+                .containsPattern("CLUSTER MEET [^,]*,\"risk\":\"data-loss\"");
     }
 
     /** Runs the collect script with the file {@code cli} of a folder as its client. */

@@ -21,7 +21,9 @@ enum CollectEvent {
     FAILOVER_AND_NEW_PRIMARY_STOPS(false),
     SLOT_MOVES(true),
     SLOT_MOVES_AND_SOURCE_STOPS(false),
+    SLOT_MOVES_AND_TARGET_STOPS(false),
     LAST_SLOT_MOVES_AND_SOURCE_STOPS(true),
+    LAST_SLOT_MOVES_AND_SOURCE_IS_REMOVED(true),
     FIRST_SLOT_ARRIVES_AND_TARGET_STOPS(false),
     PRIMARY_IS_ADDED(true),
     REPLICA_IS_ADDED(true),
@@ -68,9 +70,17 @@ enum CollectEvent {
                 cluster.move(EMPTY_SLOT, PRIMARY, OTHER);
                 cluster.stop(PRIMARY);
             }
+            case SLOT_MOVES_AND_TARGET_STOPS -> {
+                cluster.move(EMPTY_SLOT, PRIMARY, OTHER);
+                cluster.stop(OTHER);
+            }
             case LAST_SLOT_MOVES_AND_SOURCE_STOPS -> {
                 cluster.move(LAST_SLOT, SMALL, OTHER);
                 cluster.stop(SMALL);
+            }
+            case LAST_SLOT_MOVES_AND_SOURCE_IS_REMOVED -> {
+                cluster.move(LAST_SLOT, SMALL, OTHER);
+                cluster.remove(SMALL);
             }
             case FIRST_SLOT_ARRIVES_AND_TARGET_STOPS -> {
                 cluster.move(EMPTY_SLOT, PRIMARY, SMALL);
@@ -82,7 +92,7 @@ enum CollectEvent {
                         "--cluster-slave",
                         "--cluster-master-id",
                         cluster.node(PRIMARY).id().toString());
-            case REPLICA_IS_REMOVED -> cluster.removeReplica();
+            case REPLICA_IS_REMOVED -> cluster.remove(REPLICA);
         }
     }
 }

@@ -170,10 +170,9 @@ final class SmallCluster implements AutoCloseable {
         runTool(Stream.concat(Stream.of("add-node", "" + spare, "" + node(Member.OTHER)), Stream.of(options)));
     }
 
-    void removeReplica() throws Exception {
-        members.remove(node(Member.REPLICA));
-        runTool(Stream.of(
-                "del-node", "" + node(Member.OTHER), "" + node(Member.REPLICA).id()));
+    void remove(Member member) throws Exception {
+        members.remove(node(member));
+        runTool(Stream.of("del-node", "" + node(Member.OTHER), "" + node(member).id()));
     }
 
     private static void runTool(Stream<String> arguments) throws Exception {

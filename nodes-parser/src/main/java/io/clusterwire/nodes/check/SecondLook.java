@@ -81,8 +81,11 @@ record SecondLook(
                 .union(lastOwners == null ? SlotSet.EMPTY : lastOwners.getOrDefault(node, SlotSet.EMPTY));
     }
 
-    /** The same with the slots that may have stayed, if the dump does not have the last owners. */
+    /** The same with the changed slots for which the dump names no last owner: nobody is known to have taken them. */
     SlotSet possibleSlots(NodeId node, SlotSet inView) {
-        return lastOwners == null ? inView : certainSlots(node, inView);
+        if (lastOwners == null) {
+            return inView;
+        }
+        return lastOwners.values().stream().reduce(inView, SlotSet::minus).union(certainSlots(node, inView));
     }
 }

@@ -138,7 +138,14 @@ final class ViewGroup {
             return List.of();
         }
         Set<NodeId> owners = new HashSet<>();
-        current.forEach(facts -> facts.voters().forEach(node -> owners.add(node.id())));
+        for (ViewFacts facts : current) {
+            // A primary can have been drained and removed since this view.
+            facts.voters().stream()
+                    .filter(node -> !facts.secondLook
+                            .possibleSlots(node.id(), node.slots())
+                            .isEmpty())
+                    .forEach(node -> owners.add(node.id()));
+        }
         return alone.stream()
                 .filter(facts ->
                         !owners.contains(facts.view.myself().orElseThrow().id()))
