@@ -107,11 +107,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <h2>Commands for all nodes</h2>
  *
- * <p>The core keeps the order with one queue for each slot. A command such as FLUSHALL waits in all queues. While a node is unavailable, these rules apply:
+ * <p>The core keeps the order with one queue for each slot. A command such as FLUSHALL waits in all queues. While a
+ * node is unavailable, these rules apply:
  *
  * <ul>
  *   <li>If the command has not started, it fails as {@linkplain ClientException#isOvertaken() overtaken}, and later commands go on.
- *   <li>If the command has started, only that node's shard keeps waiting for it. It fails as overtaken if the node refuses connections, or if a slot
+ *   <li>If the command has started, only that node's shard keeps waiting for it. It fails as overtaken if the node
+ *       refuses connections, or if a slot
  *       changes its owner.
  *   <li>If a node does not answer FLUSHALL, FUNCTION LOAD or the like, but answers on another connection, all commands wait for at most 10 seconds. The
  *       unanswered command then fails with {@code CONNECTION_LOST}.

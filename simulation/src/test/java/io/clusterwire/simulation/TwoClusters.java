@@ -11,7 +11,9 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** Two clusters in one network, each of three primaries with a replica. Nobody gives a MEET, so they must stay apart. */
+/**
+ * Two clusters in one network, each of three primaries with a replica. Nobody gives a MEET, so they must stay apart.
+ */
 final class TwoClusters {
     static final int SIZE = 6;
     static final long NODE_TIMEOUT = 2000;

@@ -226,7 +226,9 @@ class NodesShowTest {
                 .containsOnlyOnce("suspected");
     }
 
-    /** The view of node 1, 2 or 3 while slots move from node 1 to node 2, with the record of what changed there later. */
+    /**
+     * The view of node 1, 2 or 3 while slots move from node 1 to node 2, with the record of what changed there later.
+     */
     private static String duringReshard(int node, int moved, String open, String changed) {
         String view = """
             192.0.2.%1$d:6379> CLUSTER NODES

@@ -25,7 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the shell blocks of the node's manual as scripts. A step that fails must stop its block, and show in the status. */
+/**
+ * Runs the shell blocks of the node's manual as scripts. A step that fails must stop its block, and show in the status.
+ */
 @Tag("long")
 class ManualCommandsIT {
     @TempDir

@@ -110,7 +110,10 @@ class ShardRecoveryIT {
         assertThat(keys).allMatch(key -> primary.text("GET", key).endsWith("..."));
     }
 
-    /** A node that no other has contacted does not know its own address, so the dump has only the name by which it was reached. */
+    /**
+     * A node that no other has contacted does not know its own address, so the dump has only the name by which it was
+     * reached.
+     */
     @ParameterizedTest(name = "with the script: {0}")
     @ValueSource(booleans = {false, true})
     void aNodeThatIsKnownOnlyByItsHostNameIsMet(boolean withScript) throws Exception {

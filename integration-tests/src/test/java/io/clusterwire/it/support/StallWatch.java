@@ -6,7 +6,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures stalls of the machine with a thread of its own. The client's latency cannot show them, because a stall in the
+ * Measures stalls of the machine with a thread of its own. The client's latency cannot show them, because a stall in
+ * the
  * client would then excuse itself. Thread-safe.
  */
 public final class StallWatch implements AutoCloseable {

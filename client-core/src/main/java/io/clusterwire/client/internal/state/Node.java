@@ -178,7 +178,9 @@ public final class Node {
         return health.keepsFailing(now) && health.hasCurrentError(hasWorkingLink(), now);
     }
 
-    /** {@return whether a service has just failed, or the next late reply is on its way} After a pause, neither holds. */
+    /**
+     * {@return whether a service has just failed, or the next late reply is on its way} After a pause, neither holds.
+     */
     public boolean stillFails(Service<CoreCall> service, long now) {
         if (service.hasCurrentFailure(now)) {
             return true;

@@ -160,7 +160,9 @@ public final class ServerProcess extends Node {
         formerPort = port();
     }
 
-    /** Servers do not translate their log, but a setting can silence it. Only the log shows a port that is free again. */
+    /**
+     * Servers do not translate their log, but a setting can silence it. Only the log shows a port that is free again.
+     */
     private boolean hasLostPort() throws IOException {
         String end = endOfLog();
         return end.contains("Address already in use") // glibc
