@@ -113,8 +113,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>If the command has not started, it fails as {@linkplain ClientException#isOvertaken() overtaken}, and later commands go on.
  *   <li>If the command has started, only that node's shard keeps waiting for it. It fails as overtaken if the node
- *       refuses connections, or if a slot
- *       changes its owner.
+ *       refuses connections, or if a slot changes its owner.
  *   <li>If a node does not answer FLUSHALL, FUNCTION LOAD or the like, but answers on another connection, all commands wait for at most 10 seconds. The
  *       unanswered command then fails with {@code CONNECTION_LOST}.
  *   <li>SCRIPT LOAD, SCRIPT FLUSH and PUBSUB leave out a replica that is down. Other commands that go to replicas too, such as CONFIG SET, fail after 2

@@ -28,8 +28,8 @@ interface Database extends Closeable {
 
     /**
      * Refuses a row that {@link #commit} could not store, for example because its key is too long. Only the command
-     * that writes this row then fails, whereas a failed commit fails all later commands too. The default accepts all
-     * rows.
+     * that writes this row then fails, whereas a failed commit fails all later commands too.
+     * The default accepts all rows.
      *
      * <p>The event loop calls this method before it queues a row that is within {@link #maxRowBytes}. Clients can still
      * ask for a refused key: {@link #read} and {@link #contains} must report that it has no row.

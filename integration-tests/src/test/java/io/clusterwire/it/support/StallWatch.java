@@ -7,8 +7,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Measures stalls of the machine with a thread of its own. The client's latency cannot show them, because a stall in
- * the
- * client would then excuse itself. Thread-safe.
+ * the client would then excuse itself. Thread-safe.
  */
 public final class StallWatch implements AutoCloseable {
     private static final long TICK_MILLIS = 10;

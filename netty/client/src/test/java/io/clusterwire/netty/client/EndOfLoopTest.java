@@ -104,11 +104,15 @@ class EndOfLoopTest {
     void shouldNotWaitOnTheGlobalExecutorForALoopThatHadEndedBefore() throws Exception {
         node.clientLoop.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
         CompletableFuture<ClusterClient> created = new CompletableFuture<>();
+        CompletableFuture<Boolean> started = new CompletableFuture<>();
         Future<Throwable> waiting = GlobalEventExecutor.INSTANCE.submit(() -> {
+            started.complete(true);
             CompletableFuture<RespValue> call = created.get().call("PING");
             created.get().close();
             return catchThrowable(call::join);
         });
+        // Until then, the executor may still be reporting the end of the loop, and would end the new client too.
+        started.get();
         ClusterClient client = clientWithoutConnection();
         created.complete(client);
         assertThat(waiting.get()).isInstanceOf(IllegalStateException.class);
