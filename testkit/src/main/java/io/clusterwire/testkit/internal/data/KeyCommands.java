@@ -91,10 +91,11 @@ final class KeyCommands {
         Glob matching = pattern;
         boolean any = strings;
         long next = call.keyspace.scan(cursor, (int) Math.min(count, Integer.MAX_VALUE), entry -> {
-            if (any && !entry.isExpired(call.now) && matching.matches(entry.key())) {
+            if (any && matching.matches(entry.key())) {
                 found.add(entry.key());
             }
         });
+        found.removeIf(key -> call.find(key) == null); // As at servers, this deletes the keys that have expired.
         call.reply.array(2).bulkString(Long.toUnsignedString(next)).array(found.size());
         found.forEach(call.reply::bulkString);
     }

@@ -85,6 +85,21 @@ class ExpiryTest {
     }
 
     @Test
+    void scanDeletesExpiredKeysOnlyAtAPrimary() {
+        run(1000, "set a 1 px 10");
+        run(1000, "set b 1");
+        effects.clear();
+        String onlyB = "*2\r\n$1\r\n0\r\n*1\r\n$1\r\nb";
+        commands.replica(true);
+        assertThat(run(1011, "scan 0")).isEqualTo(onlyB);
+        assertThat(keyspace.size()).isEqualTo(2);
+        commands.replica(false);
+        assertThat(run(1011, "scan 0")).isEqualTo(onlyB);
+        assertThat(keyspace.size()).isEqualTo(1);
+        assertThat(effects).containsExactly("DEL a");
+    }
+
+    @Test
     void expiredKeysThatNobodyReadsAreDeletedInSteps() {
         for (int i = 0; i < 1000; i++) {
             run(1000, "set key" + i + " 1" + (i % 2 == 0 ? " px 10" : ""));
