@@ -555,7 +555,7 @@
                     <include>io.netty:netty-buffer</include>
                     <include>io.netty:netty-common</include>
                     <include>org.jspecify:jspecify</include>
-                    <include>io.clusterwire:*</include>
+                    <include>${project.groupId}:*</include>
                   </includes>
                   <message>A library module depends on netty-buffer, netty-common and jspecify at most.</message>
                 </bannedDependencies>

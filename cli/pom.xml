@@ -94,7 +94,7 @@
         <version>2.7.1</version>
         <configuration>
           <includedScopes>compile,runtime</includedScopes>
-          <excludedGroups>io[.]clusterwire</excludedGroups>
+          <excludedGroups>^\Q${project.groupId}\E$</excludedGroups>
           <outputDirectory>${project.build.outputDirectory}/META-INF</outputDirectory>
         </configuration>
         <executions>
@@ -122,13 +122,13 @@
               <filters>
                 <!-- The notice of Clusterwire is in the jar of the command line already. -->
                 <filter>
-                  <artifact>io.clusterwire:clusterwire-*-*</artifact>
+                  <artifact>${project.groupId}:clusterwire-*-*</artifact>
                   <excludes>
                     <exclude>META-INF/NOTICE</exclude>
                   </excludes>
                 </filter>
                 <filter>
-                  <artifact>io.clusterwire:clusterwire-simulation</artifact>
+                  <artifact>${project.groupId}:clusterwire-simulation</artifact>
                   <excludes>
                     <exclude>META-INF/NOTICE</exclude>
                   </excludes>

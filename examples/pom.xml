@@ -117,7 +117,7 @@
         <version>2.7.1</version>
         <configuration>
           <includedScopes>compile,runtime</includedScopes>
-          <excludedGroups>io[.]clusterwire</excludedGroups>
+          <excludedGroups>^\Q${project.groupId}\E$</excludedGroups>
           <outputDirectory>${project.build.outputDirectory}/META-INF</outputDirectory>
         </configuration>
         <executions>
