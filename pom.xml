@@ -76,6 +76,10 @@
     <assertj.version>3.27.7</assertj.version>
     <jmh.version>1.37</jmh.version>
 
+    <lettuce.version>7.9.0.RELEASE</lettuce.version>
+    <jedis.version>8.0.2</jedis.version>
+    <redisson.version>4.8.0</redisson.version>
+    <spring-data.version>4.2.1</spring-data.version>
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <!-- JSpecify mode needs a newer javac than 17 has: see the profile jspecify-mode. -->
