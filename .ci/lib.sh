@@ -12,46 +12,8 @@ checkout() {
     git -C "$1" checkout -q --detach "$(git rev-parse HEAD)"
 }
 
-# Adds up the tests in the reports below folder $1: "tests failures skipped".
-count_tests() {
-    find "$1" \( -path '*/surefire-reports*/TEST-*.xml' -o -path '*/failsafe-reports*/TEST-*.xml' \) -print0 |
-        xargs -0 -r grep -h -m1 '<testsuite ' |
-        awk '{
-            for (k in sum) delete value[k]
-            n = split($0, words, /[ >]/)
-            for (i = 1; i <= n; i++) if (words[i] ~ /^(tests|errors|failures|skipped)="/) {
-                split(words[i], pair, "\""); sub(/=$/, "", pair[1]); sum[pair[1]] += pair[2]
-            }
-        } END { print sum["tests"] + 0, sum["failures"] + sum["errors"] + 0, sum["skipped"] + 0 }'
-}
-
-# The messages of the failed tests in the reports below folder $1. Maven's summary marks only their first lines as errors.
-failed_tests() {
-    find "$1" -path '*/target/*-reports*/*.txt' -exec awk '
-        FNR == 1 { left = 0 }
-        /<<< (FAILURE|ERROR)!$/ { left = 60 }
-        /^\t+at / && !/clusterwire/ { next }
-        left-- > 0 { print substr($0, 1, 400) }' {} + | sed -n 1,180p
-}
-
-# Prints the first buffer leaks that the tests below folder $1 have logged.
-leaks() { grep -r -m3 -A20 --include='*-output.txt' 'LEAK: ' "$1" || true; }
-
-# The tests in the reports below folder $1, one a line: "ran CLASS TEST", or "skipped CLASS TEST" if it lacked a program.
-test_outcomes() {
-    find "$1" -path '*/target/*-reports*/TEST-*.xml' -exec awk '
-        function flush() { if (test != "" && outcome != "") print outcome, test; test = "" }
-        /<testcase / {
-            flush()
-            split($0, quoted, "\"")
-            sub(/[$].*/, "", quoted[4])
-            sub(/[([].*/, "", quoted[2])
-            test = quoted[4] " " quoted[2]
-            outcome = "ran"
-        }
-        /<skipped/ { outcome = /missing program/ ? "skipped" : "" }
-        END { flush() }' {} +
-}
+# reports COMMAND FOLDER: reads the test reports below FOLDER. TestReports describes the commands.
+reports() { java -XX:TieredStopAtLevel=1 test-support/src/main/java/io/clusterwire/testing/TestReports.java "$@"; }
 
 # Fills the folder $1 with links to the programs on the path, except for servers and the other tools that only maintainers have.
 newcomer_path() {

@@ -121,9 +121,10 @@
             </goals>
             <configuration>
               <skip>${maven.test.skip}</skip>
-              <mainClass>io.clusterwire.testing.SkippedTests</mainClass>
+              <mainClass>io.clusterwire.testing.TestReports</mainClass>
               <classpathScope>test</classpathScope>
               <arguments>
+                <argument>summary</argument>
                 <argument>${maven.multiModuleProjectDirectory}</argument>
                 <argument>${live.excluded}</argument>
                 <argument>${test.short}</argument>
