@@ -1,5 +1,6 @@
 package io.clusterwire.slot;
 
+import io.clusterwire.slot.internal.Utf8;
 import io.clusterwire.slot.internal.Words;
 
 /**
@@ -51,6 +52,44 @@ final class Crc16 {
         return low ^ fold << 48 ^ fold << 20 ^ fold;
     }
 
+    /** Returns what {@link #fold} does, for eight bytes and the UTF-8 of a character that is not a surrogate. */
+    static long foldChar(long folded, char next) {
+        if (next < 0x80) {
+            return foldBits(folded, next, 8);
+        }
+        int low = twelveBits(next);
+        return next < 0x800
+                ? foldBits(folded, 0xc080 | low, 16)
+                : foldBits(foldBits(folded, 0xe0 | next >> 12, 8), 0x8080 | low, 16);
+    }
+
+    /**
+     * Returns what {@link #foldChar} does, for a surrogate. Each half of a pair adds two of the pair's four bytes. An
+     * unpaired surrogate adds a question mark.
+     *
+     * @param partner the character at {@link Utf8#partnerIndex}
+     */
+    static long foldSurrogate(long folded, char surrogate, char partner) {
+        if (Character.isSurrogatePair(surrogate, partner)) {
+            int top = Character.toCodePoint(surrogate, partner) >> 12;
+            return foldBits(folded, 0xf080 | twelveBits(top), 16);
+        }
+        return Character.isSurrogatePair(partner, surrogate)
+                ? foldBits(folded, 0x8080 | twelveBits(Character.toCodePoint(partner, surrogate)), 16)
+                : foldBits(folded, '?', 8);
+    }
+
+    /** Spreads the lowest twelve bits over two bytes, as UTF-8 does. */
+    private static int twelveBits(int value) {
+        return (value << 2 & 0x3f00) | (value & 0x3f);
+    }
+
+    /** Appends at most 16 bits. Those that leave the word move down by 16, 44 and 64, so all land within it. */
+    private static long foldBits(long folded, long value, int bits) {
+        long top = folded >>> -bits;
+        return Long.rotateLeft(folded, bits) ^ value ^ (top << 48 ^ top << 20);
+    }
+
     /** Returns the CRC of eight bytes and the first {@code bits} bits, 0 to 56, of eight more. */
     static int of(long high, long low, int bits) {
         // Two shifts, since a shift by 64 bits does nothing.
@@ -66,12 +105,9 @@ final class Crc16 {
         return of(third ^ fold << 32 ^ fold >>> 24, d ^ fold << 40 ^ fold);
     }
 
-    /**
-     * Returns the CRC of bytes whose CRC is {@code crc}, followed by the last {@code length} bytes, 1 to 8, of
-     * {@code word}.
-     */
-    static int append(int crc, long word, int length) {
-        return length == 1 ? of(word ^ crc >>> 8) ^ (crc << 8 & 0xffff) : of(word ^ (long) crc << ((length - 2) << 3));
+    /** Returns the CRC of bytes whose CRC is {@code crc}, followed by an ASCII character. */
+    static int append(int crc, char next) {
+        return of(next ^ crc >>> 8) ^ (crc << 8 & 0xffff);
     }
 
     /**

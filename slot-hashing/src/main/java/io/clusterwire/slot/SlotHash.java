@@ -111,7 +111,7 @@ public final class SlotHash {
      * @param text the text
      */
     public static int crc16(CharSequence text) {
-        return TextBytes.crc(text, 0, text.length());
+        return TextBytes.crc(text);
     }
 
     /**

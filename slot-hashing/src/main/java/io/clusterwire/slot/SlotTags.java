@@ -32,7 +32,7 @@ final class SlotTags {
         }
         for (int i = 0; i < ALPHABET.length(); i++) {
             char next = ALPHABET.charAt(i);
-            String tag = find(slot, start + next, Crc16.append(crc, next, 1), length);
+            String tag = find(slot, start + next, Crc16.append(crc, next), length);
             if (tag != null) {
                 return tag;
             }

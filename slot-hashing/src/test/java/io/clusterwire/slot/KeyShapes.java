@@ -3,14 +3,17 @@ package io.clusterwire.slot;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.clusterwire.testing.BufferShape;
 import io.netty.buffer.ByteBuf;
+import io.netty.util.AsciiString;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.CharBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -89,10 +92,27 @@ final class KeyShapes {
         }
     }
 
+    /** Compares a text, in each class, with the model's result for the bytes of {@code String.getBytes}. */
+    static void assertHashesAsUtf8(String text) {
+        byte[] key = text.getBytes(UTF_8);
+        int slot = NaiveModel.slot(key);
+        int crc = NaiveModel.crc16(key, 0, key.length);
+        for (CharSequence chars : texts(text)) {
+            Supplier<String> name = () -> chars.getClass() + " "
+                    + text.chars().mapToObj(Integer::toHexString).toList();
+            assertEquals(slot, SlotHash.slot(chars), name);
+            assertEquals(crc, SlotHash.crc16(chars), name);
+        }
+    }
+
     static List<CharSequence> texts(String text) {
         StringBuilder builder = new StringBuilder();
         builder.append(text);
-        return List.of(text, builder, CharBuffer.wrap(("{x}" + text + "}").toCharArray(), 3, text.length()));
+        // The characters around the buffer's range would complete a tag or a surrogate pair.
+        CharBuffer part = CharBuffer.wrap(("{x}\ud83d" + text + "\ude00}").toCharArray(), 4, text.length());
+        return text.chars().allMatch(c -> c <= 0xff)
+                ? List.of(text, builder, part, new AsciiString(text))
+                : List.of(text, builder, part);
     }
 
     private static void assertBounds(long bounds, int[] tag, int offset) {

@@ -67,6 +67,15 @@ class SlotHashAllocationTest {
     }
 
     @TestFactory
+    Stream<DynamicTest> shouldHashEveryClassOfTextWithoutGarbage() {
+        return Stream.of("user:1234567", "{" + PLAIN + "}", PLAIN + "ü", PLAIN + "я北😀\ud83d")
+                .flatMap(key -> KeyShapes.texts(key).stream())
+                .map(text -> allocatesNothing(
+                        text.getClass().getSimpleName() + " of " + text.length(),
+                        () -> SlotHash.slot(text) + SlotHash.crc16(text)));
+    }
+
+    @TestFactory
     Stream<DynamicTest> shouldHashBuffersWithoutGarbage() {
         byte[] key = TAGGED.getBytes(UTF_8);
         ByteBuffer direct = ByteBuffer.allocateDirect(key.length).put(key).flip();

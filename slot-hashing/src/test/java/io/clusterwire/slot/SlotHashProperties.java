@@ -1,8 +1,5 @@
 package io.clusterwire.slot;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.util.Arrays;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -59,6 +56,20 @@ class SlotHashProperties {
         return parts.list().ofMaxSize(40).map(list -> String.join("", list));
     }
 
+    /** Runs of ASCII that are long enough for whole words, between braces and any other characters. */
+    @Provide
+    Arbitrary<String> longTexts() {
+        return Arbitraries.oneOf(
+                        Arbitraries.strings().withCharRange('\0', 'z').ofMaxLength(40),
+                        Arbitraries.of("{", "}", "\ud83d", "\ude00"),
+                        Arbitraries.integers()
+                                .between(0, Character.MAX_CODE_POINT)
+                                .map(Character::toString))
+                .list()
+                .ofMaxSize(10)
+                .map(list -> String.join("", list));
+    }
+
     @Property(seed = "1", tries = 1500)
     void shouldAgreeWithModel(@ForAll("keys") byte[] key) {
         check(key);
@@ -71,11 +82,12 @@ class SlotHashProperties {
 
     @Property(seed = "1", tries = 2000)
     void shouldHashTextAsUtf8(@ForAll("texts") String text) {
-        byte[] key = text.getBytes(UTF_8);
-        for (CharSequence chars : KeyShapes.texts(text)) {
-            assertThat(SlotHash.slot(chars)).isEqualTo(NaiveModel.slot(key));
-            assertThat(SlotHash.crc16(chars)).isEqualTo(NaiveModel.crc16(key, 0, key.length));
-        }
+        KeyShapes.assertHashesAsUtf8(text);
+    }
+
+    @Property(seed = "1", tries = 2000)
+    void shouldHashLongTextAsUtf8(@ForAll("longTexts") String text) {
+        KeyShapes.assertHashesAsUtf8(text);
     }
 
     private static void check(byte[] key) {

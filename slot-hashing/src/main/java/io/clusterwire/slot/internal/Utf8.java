@@ -14,6 +14,14 @@ public final class Utf8 {
         return pair ? Character.toCodePoint(first, text.charAt(index + 1)) : '?';
     }
 
+    /**
+     * Returns where the other half of the surrogate at {@code index} belongs. If that is outside the text from
+     * {@code start} to {@code end}, it returns {@code index}: no surrogate forms a pair with itself.
+     */
+    public static int partnerIndex(char surrogate, int index, int start, int end) {
+        return Character.isHighSurrogate(surrogate) ? Math.min(index + 1, end - 1) : Math.max(index - 1, start);
+    }
+
     /** Returns the number of bytes of a code point. */
     public static int width(int point) {
         return point < 0x80 ? 1 : point < 0x800 ? 2 : point < 0x1_0000 ? 3 : 4;
