@@ -2,6 +2,7 @@ package io.clusterwire.resp;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.clusterwire.resp.internal.Chars;
 import io.clusterwire.resp.internal.OutputWindow;
 
 /** Writes values of every type, for {@link RespWriter#value}. */
@@ -52,8 +53,9 @@ final class ValueWriter {
     }
 
     static void requireLine(CharSequence text) {
-        for (int i = 0; i < text.length(); i++) {
-            if (text.charAt(i) == '\r' || text.charAt(i) == '\n') {
+        for (int i = 0; i < Chars.length(text); i++) {
+            char c = Chars.at(text, i);
+            if (c == '\r' || c == '\n') {
                 throw new IllegalArgumentException(
                         "line end at character " + i + " (expected: none, or a bulk string or bulk error)");
             }

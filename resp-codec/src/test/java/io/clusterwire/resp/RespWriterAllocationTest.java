@@ -9,7 +9,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.CompositeByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.util.AsciiString;
 import io.netty.util.ResourceLeakDetector;
+import java.nio.CharBuffer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -73,6 +75,20 @@ class RespWriterAllocationTest {
                         .argument("é")
                         .argument(-1234567L)
                         .argument(0.1)))
+                .isZero();
+    }
+
+    @ParameterizedTest
+    @MethodSource("destinations")
+    @SuppressWarnings("UnnecessaryStringBuilder") // The class of the text matters.
+    void textOfEveryClass(ByteBuf out) {
+        RespWriter writer = new RespWriter();
+        CharSequence[] texts = {"key", "北😀", new StringBuilder("é"), new AsciiString("k"), CharBuffer.wrap("ключ")};
+        assertThat(Allocation.bytesPerCall(() -> {
+                    for (CharSequence text : texts) {
+                        writer.wrap(out.clear()).command(1).argument(text).simpleString(text);
+                    }
+                }))
                 .isZero();
     }
 

@@ -113,6 +113,21 @@ class RespWriterTest {
     }
 
     @Test
+    @SuppressWarnings("UnnecessaryStringBuilder") // The class of the text matters.
+    void shortTextOfEveryClassIsUtf8() {
+        for (String last : new String[] {"z", "é", "北", "😀", "\ud83d", "\ude00"}) {
+            for (int before : new int[] {0, 1, 29, 30, 31, 32}) {
+                String text = "a".repeat(before) + last;
+                String bytes = new String(text.getBytes(UTF_8), ISO_8859_1);
+                for (CharSequence chars : new CharSequence[] {text, new StringBuilder(text), CharBuffer.wrap(text)}) {
+                    assertThat(written(2, w -> w.command(1).argument(chars).simpleString(chars)))
+                            .isEqualTo("*1\r\n$" + bytes.length() + "\r\n" + bytes + "\r\n+" + bytes + "\r\n");
+                }
+            }
+        }
+    }
+
+    @Test
     void characterAfterUnpairedSurrogateIsKept() {
         for (String rest : new String[] {"…", "é", "😀", "č\ud83dĊ"}) {
             String text = "\ud83d" + rest;

@@ -18,9 +18,6 @@ public final class OutputWindow {
     /** Free bytes that every piece needs besides its payload: for a header and CR LF, or for a number with both. */
     private static final int MARGIN = IntegerPrinter.MAX_HEADER_LENGTH + DoublePrinter.MAX_LENGTH + 2;
 
-    /** For fewer characters, a loop is faster than the {@link TextEncoder} (WriteTrafficBenchmark, kind get). */
-    private static final int SHORT_TEXT = 32;
-
     private final byte[] stage = new byte[Words.copyLength(STAGE)];
     private byte[] bytes = stage;
     /** Index of the next byte. */
@@ -216,8 +213,8 @@ public final class OutputWindow {
 
     /** Writes a header with the length, text as UTF-8 and CR LF. */
     public void lengthPrefixed(char type, CharSequence text) {
-        int chars = text.length();
-        if (chars < SHORT_TEXT && fits(chars)) {
+        int chars = Chars.length(text);
+        if (chars < TextEncoder.SHORT_TEXT && fits(chars)) {
             int start = IntegerPrinter.header(type, chars, bytes, at);
             if (ascii(text, chars, start)) {
                 at = IntegerPrinter.crlf(bytes, start + chars);
@@ -266,8 +263,8 @@ public final class OutputWindow {
 
     /** Writes text as UTF-8. */
     public void text(CharSequence text) {
-        int chars = text.length();
-        if (chars < SHORT_TEXT && fits(chars) && ascii(text, chars, at)) {
+        int chars = Chars.length(text);
+        if (chars < TextEncoder.SHORT_TEXT && fits(chars) && ascii(text, chars, at)) {
             at += chars;
             return;
         }
@@ -295,7 +292,7 @@ public final class OutputWindow {
     private TextEncoder encoder(int chars) {
         int chunk = Math.min(TextEncoder.MAX_CHUNK, chars);
         if (encoder == null || encoder.chunk() < chunk) {
-            encoder = new TextEncoder(Integer.highestOneBit(Math.max(SHORT_TEXT, chunk - 1)) * 2);
+            encoder = new TextEncoder(Integer.highestOneBit(Math.max(TextEncoder.SHORT_TEXT, chunk - 1)) * 2);
         }
         return encoder;
     }
@@ -304,7 +301,7 @@ public final class OutputWindow {
         byte[] target = bytes;
         int all = 0;
         for (int i = 0; i < chars; i++) {
-            char c = text.charAt(i);
+            char c = Chars.at(text, i);
             all |= c;
             target[start + i] = (byte) c;
         }

@@ -17,6 +17,9 @@ final class TextEncoder {
     /** Characters in the longest chunk. */
     static final int MAX_CHUNK = 4096;
 
+    /** For fewer characters, a loop is faster than the JDK's encoder (WriteTrafficBenchmark, kind get). */
+    static final int SHORT_TEXT = 32;
+
     /** The bytes of the last chunk. */
     final byte[] bytes;
 
@@ -39,8 +42,9 @@ final class TextEncoder {
 
     /** {@return the end of the chunk that starts at an index} It does not divide a surrogate pair. */
     int chunkEnd(CharSequence text, int from) {
-        if (text.length() - from <= chars.length) {
-            return text.length();
+        int length = Chars.length(text);
+        if (length - from <= chars.length) {
+            return length;
         }
         int end = from + chars.length;
         return Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end;
@@ -58,6 +62,9 @@ final class TextEncoder {
             }
         }
         int count = end - from;
+        if (count < SHORT_TEXT) {
+            return encodeRest(chars, 0, count, bytes);
+        }
         // The encoder stops before the first character that is not ASCII. It gets whole blocks, so that its branches
         // are predictable (WriteTrafficBenchmark, kind ascii). Its output for the characters after count is ignored.
         ascii.encode(in.clear().limit(Math.min(chars.length, Words.inBlocks(count))), out.clear(), false);
