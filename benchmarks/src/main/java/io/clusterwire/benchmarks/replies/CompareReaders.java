@@ -1,21 +1,18 @@
 package io.clusterwire.benchmarks.replies;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.clusterwire.benchmarks.Figures;
+import io.clusterwire.benchmarks.Ratios;
 import io.clusterwire.benchmarks.replies.ReadingCell.Arrival;
 import io.netty.util.ResourceLeakDetector;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +28,6 @@ public final class CompareReaders {
     private static final int DEFAULT_ROUNDS = 40;
     private static final int DEFAULT_JVMS = 3;
     private static final String COUNT = "[1-9][0-9]{0,5}";
-    /** Marks the results of a JVM, which may also print a log. */
-    private static final String RATIO = "ratio ";
     /** A turn reads the replies so many times. */
     private static final int PASSES = 2;
 
@@ -72,26 +67,7 @@ public final class CompareReaders {
 
     /** {@return the ratio of each cell, row by row} */
     static double[] measureInNewJvm(String rows, String rounds) throws IOException, InterruptedException {
-        Process jvm = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xms256m",
-                        "-Xmx256m",
-                        "-XX:+AlwaysPreTouch",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        OneJvm.class.getName(),
-                        rows,
-                        rounds)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        String output = new String(jvm.getInputStream().readAllBytes(), UTF_8);
-        if (jvm.waitFor() != 0) {
-            throw new IOException("The measuring JVM exited with status " + jvm.exitValue() + ". " + output);
-        }
-        return output.lines()
-                .filter(line -> line.startsWith(RATIO))
-                .mapToDouble(line -> Double.parseDouble(line.substring(RATIO.length())))
-                .toArray();
+        return Ratios.fromNewJvm(OneJvm.class, rows, rounds);
     }
 
     /** Prints a line for each cell. The arguments are the regular expression and the number of rounds. */
@@ -106,7 +82,7 @@ public final class CompareReaders {
                 Arrays.stream(Arrival.values()).forEach(arrival -> cells.add(new ReadingCell(kind, replies, arrival)));
             }
             for (double ratio : new CompareReaders().measure(cells, Integer.parseInt(args[1]))) {
-                System.out.println(RATIO + ratio);
+                Ratios.report(ratio);
             }
             cells.forEach(ReadingCell::release);
         }
@@ -114,8 +90,7 @@ public final class CompareReaders {
 
     /** {@return a table in Markdown, with the median of the runs in each cell} */
     static String table(List<ReplyKind> kinds, List<double[]> runs) {
-        double[] ratios = new double[runs.get(0).length];
-        Arrays.setAll(ratios, cell -> median(runs.stream().mapToDouble(run -> run[cell])));
+        double[] ratios = Ratios.medians(runs);
 
         int columns = Arrival.values().length;
         long counted = kinds.stream().filter(kind -> !kind.usesArrayOf()).count();
@@ -149,13 +124,8 @@ public final class CompareReaders {
             }
         }
         return Arrays.stream(ratios)
-                .mapToDouble(all -> median(Arrays.stream(all, rounds / 2, rounds)))
+                .mapToDouble(all -> Ratios.median(Arrays.stream(all, rounds / 2, rounds)))
                 .toArray();
-    }
-
-    private static double median(DoubleStream values) {
-        double[] sorted = values.sorted().toArray();
-        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
     }
 
     /** The first pass loads the caches and is not counted. */
