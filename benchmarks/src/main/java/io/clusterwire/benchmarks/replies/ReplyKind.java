@@ -139,7 +139,7 @@ record ReplyKind(Element element, Aggregate aggregate, int size, boolean usesArr
     @Override
     public String toString() {
         String name = switch (aggregate + " " + element) {
-            case "ONE BYTES" -> "GET as byte[]";
+            case "ONE BYTES" -> "GET, 1 to 600 bytes as byte[], 30 % missing";
             case "ONE LARGE" -> "GET, 10 to 50 kB";
             case "ONE MEDIUM" -> "GET, 1 to 10 kB";
             case "ONE TEXT" -> "GET as String";
