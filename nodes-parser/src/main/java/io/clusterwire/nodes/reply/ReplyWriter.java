@@ -3,7 +3,10 @@ package io.clusterwire.nodes.reply;
 import io.clusterwire.nodes.ClusterInfo;
 import io.clusterwire.nodes.ClusterLink;
 import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.Endpoint;
 import io.clusterwire.nodes.ServerVersion;
+import io.clusterwire.nodes.Shard;
+import io.clusterwire.nodes.SlotEntry;
 import io.clusterwire.nodes.internal.ClientAddresses;
 import io.clusterwire.nodes.text.NodesTextWriter;
 import io.clusterwire.resp.RespWriter;
@@ -95,6 +98,26 @@ public final class ReplyWriter {
     }
 
     /**
+     * Writes the reply of CLUSTER SLOTS from the entries that {@link ReplyReader#SLOTS} has read, or from changed
+     * copies. Unlike a view, they keep the order and the preferred host of each node.
+     *
+     * <p>The metadata of a node selects the fields after its id. The values of {@code ip} and {@code hostname} are
+     * those of its {@link Endpoint}, if that has them. A node without an id is written without metadata.
+     *
+     * <p>What the reader does not keep is not written back: metadata values that are aggregates, elements after the
+     * metadata, attributes, and brackets around a host. All other metadata values become strings.
+     *
+     * @param entries the entries, in their order
+     * @param version the release of the server: ids from 3.2 on, metadata from 7.0 on
+     * @param out written to
+     * @throws IllegalArgumentException if an entry has no node; nothing is written then
+     * @since 0.1.0-M10
+     */
+    public static void writeSlots(List<SlotEntry> entries, ServerVersion version, RespWriter out) {
+        SlotsReplyWriter.writeEntries(entries, version, out);
+    }
+
+    /**
      * Writes the reply of CLUSTER SHARDS (7.0).
      *
      * @param view the cluster
@@ -108,6 +131,26 @@ public final class ReplyWriter {
             ClusterView view, ServerVersion version, PreferredEndpoint preferred, RespWriter out) {
         requireSeven("CLUSTER SHARDS", version);
         new ShardsReplyWriter(view, version, preferred, out).write();
+    }
+
+    /**
+     * Writes the reply of CLUSTER SHARDS from the shards that {@link ReplyReader#SHARDS} has read, or from changed
+     * copies. Unlike a view, they keep the members of each shard, their health and their preferred hosts.
+     *
+     * <p>All address fields of a node come from its {@link Endpoint}. So a new endpoint needs
+     * {@link Endpoint#withPorts} for {@code tls-port}, and {@link Endpoint#withNames} for {@code ip} and
+     * {@code hostname}.
+     *
+     * <p>What the reader does not keep is not written back: unknown fields, attributes, brackets around a host, and
+     * the empty hostname of Redis 7.0.0 to 7.0.5. The fields have the order and the types of current Redis and Valkey
+     * releases. A missing {@code ip} or {@code health} becomes an empty string, and a missing offset becomes 0.
+     *
+     * @param shards the shards, in their order
+     * @param out written to
+     * @since 0.1.0-M10
+     */
+    public static void writeShards(List<Shard> shards, RespWriter out) {
+        ShardsReplyWriter.writeShards(shards, out);
     }
 
     /**
