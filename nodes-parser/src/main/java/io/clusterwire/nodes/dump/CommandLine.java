@@ -64,6 +64,9 @@ record CommandLine(
     private static final Pattern SHELL_PROMPT = Pattern.compile(
             "(?:(?:[^\\s@]{1,100}+@[^$#]{1,100}+|\\[[^\\]]{1,100}+\\])[$#]|\\S{0,40}\\$)(?: |$)|(?:PS )?[A-Z]:\\\\[^>]{0,200}+>");
     private static final List<String> PROMPT_ENDS = List.of("$", "#", ">");
+    /** Shells and container runtimes name the program that they could not start. */
+    private static final List<String> NOT_FOUND =
+            List.of(": not found", "command not found", "file not found", ": No such file");
 
     /** Has a group for the value of an option in quotes. Other quotes enclose whole commands, and separate words. */
     private static final Pattern WORD =
@@ -77,7 +80,7 @@ record CommandLine(
 
     /** Whether a line without blanks around it has a command. */
     static boolean isCommand(SearchedText line) {
-        return line.containsAny(ClientOptions.PROGRAMS)
+        return (line.containsAny(ClientOptions.PROGRAMS) && !line.containsAny(NOT_FOUND))
                 || line.contains("redis-trib")
                 || (line.containsAny(PROMPT_ENDS) && hasPrompt(line.text));
     }

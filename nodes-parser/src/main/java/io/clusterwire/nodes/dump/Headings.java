@@ -5,6 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.nodes.Endpoint;
 import io.clusterwire.nodes.Problem;
+import io.clusterwire.nodes.internal.Problems;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +27,12 @@ final class Headings {
     private static final Pattern MARKUP = Pattern.compile(
             "</?[a-z]+(?: [^>]{0,80})?/?>|[*`]|\\p{Cntrl}|^[\\s>#_=<+$\"-]+|[\\s:#_=><\\[{\"-]{1,100}+$");
 
-    private @Nullable Line first;
+    /** The start of an error of a server, of redis-cli, or of a program that runs it. */
+    private static final Pattern ERROR = Pattern.compile("(?:Error|error)(?:: \\S| from | response )|AUTH failed");
+
+    /** The first lines, which can be quoted. */
+    private final List<Line> lines = new ArrayList<>();
+
     private @Nullable Line last;
     private int count;
     /** Whether the first of them follows a line of a listing directly. */
@@ -32,55 +40,74 @@ final class Headings {
 
     /** Counts the unrecognised lines that were dropped before a line. */
     void addDropped(Line line) {
+        int total = count + line.dropped;
         if (count == 0) {
-            first = line.with("");
-            last = first;
-            inside = false;
+            add(line.with(""), false);
         }
-        count += line.dropped;
+        count = total;
     }
 
     void add(Line line, boolean followsListing) {
-        if (count++ == 0) {
-            first = line;
+        if (count == 0) {
+            lines.clear();
             inside = followsListing;
+        }
+        if (count++ == lines.size() && lines.size() < Problems.LISTED) {
+            lines.add(line);
         }
         last = line;
     }
 
-    /** A listing begins, or may begin: names it by the last line and reports the others. */
-    void begin(Listing.Notes notes) {
-        if (count == 0 || first == null || last == null) {
+    /**
+     * A listing begins, or may begin: names it by the last line, unless that is an error, and reports the others.
+     *
+     * @param raw whether the lines are next to raw output. Nothing marks an error there, so each line is quoted
+     */
+    void begin(Listing.Notes notes, boolean raw) {
+        if (count == 0 || last == null) {
             return;
         }
         String line = last.text;
         String text = line.length() > LONGEST_READ
                 ? ""
                 : new String(Passwords.cut(line).getBytes(ISO_8859_1), UTF_8);
-        boolean named = !notes.name.isEmpty() || notes.queried != null || address(text, notes);
-        String name = MARKUP.matcher(text).replaceAll("").strip();
-        if (!named && name.length() <= LONGEST) {
-            notes.name = name;
+        if (LinePrefix.isError(text) || ERROR.matcher(text).lookingAt()) {
+            end(notes, raw);
+            return;
         }
-        notes.heading = problem(last, 1);
-        if (count > 1) {
-            notes.ignore(problem(first, count - 1));
+        if (name(text, notes) || !raw) {
+            notes.heading = problem(last, 1, raw);
+            count--;
+        }
+        end(notes, raw);
+    }
+
+    /** Takes an address or a name from a heading, if the listing has neither. Returns whether it did. */
+    private static boolean name(String text, Listing.Notes notes) {
+        if (!notes.name.isEmpty() || notes.queried != null) {
+            return false;
+        }
+        if (address(text, notes)) {
+            return true;
+        }
+        String name = MARKUP.matcher(text).replaceAll("").strip();
+        notes.name = name.length() <= LONGEST ? name : "";
+        return !notes.name.isEmpty();
+    }
+
+    /** Reports the lines, none of which is a heading. */
+    void end(Listing.Notes notes, boolean raw) {
+        int quoted = Math.min(count, raw ? lines.size() : 1);
+        for (int i = 0; i < quoted; i++) {
+            notes.ignore(problem(lines.get(i), i == quoted - 1 ? count - i : 1, raw));
         }
         count = 0;
     }
 
-    /** No listing follows. */
-    void end(Listing.Notes notes) {
-        if (count > 0 && first != null) {
-            notes.ignore(problem(first, count));
-            count = 0;
-        }
-    }
-
-    private Problem problem(Line line, int number) {
+    private Problem problem(Line line, int number, boolean raw) {
         String place = number == 1 ? "" : "and " + (number - 1) + (number == 2 ? " more line" : " more lines");
         String found = Passwords.quote(line.text.strip());
-        if (inside && BEGUN_NODE.matcher(line.text.strip()).matches()) {
+        if (inside && !raw && BEGUN_NODE.matcher(line.text.strip()).matches()) {
             return new Problem(Problem.MISSING_FIELDS, line.number, place, found, "all fields of a node");
         }
         return inside

@@ -7,7 +7,6 @@ import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.dump.Listing.Form;
 import io.clusterwire.nodes.dump.Listing.Notes;
-import io.clusterwire.nodes.internal.notation.FlatTokens;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -75,7 +74,7 @@ final class ListingSplitter {
             Limit.LISTINGS.check(listings.size(), section.get(i).number);
             i = take(i);
         }
-        headings.end(pending);
+        headings.end(pending, followsRaw());
         if (open != null) {
             open.notes.addAll(between);
             open.notes.addAll(pending);
@@ -229,7 +228,7 @@ final class ListingSplitter {
         Line line = section.get(index);
         String text = line.text.strip();
         String next = index + 1 < section.size() ? section.get(index + 1).text.strip() : "";
-        if (FlatTokens.isRaw(text, next)) {
+        if (RawLines.begins(section, index)) {
             return reply(index, Form.RAW);
         }
         boolean continues = open != null
@@ -325,7 +324,7 @@ final class ListingSplitter {
             open.notes.addAll(between);
             open.end();
         }
-        headings.begin(pending);
+        headings.begin(pending, form == Form.RAW || followsRaw());
         Listing listing = new Listing(form, pending);
         listings.add(listing);
         open = listing;
@@ -336,6 +335,10 @@ final class ListingSplitter {
         commanded = false;
     }
 
+    private boolean followsRaw() {
+        return open != null && open.form == Form.RAW;
+    }
+
     private Listing current() {
         return Objects.requireNonNull(open);
     }
@@ -344,7 +347,7 @@ final class ListingSplitter {
     private void add(Line line, boolean isNode) {
         if (broken && current().size() > 0) {
             current().notes.addAll(between);
-            headings.begin(pending);
+            headings.begin(pending, false);
             between = pending;
             pending = Notes.of(name);
             breakAt = current().size();

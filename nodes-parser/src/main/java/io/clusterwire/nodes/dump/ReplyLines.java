@@ -1,10 +1,7 @@
 package io.clusterwire.nodes.dump;
 
 import io.clusterwire.nodes.dump.Listing.Form;
-import io.clusterwire.nodes.internal.notation.FlatTokens;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /** Finds the end of a reply that has several lines. */
 final class ReplyLines {
@@ -12,8 +9,6 @@ final class ReplyLines {
     private static final int MAX_GAP = 3;
 
     private static final int MAX_LOG_GAP = 8;
-    /** Each new name may cost a pass over the reply, so only this many are taken for possible headings. */
-    private static final int MAX_NEW_NAMES = 32;
 
     private final List<Line> section;
 
@@ -28,7 +23,7 @@ final class ReplyLines {
             case TTY -> reply.endOfTty(first + 1);
             case JSON -> reply.endOfJson(first);
             case RESP -> RespLines.end(reply::text, first, section.size());
-            case RAW -> reply.endOfRaw(first + 1);
+            case RAW -> RawLines.end(section, first);
             case TABLE -> reply.endOfTable(first + 1);
             case CLIENT -> reply.endOfLog(first + 1);
             default -> first + 1;
@@ -109,56 +104,6 @@ final class ReplyLines {
             }
         }
         return depth;
-    }
-
-    /** An empty line is an empty element. Other lines with blanks are prose, unless they fit a new field. */
-    private int endOfRaw(int from) {
-        int end = from;
-        boolean resp3 = FlatTokens.showsResp3(text(from - 1).strip(), 0, "");
-        Set<String> newNames = new HashSet<>();
-        for (int i = from; i < section.size(); i++) {
-            String text = text(i).strip();
-            if (text.isEmpty()) {
-                continue;
-            }
-            String before = text(i - 1).strip();
-            resp3 |= FlatTokens.showsResp3(text, i - from + 1, before);
-            boolean newField = resp3
-                    ? !before.isEmpty() && FlatTokens.isNewPair(text)
-                    : i > from && FlatTokens.expectsNewValue(text(i - 2).strip(), before);
-            if (newField && text.indexOf(' ') > 0 && !FlatTokens.isPair(text) && newNames.size() < MAX_NEW_NAMES) {
-                // A heading in lower case looks like a new field, but another listing follows it.
-                String name = resp3 ? text.substring(0, text.indexOf(' ')) : before;
-                newField = !(newNames.add(name) && startsAgain(from - 1, i + 1));
-            }
-            boolean element = kind(i) == LineKind.TEXT
-                    && section.get(i).invocation.line()
-                            == section.get(from - 1).invocation.line()
-                    && (text.indexOf(' ') < 0 || FlatTokens.isPair(text) || (newField && !isMark(i)));
-            if (!element) {
-                break;
-            }
-            end = i + 1;
-        }
-        return end < section.size() && kind(end) == LineKind.BLANK ? end + 1 : end;
-    }
-
-    private boolean isMark(int index) {
-        return Omissions.isMark(section.get(index));
-    }
-
-    /** Whether the next two lines begin an entry that the raw reply at {@code first} has already. */
-    private boolean startsAgain(int first, int next) {
-        int at = next < section.size() && kind(next) == LineKind.BLANK ? next + 1 : next;
-        if (at + 1 >= section.size() || !FlatTokens.isRaw(text(at), text(at + 1))) {
-            return false;
-        }
-        for (int i = first; i + 1 < next; i++) {
-            if (text(i).equals(text(at)) && text(i + 1).equals(text(at + 1))) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private int endOfTable(int from) {

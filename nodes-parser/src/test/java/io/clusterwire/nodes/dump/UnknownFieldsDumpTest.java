@@ -34,7 +34,7 @@ class UnknownFieldsDumpTest {
             "direction=to,node=A,@create-time=1,events=r,@direction=from,node=A,create-time=2,events=w,@");
 
     static List<String> scalars() {
-        return List.of("x", "5", "-1", "1.5", "", "rack 1 left", "5,other=6");
+        return List.of("x", "5", "-1", "1.5", "", "5,other=6");
     }
 
     static List<String> aggregates() {
@@ -64,6 +64,11 @@ class UnknownFieldsDumpTest {
         return read(printed(text, "").get(0));
     }
 
+    private static void assertReportedIfRaw(Dump dump) {
+        assertThat(dump.problems().isEmpty()).isEqualTo(dump.form().equals("csv"));
+        assertThat(UnreadText.lacksParts(dump)).isFalse();
+    }
+
     private static void assertSameView(Dump dump, String text) {
         assertThat(ReplyReader.viewOfSlots(entries(dump))).isEqualTo(ReplyReader.viewOfSlots(entries(plain(text))));
     }
@@ -74,7 +79,7 @@ class UnknownFieldsDumpTest {
         for (String text : SLOTS) {
             for (Dump dump : dumps(text, value)) {
                 assertSameView(dump, text);
-                assertThat(dump.problems()).isEmpty();
+                assertReportedIfRaw(dump);
                 assertThat(entries(dump).get(0).nodes().get(0).metadata())
                         .containsEntry("later_v2", value.split(",", -1)[0]);
             }
@@ -84,7 +89,7 @@ class UnknownFieldsDumpTest {
     @Test
     void shouldKeepTheOnlyFieldOfASingleNode() {
         for (Dump dump : dumps("0,16383,,1,A,@", "5")) {
-            assertThat(dump.problems()).isEmpty();
+            assertReportedIfRaw(dump);
             assertThat(entries(dump).get(0).nodes().get(0).metadata()).containsEntry("later_v2", "5");
         }
     }
@@ -94,21 +99,34 @@ class UnknownFieldsDumpTest {
     @MethodSource("aggregates")
     void shouldReportAggregatesOfSlotsAndReadOn(String value) {
         for (String text : SLOTS) {
-            for (Dump dump : dumps(text, value)) {
-                assertSameView(dump, text);
-                assertThat(dump.problems()).allMatch(problem -> problem.detail().equals("later_v2"));
-            }
-            assertThat(UnreadText.isIn(dumps(text, value).get(0))).isTrue();
+            Dump csv = csv(text, value);
+            assertSameView(csv, text);
+            assertThat(csv.problems())
+                    .isNotEmpty()
+                    .allMatch(problem -> problem.detail().equals("later_v2"));
         }
     }
 
     @ParameterizedTest
-    @MethodSource({"scalars", "aggregates"})
+    @MethodSource("aggregates")
+    void shouldIgnoreAggregatesOfShardsAndLinks(String value) {
+        for (String text : OTHERS) {
+            assertThat(csv(text, value).content()).isEqualTo(plain(text).content());
+            assertThat(csv(text, value).problems()).isEmpty();
+        }
+    }
+
+    private static Dump csv(String text, String value) {
+        return read(printed(text, "later_v2=" + value + ",").get(2));
+    }
+
+    @ParameterizedTest
+    @MethodSource("scalars")
     void shouldIgnoreFieldsOfShardsAndLinks(String value) {
         for (String text : OTHERS) {
             for (Dump dump : dumps(text, value)) {
                 assertThat(dump.content()).isEqualTo(plain(text).content());
-                assertThat(dump.problems()).isEmpty();
+                assertReportedIfRaw(dump);
             }
         }
     }
@@ -118,7 +136,7 @@ class UnknownFieldsDumpTest {
             strings = {
                 "0,5,a,1,A,ip=x,b,2,ip=y", // A node has lost its id.
                 "0,5,a,1,A,later=1,b,2,later=1",
-                "0,5,a,1,A,later=1,6,b,2,B,later=1", // An entry has lost a slot.
+                "0,5,a,1,A,later=x,6,b,2,B,later=x", // An entry has lost a slot.
                 "0,5,a,1,A,later=1,6,9",
                 "0,5,redis-0,1,A,ip=x,redis-1,2", // A replica is cut off after its port.
                 "0,5,redis-0,1,A,redis-1,2",

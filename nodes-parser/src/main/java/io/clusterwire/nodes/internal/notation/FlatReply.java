@@ -29,7 +29,8 @@ import java.util.function.Predicate;
  * </pre>
  *
  * <p>A field that a later release adds may have several elements as its value. It ends at the next known name, node or
- * entry. Where its elements could also be the rest of a damaged node, they are reported.
+ * entry. Where its elements could also be the rest of a damaged node, they are reported. In raw output, every new
+ * field is reported.
  */
 public final class FlatReply {
     private static final Set<String> METADATA = Set.of("ip", "hostname", "availability-zone");
@@ -203,7 +204,8 @@ public final class FlatReply {
             at = end;
         }
         while (at < end) {
-            metadata.add(text());
+            tokens.reportNewField(at, problems);
+            metadata.addAll(List.of(text(), text()));
         }
     }
 
@@ -345,6 +347,8 @@ public final class FlatReply {
         }
         if (hidesMember) {
             reportUnclear(start);
+        } else {
+            tokens.reportNewField(start, problems);
         }
     }
 

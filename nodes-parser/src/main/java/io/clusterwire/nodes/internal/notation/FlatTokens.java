@@ -1,5 +1,6 @@
 package io.clusterwire.nodes.internal.notation;
 
+import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.internal.Problems;
 import io.clusterwire.nodes.internal.QuotedText;
 import io.clusterwire.slot.internal.Escaped;
@@ -36,6 +37,7 @@ public final class FlatTokens {
     private final List<String> tokens = new ArrayList<>();
     private final List<Integer> lines = new ArrayList<>();
     private boolean resp3;
+    private boolean raw;
 
     private FlatTokens() {}
 
@@ -75,13 +77,14 @@ public final class FlatTokens {
         return NAME.matcher(word).matches() && !isId(word);
     }
 
-    static boolean isId(String word) {
+    public static boolean isId(String word) {
         return ID.matcher(word).matches();
     }
 
-    /** Whether a line can be a new name and its value. Only in RESP3 do they share a line. */
+    /** Whether a line can be a new name and a value of one word. Only in RESP3 do they share a line. */
     public static boolean isNewPair(String line) {
-        return line.indexOf(' ') > 0 && isNewName(word(line));
+        int blank = line.indexOf(' ');
+        return blank > 0 && blank == line.lastIndexOf(' ') && isNewName(word(line));
     }
 
     /**
@@ -90,13 +93,8 @@ public final class FlatTokens {
      * @param index of the line in the reply, from 0
      * @param before the line before it
      */
-    public static boolean showsResp3(String line, int index, String before) {
+    private static boolean showsResp3(String line, int index, String before) {
         return (isPair(line) && line.indexOf(' ') > 0) || (index == FIRST_METADATA && isId(before) && isNewPair(line));
-    }
-
-    /** Whether the next line of a reply in RESP2 is the value of a new field, given the last two lines. */
-    public static boolean expectsNewValue(String beforeLast, String last) {
-        return isNewName(last) && !KEYS.contains(beforeLast);
     }
 
     /** Whether a reply of several lines has no indentation. */
@@ -110,13 +108,15 @@ public final class FlatTokens {
         return text.nextFilled(first + 1) < text.size() && !text.line(first).contains(" => ");
     }
 
-    private static String word(String line) {
+    /** The text before the first blank. */
+    public static String word(String line) {
         int blank = line.indexOf(' ');
         return blank < 0 ? line : line.substring(0, blank);
     }
 
     public static FlatTokens raw(TextBlock text) {
         FlatTokens all = new FlatTokens();
+        all.raw = true;
         int first = text.nextFilled(0);
         for (int i = first; i < text.size(); i++) {
             String rest = text.line(i);
@@ -211,6 +211,14 @@ public final class FlatTokens {
     /** Whether a key was on one line with its value. */
     public boolean isResp3() {
         return resp3;
+    }
+
+    /** Reports a new field of raw output, where it could also be the output of another program. */
+    void reportNewField(int index, Problems problems) {
+        if (raw) {
+            String found = Escaped.of((text(index) + " " + text(index + 1)).strip());
+            problems.add(Problem.UNKNOWN_AUX, line(index), "element " + (index + 1), found, "a known field");
+        }
     }
 
     void report(int index, Problems problems, String code, String expected) {

@@ -1,0 +1,113 @@
+package io.clusterwire.nodes.dump;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.nodes.Corpus;
+import io.clusterwire.nodes.Problem;
+import io.clusterwire.nodes.check.CheckReport;
+import io.clusterwire.nodes.check.ClusterCheck;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The output of a loop such as {@code echo $pod; redis-cli cluster shards}, with one element on each line. */
+class ShellLoopTest {
+    private static final String HEALTHY = shards("online");
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Error from server (NotFound): pods redis-1 not found",
+                "command terminated with exit code 137",
+                "LOADING Redis is loading the dataset in memory",
+                "sh: 1: redis-cli: not found",
+                "Killed"
+            })
+    void shouldKeepAnErrorAndTheFailureBeforeIt(String error) {
+        List<Dump> dumps = read("redis-0\n" + shards("fail") + "redis-1\n" + error + "\nredis-2\n" + HEALTHY);
+
+        assertThat(dumps).extracting(dump -> dump.context().name()).containsExactly("redis-0", "redis-2");
+        assertThat(dumps)
+                .flatExtracting(Dump::problems)
+                .extracting(Problem::detail)
+                .containsExactly("redis-1", error);
+        var views = Map.of(
+                "0", dumps.get(0).view().orElseThrow(), "2", dumps.get(1).view().orElseThrow());
+        assertThat(ClusterCheck.standard().check(views).state()).isNotEqualTo(CheckReport.State.OK);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "redis-1\n", "7001\n", "192.0.2.1\n", "port 7001\n"})
+    void shouldSeparateTheRepliesOfEachRelease(String heading) {
+        Map<String, byte[]> replies = Corpus.matching(".*-(slots|shards|links)\\.cli-raw\\.txt");
+        replies.values().removeIf(reply -> new String(reply, UTF_8).lines().count() < 4);
+        assertThat(replies).hasSizeGreaterThan(100);
+        replies.forEach((path, reply) -> {
+            Dump.Content alone = DumpReader.read(reply).content();
+            List<Dump> dumps = read((heading + new String(reply, UTF_8)).repeat(2));
+
+            assertThat(dumps).as(path).extracting(Dump::content).containsExactly(alone, alone);
+            assertThat(dumps).as(path).flatExtracting(Dump::problems).isEmpty();
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"redis-1\n", "redis-1\nredis-2\n", "7001\n7002\n"})
+    void shouldNotJoinANodeThatKnowsNoOtherToTheCluster(String headings) {
+        String alone = "slots\n\nnodes\n" + node(9, "master", "online");
+        Dump.Content one = Dumps.read(alone).content();
+        Dump.Content all = Dumps.read(HEALTHY).content();
+
+        assertThat(read(alone + headings + HEALTHY)).extracting(Dump::content).containsExactly(one, all);
+        assertThat(read(HEALTHY + headings + alone)).extracting(Dump::content).containsExactly(all, one);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"NOAUTH Authentication required.", "Error: Connection reset by peer"})
+    void shouldNotNameAListingByAnError(String error) {
+        for (String listing : List.of(HEALTHY, "a".repeat(40) + " h:1@2 master - 0 0 1 connected 0-16383\n")) {
+            Dump dump = Dumps.read(error + "\n" + listing);
+
+            assertThat(dump.context().name()).isEmpty();
+            assertThat(dump.problems()).extracting(Problem::detail).containsExactly(error);
+        }
+    }
+
+    @Test
+    void shouldReportAStrayWordAtEachPlaceInAReply() {
+        for (int at = HEALTHY.indexOf('\n') + 1; at > 0; at = HEALTHY.indexOf('\n', at) + 1) {
+            String text = HEALTHY.substring(0, at) + "stray\n" + HEALTHY.substring(at);
+            assertThat(read(text)).as(text).flatExtracting(Dump::problems).isNotEmpty();
+        }
+    }
+
+    @Test
+    void shouldCountTheLinesThatItDoesNotQuote() {
+        List<Problem> problems =
+                Dumps.read(HEALTHY + "It has failed\n".repeat(100)).problems();
+
+        assertThat(problems).hasSize(10).last().extracting(Problem::place).isEqualTo("and 90 more lines");
+    }
+
+    private static List<Dump> read(String text) {
+        return DumpReader.readAll(text.getBytes(UTF_8), null);
+    }
+
+    private static String shards(String healthOfSecond) {
+        return shard(0, 5460, 1, "online") + shard(5461, 10922, 2, healthOfSecond) + shard(10923, 16383, 3, "online");
+    }
+
+    private static String shard(int first, int last, int number, String health) {
+        String nodes = node(number, "master", health) + node(number + 3, "replica", "online");
+        return "slots\n" + first + "\n" + last + "\nnodes\n" + nodes;
+    }
+
+    private static String node(int number, String role, String health) {
+        return "id %s port 6379 ip 192.0.2.%d endpoint 192.0.2.%<d role %s replication-offset 126 health %s "
+                .formatted(("a" + number).repeat(20), number, role, health)
+                .replace(' ', '\n');
+    }
+}
