@@ -75,9 +75,14 @@ public record Shard(@Nullable String id, List<SlotRange> slots, List<Node> nodes
             Objects.requireNonNull(health, "health");
         }
 
-        /** {@return whether the health is {@code fail}, or {@code failed} as the documentation of the servers has it; in any case} */
+        /**
+         * {@return whether the health is {@code fail}, {@code failed} or {@code offline}, in any case} The
+         * documentation of the servers has {@code failed}, and Garnet sends {@code offline}.
+         */
         public boolean hasFailed() {
-            return health.equalsIgnoreCase("fail") || health.equalsIgnoreCase("failed");
+            return health.equalsIgnoreCase("fail")
+                    || health.equalsIgnoreCase("failed")
+                    || health.equalsIgnoreCase("offline");
         }
 
         /** {@return the role that the role word names, in any case} */

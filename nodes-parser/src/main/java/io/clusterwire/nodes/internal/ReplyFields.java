@@ -26,12 +26,14 @@ public final class ReplyFields {
     private static final int LAST_SLOT = SlotHash.SLOT_COUNT - 1;
 
     private final Problems problems;
+    private final IdCheck ids;
     private String part = "reply";
     private int number;
     private int node;
 
     public ReplyFields(Problems problems) {
         this.problems = problems;
+        ids = new IdCheck(problems, true);
     }
 
     /** Names the part that is read next, such as {@code entry 3}, and within it a node, both from 1; 0 for none. */
@@ -51,7 +53,11 @@ public final class ReplyFields {
     }
 
     public void report(String code, String field, RespValue found, String expected) {
-        problems.add(code, problems.lineOf(found), place() + ", " + field, describe(found), expected);
+        problems.add(problem(code, field, found, expected));
+    }
+
+    private Problem problem(String code, String field, RespValue found, String expected) {
+        return new Problem(code, problems.lineOf(found), place() + ", " + field, describe(found), expected);
     }
 
     /** Reports what a strict reader accepts, because servers can send it. */
@@ -177,8 +183,11 @@ public final class ReplyFields {
             return null;
         }
         byte[] bytes = text.toByteArray();
-        if (!NodeIds.isWellFormed(bytes, 0, bytes.length)) {
-            report(Problem.BAD_NODE_ID, "id", value, "40 characters of 0-9 and a-z");
+        if (NodeIds.isWellFormed(bytes, 0, bytes.length)) {
+            ids.addUsual();
+        } else {
+            Problem problem = problem(Problem.BAD_NODE_ID, "id", value, "40 characters of 0-9 and a-z");
+            ids.addOther(bytes, 0, bytes.length, problem);
         }
         return NodeId.of(bytes);
     }

@@ -32,10 +32,16 @@ import java.util.regex.Pattern;
  * <p>The strict method throws a {@link TopologyException} for the first problem. The lenient one leaves out the smallest part that cannot be
  * used, an entry, node, pair of slots or link, and lists the problem. Both accept unknown members, which newer releases may add.
  *
+ * <p>Node ids may be {@linkplain NodesTextReader words or numbers}, as compatible servers send them. The strict method
+ * accepts those if no node id of the reply has the usual 40 characters. The lenient method lists them as problems.
+ *
  * @param <T> type of the result
  */
 public final class ReplyReader<T> {
-    /** CLUSTER SLOTS: with or without node ids and metadata, which may be a map or a flat array. */
+    /**
+     * CLUSTER SLOTS: with or without node ids and metadata, which may be a map or a flat array. Infinispan's metadata,
+     * a null or an array of one host name, is read as empty.
+     */
     public static final ReplyReader<List<SlotEntry>> SLOTS = new ReplyReader<>(SlotsReply::read);
 
     /**
@@ -58,7 +64,13 @@ public final class ReplyReader<T> {
     /** The atomic slot migrations of a node: CLUSTER GETSLOTMIGRATIONS of Valkey, and CLUSTER MIGRATION STATUS of Redis. */
     public static final ReplyReader<List<SlotMigration>> MIGRATIONS = new ReplyReader<>(MigrationsReply::read);
 
-    /** CLUSTER INFO: a bulk string, or in RESP3 a verbatim string. */
+    /**
+     * CLUSTER INFO: a bulk string, or in RESP3 a verbatim string.
+     *
+     * <p>For the plain INFO command, use {@link #readLenient(RespValue)}. It returns the fields of all sections, and
+     * lists headings such as {@code # Server} as problems, for which {@link #read} throws. Of a repeated key, such as
+     * {@code module}, the last value is kept.
+     */
     public static final ReplyReader<ClusterInfo> INFO =
             new ReplyReader<>((reply, problems) -> InfoText.read(payload(reply, problems), problems));
 

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ShardsReply {
     private static final List<String> HOST_KEYS = List.of("endpoint", "ip", "address", "hostname");
-    private static final List<String> HEALTH_WORDS = List.of("", "online", "loading", "fail", "failed");
+    private static final List<String> HEALTH_WORDS = List.of("", "online", "loading", "fail", "failed", "offline");
 
     private final ReplyFields fields;
 

@@ -6,6 +6,9 @@ import io.clusterwire.nodes.SlotEntry;
 import io.clusterwire.nodes.internal.Problems;
 import io.clusterwire.nodes.internal.ReplyFields;
 import io.clusterwire.resp.ReplyDecoder;
+import io.clusterwire.resp.RespAggregate;
+import io.clusterwire.resp.RespText;
+import io.clusterwire.resp.RespType;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotRange;
@@ -27,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  *          / *[ endpoint, port, id, metadata … ]         ; 7.0 and later
  * endpoint = string / null                               ; null or empty: the queried host; "?": unknown
  * metadata = map, or flat array of names and values       ; a later release may add values of any type
+ *          / null / *[ string ]                          ; Infinispan
  * </pre>
  */
 final class SlotsReply {
@@ -104,6 +108,9 @@ final class SlotsReply {
     }
 
     private Map<String, String> metadata(RespValue value) {
+        if (value.isNull() || isOnlyHost(value)) {
+            return Map.of();
+        }
         List<RespValue> pairs = fields.pairs(value, "metadata");
         if (pairs == null || pairs.isEmpty()) {
             return Map.of();
@@ -118,6 +125,17 @@ final class SlotsReply {
             }
         }
         return metadata;
+    }
+
+    /** Whether metadata is one string, which is not a known name that lacks its value. */
+    private static boolean isOnlyHost(RespValue value) {
+        return value.bare() instanceof RespAggregate all
+                && all.type() == RespType.ARRAY
+                && all.children().size() == 1
+                && all.child(0).bare() instanceof RespText text
+                && !text.isError()
+                && !text.isText("ip")
+                && !text.isText("hostname");
     }
 
     /** A scalar as text, with a boolean as in RESP2; null for any other value, which only a lenient reader reports. */

@@ -7,6 +7,7 @@ import io.clusterwire.nodes.ClusterNodeBuilder;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.TopologyFormat;
+import io.clusterwire.nodes.internal.IdCheck;
 import io.clusterwire.nodes.internal.NodeIds;
 import io.clusterwire.nodes.internal.NodeIndex;
 import io.clusterwire.nodes.internal.Numbers;
@@ -44,6 +45,7 @@ final class NodesTextParser {
     private final Problems problems;
     private final List<ClusterNode> nodes = new ArrayList<>();
     private final NodeIndex ids;
+    private final IdCheck idCheck;
     private final Map<String, String> vars = new LinkedHashMap<>();
     private final FlagWords flags;
     private final AddressWords address;
@@ -66,7 +68,8 @@ final class NodesTextParser {
         this.problems = problems;
         this.flags = new FlagWords(in, problems);
         this.address = new AddressWords(in, problems);
-        this.slots = new SlotWords(in, problems);
+        this.idCheck = new IdCheck(problems, format != TopologyFormat.NODES_CONF);
+        this.slots = new SlotWords(in, problems, idCheck);
         this.ids = new NodeIndex(nodes, (to - from) / SHORT_LINE);
     }
 
@@ -188,8 +191,10 @@ final class NodesTextParser {
         if (!address.parse(line, starts[1], starts[2] - 1, node)) {
             return;
         }
-        if (!startsWithId && !isNodeId(starts[0], idEnd)) {
-            problem(Problem.BAD_NODE_ID, 1, "node id", starts[0], idEnd, ID_EXPECTED);
+        if (startsWithId || isNodeId(starts[0], idEnd)) {
+            idCheck.addUsual();
+        } else {
+            otherId(Problem.BAD_NODE_ID, 1, "node id", starts[0], idEnd, ID_EXPECTED);
         }
         if (!ids.addNext(id)) {
             problem(Problem.DUPLICATE_NODE_ID, 1, "node id", starts[0], idEnd, "an id that no earlier line has");
@@ -211,8 +216,10 @@ final class NodesTextParser {
         if (to == from + 1 && in[from] == '-') {
             return null;
         }
-        if (!isNodeId(from, to)) {
-            problem(Problem.BAD_PRIMARY_ID, 4, "primary", from, to, ID_EXPECTED + ", or -");
+        if (isNodeId(from, to)) {
+            idCheck.addUsual();
+        } else {
+            otherId(Problem.BAD_PRIMARY_ID, 4, "primary", from, to, ID_EXPECTED + ", or -");
         }
         return to > from ? NodeId.of(in, from, to - from) : null;
     }
@@ -276,7 +283,15 @@ final class NodesTextParser {
     }
 
     private void problem(String code, int field, String name, int from, int to, String expected) {
-        problems.add(code, line, "field " + field + " (" + name + ")", quote(from, to), expected);
+        problems.add(code, line, place(field, name), quote(from, to), expected);
+    }
+
+    private void otherId(String code, int field, String name, int from, int to, String expected) {
+        idCheck.addOther(in, from, to, new Problem(code, line, place(field, name), quote(from, to), expected));
+    }
+
+    private static String place(int field, String name) {
+        return "field " + field + " (" + name + ")";
     }
 
     private String quote(int from, int to) {

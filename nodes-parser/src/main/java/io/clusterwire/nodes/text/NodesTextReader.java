@@ -41,6 +41,9 @@ import java.util.Arrays;
  *   <li>An unknown flag is kept and written back ({@code unknown-flag}).
  *   <li>An unknown field of a {@code nodes.conf} is kept, but not written for a stable release ({@code unknown-aux}).
  *   <li>A port or priority field of a {@code nodes.conf} that is not a number is kept as text ({@code bad-number}).
+ *   <li>In CLUSTER NODES, ids may be words or numbers if no id has the usual 40 characters of 0-9 and a-z
+ *       ({@code bad-node-id}, {@code bad-primary-id}). A word has ASCII letters, digits and {@code _}, and after its
+ *       first character also {@code -} and {@code .}.
  * </ul>
  */
 public final class NodesTextReader {

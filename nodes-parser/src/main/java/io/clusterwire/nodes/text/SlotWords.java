@@ -3,6 +3,7 @@ package io.clusterwire.nodes.text;
 import io.clusterwire.nodes.ClusterNode.OpenSlot;
 import io.clusterwire.nodes.ClusterNodeBuilder;
 import io.clusterwire.nodes.Problem;
+import io.clusterwire.nodes.internal.IdCheck;
 import io.clusterwire.nodes.internal.NodeIds;
 import io.clusterwire.nodes.internal.Numbers;
 import io.clusterwire.nodes.internal.Problems;
@@ -22,11 +23,13 @@ final class SlotWords {
 
     private final byte[] in;
     private final Problems problems;
+    private final IdCheck ids;
     private int line;
 
-    SlotWords(byte[] in, Problems problems) {
+    SlotWords(byte[] in, Problems problems, IdCheck ids) {
         this.in = in;
         this.problems = problems;
+        this.ids = ids;
     }
 
     /** Reads the words of {@code in[from..to)}; {@code from} may be greater than {@code to}. */
@@ -134,8 +137,12 @@ final class SlotWords {
         if (range < 0) {
             return null;
         }
-        if (!NodeIds.isWellFormed(in, idFrom, idTo)) {
-            report(Problem.BAD_NODE_ID, idFrom, idTo, "40 characters of 0-9 and a-z");
+        if (NodeIds.isWellFormed(in, idFrom, idTo)) {
+            ids.addUsual();
+        } else {
+            String found = Escaped.of(in, idFrom, idTo);
+            Problem problem = new Problem(Problem.BAD_NODE_ID, line, "slots", found, "40 characters of 0-9 and a-z");
+            ids.addOther(in, idFrom, idTo, problem);
         }
         return new OpenSlot(
                 new SlotRange((int) (range >> 16), (int) (range & 0xffff)), NodeId.of(in, idFrom, idTo - idFrom));

@@ -162,7 +162,7 @@ class ReplyReaderTest {
                 "*[*[:0, :1, *[$\"a\", :65536]]]|bad-number|entry 1, node 1, port: \":65536\" (expected: 0..65535) [bad-number]",
                 "*[*[:0, :1, *[$\"a\", :-1]]]|bad-number|",
                 "*[*[:0, :1, *[$\"a\", :1, :1]]]|bad-reply|",
-                "*[*[:0, :1, *[$\"a\", :1, $\"x\"]]]|bad-node-id|",
+                "*[*[:0, :1, *[$\"a\", :1, $\"x y\"]]]|bad-node-id|",
                 "*[*[:-1, :1, *[$\"a\", :1]]]|bad-number|",
                 "*[*[:0, :16384, *[$\"a\", :1]]]|slot-out-of-range|",
                 "*[*[:2, :1, *[$\"a\", :1]]]|slot-range-reversed|",

@@ -36,7 +36,7 @@ class ShardRolesTest {
         "id a ip h role master, id b ip h role replica, '', true",
         "id a ip h role master health fail, id b ip h role master, '', true",
         "id a ip h role master, id b ip h role learner, unknown-flag, true",
-        "id a ip h role master, id b ip h role replica health offline, unknown-flag, true",
+        "id a ip h role master, id b ip h role replica health dormant, unknown-flag, true",
         "id a host h role master, id b ip h role replica, bad-address, true",
         "id a ip h role master, id b ip h role master, no-single-primary, true",
         "id a ip h role replica, id b ip h role replica, no-single-primary, true",
