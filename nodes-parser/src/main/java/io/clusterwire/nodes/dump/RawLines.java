@@ -101,15 +101,17 @@ final class RawLines {
         return !field.isEmpty() || mayBeCutOff(at) ? at : known;
     }
 
-    /** Whether the unknown lines before an index can be the start of a node or entry, which is then reported. */
+    /** Whether the unknown lines before an index can start metadata, a node or an entry. They are reported. */
     private boolean mayBeCutOff(int end) {
         if (!opener.isEmpty()) {
             String word = text(firstUnknown(end));
             return !complete || "port".startsWith(word) || "tls-port".startsWith(word);
         }
         boolean isLast = end == section.size() || section.get(end).kind == LineKind.FENCE;
-        boolean endsWithHost = isLast && firstUnknown(end) == end - 1 && isHost(end - 1);
-        return endsWithHost || !hasAllSlots() || hasDamagedNode(end);
+        int at = firstUnknown(end);
+        boolean followsFirstId = at == first + 5;
+        boolean fits = followsFirstId || (at == end - 1 && isHost(at)) || begins(section, at);
+        return (isLast && fits) || !hasAllSlots() || hasDamagedNode(end);
     }
 
     private boolean hasAllSlots() {

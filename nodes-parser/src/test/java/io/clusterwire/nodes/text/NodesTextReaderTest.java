@@ -164,7 +164,8 @@ class NodesTextReaderTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "1|x/z|bad-node-id|line 1, field 1 (node id): \"x/z\" (expected: 40 characters of 0-9 and a-z) [bad-node-id]",
+                "1|x/z|bad-node-id|line 1, field 1 (node id): \"x/z\""
+                        + " (expected: 40 characters of 0-9 and a-z) [bad-node-id]",
                 "2|x|bad-address|line 1, field 2 (address): \"x\" (expected: host:port@bus-port, ports 0..65535) [bad-address]",
                 "2|1.2.3.4:65536@1|bad-address|",
                 "2|1.2.3.4:1@65536|bad-address|",
