@@ -98,10 +98,7 @@ class ShellLoopIT {
     private void checkLoop(Random random) {
         Reply model = any(replies, random);
         String heading = any(HEADINGS, random);
-        // Without a heading, nothing shows which reply has a shard without slots, if only one of them has it.
-        List<Reply> choices = heading.isEmpty() && model.command.equals("shards")
-                ? List.of(model)
-                : replies.stream()
+        List<Reply> choices = replies.stream()
                         .filter(each -> each.command.equals(model.command) && each.protocol == model.protocol)
                         .toList();
         StringBuilder text = new StringBuilder();
@@ -121,12 +118,16 @@ class ShellLoopIT {
             }
         }
         List<Dump> dumps = DumpReader.readAll(text.toString().getBytes(UTF_8), null);
-        assertThat(dumps).as("%s", text).extracting(Dump::content).isEqualTo(sent);
         List<Problem> problems = dumps.stream()
                 .flatMap(dump -> dump.problems().stream())
                 .filter(problem -> !problem.code().equals(Problem.NO_SINGLE_PRIMARY))
                 .toList();
-        if (errors.isEmpty()) {
+        boolean mayBeMixed = heading.isEmpty()
+                && problems.stream().anyMatch(problem -> problem.code().equals(Problem.MISSING_HEADING));
+        if (!mayBeMixed) {
+            assertThat(dumps).as("%s", text).extracting(Dump::content).isEqualTo(sent);
+        }
+        if (errors.isEmpty() && !mayBeMixed) {
             assertThat(problems).as("%s", text).isEmpty();
         }
         String reported = problems + " " + dumps.stream().map(Dump::context).toList();

@@ -56,6 +56,9 @@ final class ListingSplitter {
     /** The number of listings at the last check of a tool, which replaces the plans before it. */
     private int checked;
 
+    /** The index at which the last raw reply begins. */
+    private int lastRaw;
+
     private ListingSplitter(Section section, boolean anyInfo) {
         this.name = section.name;
         this.section = LineEnds.restore(section.take());
@@ -224,12 +227,23 @@ final class ListingSplitter {
         return end;
     }
 
+    private int raw(int index) {
+        if (followsRaw() && RawLines.mayBeMixed(section, lastRaw, index)) {
+            Line line = section.get(index);
+            String found = Passwords.quote(line.text.strip());
+            String expected = "a heading before each reply; an entry can be in the wrong listing";
+            pending.ignore(new Problem(Problem.MISSING_HEADING, line.number, "", found, expected));
+        }
+        lastRaw = index;
+        return reply(index, Form.RAW);
+    }
+
     private int text(int index) {
         Line line = section.get(index);
         String text = line.text.strip();
         String next = index + 1 < section.size() ? section.get(index + 1).text.strip() : "";
         if (RawLines.begins(section, index)) {
-            return reply(index, Form.RAW);
+            return raw(index);
         }
         boolean continues = open != null
                 && !broken

@@ -62,6 +62,21 @@ final class RawLines {
         return end < section.size() && section.get(end).kind == LineKind.BLANK ? end + 1 : end;
     }
 
+    /**
+     * Whether entries of the reply at {@code second} may have joined the one at {@code first}. With no line between
+     * them, only a repeated entry shows where a reply starts, which is certain if both have the same slots and members.
+     */
+    static boolean mayBeMixed(List<Line> section, int first, int second) {
+        RawLines one = new RawLines(section, first);
+        RawLines other = new RawLines(section, second);
+        one.end();
+        if (!one.opener.equals(other.opener) || one.firstUnknown(second) < second) {
+            return false;
+        }
+        other.end();
+        return !one.slots.equals(other.slots) || !one.members.equals(other.members);
+    }
+
     private boolean hasKeyOrHost() {
         return !opener.isEmpty() || (isHost(first + 2) && first + 2 < section.size() && !startsMap(first + 2));
     }

@@ -77,6 +77,22 @@ class ShellLoopTest {
     }
 
     @Test
+    void shouldReportRepliesWithoutHeadingsThatCanBeMixed() {
+        String joining = "slots\n\nnodes\n" + node(9, "master", "online");
+        String low = "0\n99\n192.0.2.1\n6379\n" + "a".repeat(40) + "\n\n";
+        String high = "100\n16383\n192.0.2.2\n6379\n" + "b".repeat(40) + "\n\n";
+        for (String text : List.of(HEALTHY + joining + HEALTHY, HEALTHY + HEALTHY + joining, high + low + high)) {
+            assertThat(read(text))
+                    .flatExtracting(Dump::problems)
+                    .extracting(Problem::code)
+                    .containsExactly("missing-heading");
+        }
+        for (String text : List.of(HEALTHY + shards("fail"), HEALTHY + "redis-1\n" + joining + HEALTHY)) {
+            assertThat(read(text)).hasSize(2).flatExtracting(Dump::problems).isEmpty();
+        }
+    }
+
+    @Test
     void shouldReportAStrayWordAtEachPlaceInAReply() {
         for (int at = HEALTHY.indexOf('\n') + 1; at > 0; at = HEALTHY.indexOf('\n', at) + 1) {
             String text = HEALTHY.substring(0, at) + "stray\n" + HEALTHY.substring(at);
