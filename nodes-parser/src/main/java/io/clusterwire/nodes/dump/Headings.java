@@ -28,7 +28,8 @@ final class Headings {
             "</?[a-z]+(?: [^>]{0,80})?/?>|[*`]|\\p{Cntrl}|^[\\s>#_=<+$\"-]+|[\\s:#_=><\\[{\"-]{1,100}+$");
 
     /** The start of an error of a server, of redis-cli, or of a program that runs it. */
-    private static final Pattern ERROR = Pattern.compile("(?:Error|error)(?:: \\S| from | response )|AUTH failed");
+    private static final Pattern ERROR = Pattern.compile("(?:Error|error)(?:: \\S| from | response )|AUTH failed"
+ + "|command terminated with |(?:ssh|sh|bash|zsh): \\S");
 
     /** The first lines, which can be quoted. */
     private final List<Line> lines = new ArrayList<>();

@@ -66,7 +66,7 @@ class ShellLoopTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"NOAUTH Authentication required.", "Error: Connection reset by peer"})
+    @ValueSource(strings = {"NOAUTH Authentication required.", "Error: Connection reset by peer", "command terminated with exit code 137", "ssh: connect to host redis-1 port 22: No route to host", "bash: line 1: redis-cli: command not found"})
     void shouldNotNameAListingByAnError(String error) {
         for (String listing : List.of(HEALTHY, "a".repeat(40) + " h:1@2 master - 0 0 1 connected 0-16383\n")) {
             Dump dump = Dumps.read(error + "\n" + listing);
