@@ -99,8 +99,8 @@ class ShellLoopIT {
         Reply model = any(replies, random);
         String heading = any(HEADINGS, random);
         List<Reply> choices = replies.stream()
-                        .filter(each -> each.command.equals(model.command) && each.protocol == model.protocol)
-                        .toList();
+                .filter(each -> each.command.equals(model.command) && each.protocol == model.protocol)
+                .toList();
         StringBuilder text = new StringBuilder();
         List<Dump.Content> sent = new ArrayList<>();
         List<String> errors = new ArrayList<>();

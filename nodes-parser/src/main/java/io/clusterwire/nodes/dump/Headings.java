@@ -29,7 +29,7 @@ final class Headings {
 
     /** The start of an error of a server, of redis-cli, or of a program that runs it. */
     private static final Pattern ERROR = Pattern.compile("(?:Error|error)(?:: \\S| from | response )|AUTH failed"
- + "|command terminated with |(?:ssh|sh|bash|zsh): \\S");
+            + "|command terminated with |(?:ssh|sh|bash|zsh): \\S");
 
     /** The first lines, which can be quoted. */
     private final List<Line> lines = new ArrayList<>();

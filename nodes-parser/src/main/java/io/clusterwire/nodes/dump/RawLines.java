@@ -288,9 +288,10 @@ final class RawLines {
         return number(at) < 0 && !text(at).contains(" ");
     }
 
-    /** Whether a line has a name and a value, which may be empty. Terminals fill lines with several blanks. */
+    /** Whether a line has a name and a value, which may be empty. Blanks that fill lines are no values. */
     private boolean hasValue(int at) {
-        return text(at).contains(" ") || section.get(at).text.endsWith(text(at) + " ");
+        boolean isFilled = opener.isEmpty() && section.get(first).text.endsWith(" ");
+        return text(at).contains(" ") || (!isFilled && section.get(at).text.endsWith(text(at) + " "));
     }
 
     private String key(int at) {

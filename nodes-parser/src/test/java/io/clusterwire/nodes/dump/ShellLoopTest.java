@@ -66,7 +66,14 @@ class ShellLoopTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"NOAUTH Authentication required.", "Error: Connection reset by peer", "command terminated with exit code 137", "ssh: connect to host redis-1 port 22: No route to host", "bash: line 1: redis-cli: command not found"})
+    @ValueSource(
+            strings = {
+                "NOAUTH Authentication required.",
+                "Error: Connection reset by peer",
+                "command terminated with exit code 137",
+                "ssh: connect to host redis-1 port 22: No route to host",
+                "bash: line 1: redis-cli: command not found"
+            })
     void shouldNotNameAListingByAnError(String error) {
         for (String listing : List.of(HEALTHY, "a".repeat(40) + " h:1@2 master - 0 0 1 connected 0-16383\n")) {
             Dump dump = Dumps.read(error + "\n" + listing);
@@ -90,6 +97,20 @@ class ShellLoopTest {
         for (String text : List.of(HEALTHY + shards("fail"), HEALTHY + "redis-1\n" + joining + HEALTHY)) {
             assertThat(read(text)).hasSize(2).flatExtracting(Dump::problems).isEmpty();
         }
+    }
+
+    @Test
+    void shouldIgnoreABlankAtTheEndOfEachLine() {
+        Corpus.matching(".*-(slots|shards|links)\\.cli-raw\\.txt").forEach((path, reply) -> {
+            String text = ("redis-1\n" + new String(reply, UTF_8)).repeat(2);
+            if (text.lines().count() >= 10) {
+                Dump.Content alone = DumpReader.read(reply).content();
+                assertThat(read(text.replace("\n", " \n")))
+                        .as(path)
+                        .extracting(Dump::content)
+                        .containsExactly(alone, alone);
+            }
+        });
     }
 
     @Test

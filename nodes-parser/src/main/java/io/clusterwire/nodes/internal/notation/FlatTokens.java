@@ -118,8 +118,10 @@ public final class FlatTokens {
         FlatTokens all = new FlatTokens();
         all.raw = true;
         int first = text.nextFilled(0);
+        // A blank at the end is an empty value, unless each line has one. The second line never has an empty value.
+        boolean isFilled = text.line(text.nextFilled(first + 1)).endsWith(" ");
         for (int i = first; i < text.size(); i++) {
-            String rest = text.line(i);
+            String rest = isFilled ? text.line(i).stripTrailing() : text.line(i);
             all.resp3 |= showsResp3(rest, i - first, i > first ? text.line(i - 1) : "");
             if (all.resp3 && isNewPair(rest)) {
                 all.add(word(rest), i + 1);
