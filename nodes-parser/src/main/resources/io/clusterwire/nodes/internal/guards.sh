@@ -191,7 +191,7 @@ marked() {
 
 # migrating_to NODE [LINES]: the slots that $me, or these lines, have in the MIGRATING state with this target.
 migrating_to() {
-    say "${2-$me}" | tr ' ' '\n' | sed -n "s/^.\(.*\)->-${1%%@*}]/\1/p" | tr '\n' ,
+    say "${2-$me}" | tr ' ' '\n' | awk -F '->-' -v end="${1%%@*}]" '$2 == end { printf "%s,", substr($1, 2) }'
 }
 
 # slots_of SLOTS in|outside SLOTS: intersection or difference.
@@ -214,7 +214,7 @@ groups_of() {
 
 # for_slots SLOTS COMMAND [ARGUMENTS]: the command for each slot, one on each line.
 for_slots() {
-    each_slot "$1" | sed "s/.*/$2 &${3:+ $3}/"
+    each_slot "$1" | awk -v command="$2" -v rest="${3:+ $3}" '{ print command, $0 rest }'
 }
 
 # survey NODE ID [FLAGS]: looks at a node and asks the members that it lists, except those with the flags. Sets $live to those that

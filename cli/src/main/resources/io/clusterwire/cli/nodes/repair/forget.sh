@@ -1,10 +1,10 @@
 # forget MEMBER ID: removes a node that is down and owns no slots from all members.
 forget() {
     survey "$1" "$2"
-    say "$seen" | grep -q "^$2 " || return 0
+    field 1 "$seen" | grep -qxF -e "$2" || return 0
     require_down "$2"
     [ -z "$(owned "$seen")" ] || postpone "a member still lists node $2 with slots. Collect and check again"
-    ! field 4 "$own" | grep -qxF "$2" || stop "node $2 still has a replica. Collect and check again"
+    ! field 4 "$own" | grep -qxF -e "$2" || stop "node $2 still has a replica. Collect and check again"
     primary=$(line_of "$(field 4 "$(line_of "$2")")")
     case $live in
         *" ${primary%% *}@"*) ;;

@@ -72,7 +72,7 @@ gather() {
     stranded=$(slots_of "$filled,$(marked "$me")" outside "$(owned "$me")") waiting='' rehearsed_owner='' holder_view=$view
     [ "$hidden" = 0 ] || require_no_obstacle
     for owner in $(members "$holder_view" 'myself|slave|fail|fail[?]|noaddr|handshake'); do
-        share=$(slots_of "$stranded" in "$(owned "$(say "$holder_view" | grep "^${owner%%@*} ")")")
+        share=$(slots_of "$stranded" in "$(owned "$(say "$holder_view" | awk -v id="${owner%%@*}" '$1 "" == id')")")
         [ -z "$share" ] || rehearse_gathering "$1" "$share"
     done
     while [ -n "$stranded" ]; do

@@ -12,7 +12,7 @@ ensure_claims_lose() {
     look "$owner"
     foreign=$(slots_of "$claimed" outside "$(owned "$me")")
     survey "$owner" - 'fail|fail[?]|slave'
-    claimed=$(slots_of "$claimed" outside "$(owned "$(say "$own" | grep -v "^${1%%@*} ")")")
+    claimed=$(slots_of "$claimed" outside "$(owned "$(say "$own" | awk -v id="${1%%@*}" '$1 "" != id')")")
     [ -z "$claimed" ] || postpone "${1#*@} may have the only keys of slots $claimed, which nobody serves. Collect and check again"
     # Of two primaries with the same epoch, one takes the greatest: that must not be the stray node.
     colliding=''
