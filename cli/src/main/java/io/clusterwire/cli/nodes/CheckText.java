@@ -12,7 +12,6 @@ import io.clusterwire.nodes.check.Finding;
 import io.clusterwire.nodes.check.Finding.RepairStep;
 import io.clusterwire.nodes.check.Finding.Severity;
 import io.clusterwire.slot.NodeId;
-import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,13 +48,8 @@ final class CheckText {
     private static final int LONGEST_COMMAND = 4000;
     private static final int SHOWN_NAMES = 6;
 
-    /** Warnings that can mean that clients do not reach the owner of a slot. */
-    private static final Set<String> DOUBTS = Set.of(Finding.REPORTED_TROUBLE, Finding.DUPLICATE_ADDRESS);
-
     private final CheckReport report;
-    /** False for CLUSTER SLOTS alone, which lists a dead primary like a healthy one. */
-    private final boolean showsHealth;
-
+    private final Headline headline;
     private final Terminal terminal;
     private final Style style;
     private final Paragraph paragraph;
@@ -66,8 +60,8 @@ final class CheckText {
     private final List<Finding> strays;
     private final Set<RepairStep> printed = new HashSet<>();
 
-    CheckText(CheckReport report, boolean showsHealth, Terminal terminal) {
-        this.showsHealth = showsHealth;
+    CheckText(CheckReport report, Headline headline, Terminal terminal) {
+        this.headline = headline;
         this.strays = report.findings()
                 .filter(finding -> finding.code().equals(Finding.STRAY_NODE))
                 .toList();
@@ -148,78 +142,8 @@ final class CheckText {
         return List.of(finding.severity(), finding.code(), finding.slots(), finding.message());
     }
 
-    /** The slots of a primary that does not reply are not known to be down, nor to be served. */
-    static String degraded(CheckReport report, boolean showsHealth) {
-        if (report.findings()
-                .anyMatch(finding -> finding.code().equals(Finding.REPORTED_TROUBLE)
-                        && !finding.nodes().isEmpty()
-                        && !finding.slots().isEmpty())) {
-            return "a primary with slots did not reply to the client, although no node reports it as failed";
-        }
-        List<String> errors = report.findings()
-                .filter(finding -> finding.severity() == Severity.ERROR)
-                .map(Finding::code)
-                .toList();
-        if (!errors.isEmpty()) {
-            return errors.contains(Finding.SUSPECTED)
-                    ? "a primary with slots does not reply, and has not been declared failed"
-                    : "there are errors, and clients may be unable to use some slots";
-        }
-        return showsHealth && report.findings().noneMatch(finding -> DOUBTS.contains(finding.code()))
-                ? "all slots are served, but there are problems"
-                : "there are problems, and the input does not show that every slot is served";
-    }
-
-    /** Whether an excerpt lacks the owners of some slots. */
-    static boolean lacksSlots(CheckReport report) {
-        return report.findings()
-                        .filter(finding -> finding.code().equals(Finding.EXTRACT)
-                                && !finding.slots().isEmpty())
-                        .count()
-                >= Math.max(1, report.views());
-    }
-
-    private String refusal() {
-        long refusing = report.findings()
-                .filter(finding -> finding.code().equals(Finding.KEYS_REFUSED))
-                .count();
-        if (refusing == 0) {
-            return "";
-        }
-        return refusing >= report.views() - strays.size()
-                ? ", and all keys are refused"
-                : ", and all keys are refused at " + Counted.of(refusing, "node");
-    }
-
-    private boolean has(String code) {
-        return report.findings().anyMatch(finding -> finding.code().equals(code));
-    }
-
-    /** What is down if every slot has a healthy owner. */
-    private String outage() {
-        SlotSet refusing = report.findings()
-                .filter(finding ->
-                        finding.code().equals(ProbeCheck.WRITES_REFUSED) && finding.severity() == Severity.ERROR)
-                .map(Finding::slots)
-                .reduce(SlotSet.EMPTY, SlotSet::union);
-        return refusing.isEmpty() || has(Finding.KEYS_REFUSED) || has(Finding.QUORUM_LOST)
-                ? "the cluster does not accept commands with keys"
-                : "writes are refused in " + refusing.size() + " of " + SlotHash.SLOT_COUNT + " slots";
-    }
-
     /** The first line. */
     private String state() {
-        int lost = report.slotsNotServed().orElse(0);
-        String what = switch (report.state()) {
-            case DOWN ->
-                lost == 0
-                        ? outage()
-                        : (lacksSlots(report) ? "at least " : "") + lost + " of " + SlotHash.SLOT_COUNT
-                                + " slots are not served" + refusal();
-            case DEGRADED -> degraded(report, showsHealth);
-            case OK -> "all slots are served" + (has(ProbeCheck.NOT_CHECKED) ? ", but some checks were not made" : "");
-            case UNKNOWN -> "the input does not show whether all slots are served";
-        };
         Tone tone = switch (report.state()) {
             case DOWN -> Tone.BAD;
             case DEGRADED, UNKNOWN -> Tone.DOUBTFUL;
@@ -227,7 +151,7 @@ final class CheckText {
         };
         boolean quiet =
                 report.state() == State.OK && report.findings().findAny().isEmpty();
-        return style.paint(tone, report.state().name().toLowerCase(Locale.ROOT)) + ": " + what
+        return style.paint(tone, headline.state()) + ": " + headline.meaning()
                 + (quiet ? ", no problem found" : "")
                 + (report.views() > 1 ? " (" + Counted.of(report.views(), "view") + ")" : "") + ".";
     }
@@ -243,7 +167,8 @@ final class CheckText {
             Set<String> names = views.getOrDefault(key(finding), Set.of());
             boolean everywhere = names.isEmpty()
                     || names.size() == report.views() - strays.size()
-                    || Set.of(Finding.NOT_SERVING, Finding.STRANDED_KEYS).contains(finding.code())
+                    || Set.of(Finding.NOT_SERVING, Finding.STRANDED_KEYS, Finding.WRITES_REFUSED)
+                            .contains(finding.code())
                     || finding.details().containsKey(Finding.DETAIL_PLACE);
             paragraph.print(2, finding.message() + (everywhere ? "" : " [" + someOf(names) + "]"));
         }

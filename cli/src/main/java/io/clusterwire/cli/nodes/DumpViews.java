@@ -98,14 +98,18 @@ public final class DumpViews {
         status = ExitStatus.gravest(status, e.status());
     }
 
+    /** Whether a check can use a listing. */
+    static boolean isInformative(Observation part) {
+        return part.dump().view().isPresent()
+                || part.dump().content() instanceof Dump.Info
+                || !part.dump().context().troubles().isEmpty()
+                || !part.replication().isEmpty()
+                || part.keys().isPresent();
+    }
+
     private static List<Observation> informative(String file, List<Observation> parts) {
-        List<Observation> informative = parts.stream()
-                .filter(part -> part.dump().view().isPresent()
-                        || part.dump().content() instanceof Dump.Info
-                        || !part.dump().context().troubles().isEmpty()
-                        || !part.replication().isEmpty()
-                        || part.keys().isPresent())
-                .toList();
+        List<Observation> informative =
+                parts.stream().filter(DumpViews::isInformative).toList();
         if (informative.isEmpty()) {
             throw CliException.unreadable(
                     EscapedText.show(file) + ": found " + parts.get(0).dump().format()

@@ -9,7 +9,6 @@ import io.clusterwire.nodes.check.CheckReport;
 import io.clusterwire.nodes.check.ClusterCheck;
 import io.clusterwire.nodes.check.Diagnosis;
 import io.clusterwire.nodes.check.Finding.Severity;
-import io.clusterwire.nodes.dump.Dump;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -98,16 +97,14 @@ final class NodesCheckCommand implements Callable<Integer> {
         ClusterCheck check = ignoreEpochs ? ClusterCheck.standard().ignoringEpochs() : ClusterCheck.standard();
         Diagnosis diagnosis =
                 zones.applyTo(cli.applyTo(check, terminal), dumps, terminal).diagnose(dumps.observations());
-        CheckReport report =
-                ProbeCheck.extend(diagnosis.report(), dumps.observations().values());
+        Verdict verdict = Verdict.of(diagnosis.report(), dumps.observations().values());
+        CheckReport report = verdict.report();
         if (repair) {
             terminal.out().text(RepairScript.of(diagnosis));
         } else if (format == Format.json) {
             terminal.out().json(json -> ReportJson.write(report, dumps.flaws(), json));
         } else {
-            boolean onlySlots = dumps.observations().values().stream()
-                    .allMatch(each -> each.dump().content() instanceof Dump.Slots);
-            new CheckText(report, !onlySlots, terminal).print();
+            new CheckText(report, verdict.headline(), terminal).print();
             if (!ProbeCheck.hasProbes(dumps.observations().values())) {
                 terminal.out().line("");
                 new Paragraph(terminal).print(0, UNSHOWN);

@@ -6,8 +6,6 @@ import io.clusterwire.cli.console.ExitStatus;
 import io.clusterwire.cli.console.Input;
 import io.clusterwire.cli.console.Terminal;
 import io.clusterwire.cli.console.Version;
-import io.clusterwire.nodes.check.CheckReport;
-import io.clusterwire.nodes.check.ClusterCheck;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -61,9 +59,7 @@ final class NodesMapCommand implements Callable<Integer> {
         }
         ViewChoice choice = dumps.chooseOfOneCluster();
         dumps.complain(terminal);
-        CheckReport report =
-                ClusterCheck.standard().diagnose(dumps.observations()).report();
-        SlotMap map = new SlotMap(choice.name(), choice.view(), report);
+        SlotMap map = new SlotMap(choice.name(), choice.view(), Verdict.of(dumps.observations()));
         write(html ? SlotMapHtml.of(map) : SlotMapSvg.of(map));
         return dumps.isFlawed() ? ExitStatus.FINDINGS : ExitStatus.OK;
     }

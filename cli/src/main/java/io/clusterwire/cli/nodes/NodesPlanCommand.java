@@ -155,7 +155,8 @@ final class NodesPlanCommand implements Callable<Integer> {
         diagnosis
                 .report()
                 .findings()
-                .filter(finding -> finding.code().equals(Finding.STRANDED_KEYS))
+                .filter(finding ->
+                        Set.of(Finding.STRANDED_KEYS, Finding.WRITES_REFUSED).contains(finding.code()))
                 .forEach(finding -> terminal.complain("warning: " + finding.code() + ": "
                         + EscapedText.harmless(finding.message()) + " See clusterwire nodes check"));
         new MemoryForecast(dumps.observations().values())
@@ -201,10 +202,12 @@ final class NodesPlanCommand implements Callable<Integer> {
                         + EscapedText.harmless(finding.message())));
     }
 
+    /** The errors that prevent a plan. Refused writes do not: moving slots away is a remedy for a full primary. */
     private static List<String> errors(CheckReport report) {
         return report.findings()
                 .filter(finding -> finding.severity() == Severity.ERROR)
                 .map(Finding::code)
+                .filter(code -> !code.equals(Finding.WRITES_REFUSED))
                 .distinct()
                 .toList();
     }

@@ -13,7 +13,9 @@ import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.dump.Dump;
 import io.clusterwire.nodes.dump.Observation;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -59,15 +61,37 @@ final class NodesShowCommand implements Callable<Integer> {
         for (String name : names) {
             reporting(() -> inputs.files(name).forEach(file -> reporting(() -> read(file))));
         }
-        List<Group> groups = AgreeingViews.of(parts);
-        for (int i = 0; i < groups.size(); i++) {
-            if (parts.size() > 1 || names.size() > 1) {
-                terminal.out().line((i == 0 ? "" : "\n") + heading(groups.get(i)));
-            }
-            print(groups.get(i));
+        if (!parts.isEmpty()) {
+            printTables(parts.size() > 1 || names.size() > 1);
         }
         parts.forEach(this::complain);
         return status;
+    }
+
+    /** The state is that of all views together, so it is printed once: above several tables, or with the only one. */
+    private void printTables(boolean withHeadings) {
+        Map<String, Observation> checked = new LinkedHashMap<>();
+        parts.stream()
+                .map(Part::observation)
+                .filter(DumpViews::isInformative)
+                .forEach(each -> checked.put("#" + checked.size(), each));
+        Verdict verdict = Verdict.of(checked);
+        List<Group> groups = AgreeingViews.of(parts);
+        boolean several = groups.stream().filter(NodesShowCommand::hasNodes).count() > 1;
+        if (several) {
+            terminal.out().line(verdict.headline().text()).line("");
+        }
+        for (int i = 0; i < groups.size(); i++) {
+            Group group = groups.get(i);
+            if (withHeadings) {
+                terminal.out().line((i == 0 ? "" : "\n") + heading(group));
+            }
+            if (hasNodes(group)) {
+                ShardTable.print(group, verdict, !several, terminal);
+            } else {
+                DumpTable.print(group.shown().observation(), terminal.out());
+            }
+        }
     }
 
     /** An input that cannot be read does not end the command. */
@@ -138,12 +162,12 @@ final class NodesShowCommand implements Callable<Integer> {
                 .strip();
     }
 
-    private void print(Group group) {
-        Observation one = group.shown().observation();
-        if (one.dump().view().map(ClusterView::nodes).orElse(List.of()).isEmpty()) {
-            DumpTable.print(one, terminal.out());
-        } else {
-            ShardTable.print(group, terminal);
-        }
+    private static boolean hasNodes(Group group) {
+        return !group.shown()
+                .dump()
+                .view()
+                .map(ClusterView::nodes)
+                .orElse(List.of())
+                .isEmpty();
     }
 }

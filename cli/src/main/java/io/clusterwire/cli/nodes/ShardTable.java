@@ -13,8 +13,6 @@ import io.clusterwire.nodes.ClusterNode.OpenSlot;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.NodeRole;
 import io.clusterwire.nodes.TopologyFormat;
-import io.clusterwire.nodes.check.CheckReport;
-import io.clusterwire.nodes.check.ClusterCheck;
 import io.clusterwire.nodes.dump.Dump;
 import io.clusterwire.nodes.dump.Observation;
 import io.clusterwire.slot.NodeId;
@@ -27,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +48,7 @@ final class ShardTable {
     /** The slots about which the other views are outdated. */
     private final SlotSet changed;
 
+    private final Verdict verdict;
     private final TextTable table;
     private final Map<NodeId, List<ClusterNode>> replicas = new HashMap<>();
     /** The line of each node in its own view, which alone has its open slots. */
@@ -61,7 +61,8 @@ final class ShardTable {
     private final Map<NodeId, String> addresses = new HashMap<>();
     private final Map<String, String> vars;
 
-    private ShardTable(Group group, Terminal terminal) {
+    private ShardTable(Group group, Verdict verdict, Terminal terminal) {
+        this.verdict = verdict;
         this.observations = group.parts().stream().map(Part::observation).toList();
         this.view = group.shown().dump().view().orElseThrow();
         this.changed = group.changed();
@@ -95,30 +96,37 @@ final class ShardTable {
     }
 
     /** Prints one table for listings with nodes that {@link AgreeingViews} has grouped. */
-    static void print(Group agreeing, Terminal terminal) {
-        ShardTable shards = new ShardTable(agreeing, terminal);
-        terminal.out().line(shards.summary()).line("");
+    static void print(Group agreeing, Verdict verdict, boolean withState, Terminal terminal) {
+        ShardTable shards = new ShardTable(agreeing, verdict, terminal);
+        terminal.out().line(withState ? shards.summary() : shards.size()).line("");
         shards.addRows();
         shards.table.print(terminal.out());
         shards.vars.forEach((name, value) -> terminal.out().line(EscapedText.harmless(name + " " + value)));
     }
 
-    private String summary() {
-        Map<String, Observation> named = new LinkedHashMap<>();
-        observations.stream().filter(each -> !each.isOutdated()).forEach(each -> named.put("#" + named.size(), each));
-        CheckReport report = ClusterCheck.standard()
-                .diagnose(named.isEmpty() ? Map.of("", observations.get(0)) : named)
-                .report();
+    private String size() {
         long shards = view.nodes().stream().filter(node -> slotCount(node) > 0).count();
-        String served = "";
-        if (CheckText.lacksSlots(report)) {
-            served = ", " + view.covered().size() + " of " + SlotHash.SLOT_COUNT + " slots in this excerpt";
-        } else if (report.slotsNotServed().isPresent()) {
-            served = ", " + (SlotHash.SLOT_COUNT - report.slotsNotServed().getAsInt()) + " of " + SlotHash.SLOT_COUNT
-                    + " slots served";
+        return Counted.of(shards, "shard") + ", " + Counted.of(view.nodes().size(), "node");
+    }
+
+    private String summary() {
+        Headline headline = verdict.headline();
+        OptionalInt lost = verdict.report().slotsNotServed();
+        String start = headline.state() + ": " + size();
+        if (headline.lacksSlots()) {
+            return start + ", " + view.covered().size() + " of " + SlotHash.SLOT_COUNT + " slots in this excerpt";
         }
-        return report.state().name().toLowerCase(Locale.ROOT) + ": " + Counted.of(shards, "shard") + ", "
-                + Counted.of(view.nodes().size(), "node") + served;
+        if (lost.isEmpty() || !headline.servesTheRest()) {
+            return start + "; " + headline.meaning();
+        }
+        return start + ", " + (SlotHash.SLOT_COUNT - lost.getAsInt()) + " of " + SlotHash.SLOT_COUNT + " slots served";
+    }
+
+    /** A table of outdated views shows the nodes as they were. */
+    private String condition(ClusterNode node) {
+        return observations.stream().allMatch(Observation::isOutdated)
+                ? ""
+                : verdict.conditions().of(node);
     }
 
     private Dump.@Nullable Counts counts(ClusterNode node) {
@@ -157,7 +165,8 @@ final class ShardTable {
         int slots = slotCount(node);
         boolean failed = node.hasFlag(ClusterNode.FAIL)
                 || node.hasFlag(ClusterNode.SUSPECTED)
-                || node.hasFlag(ClusterNode.NOADDR);
+                || node.hasFlag(ClusterNode.NOADDR)
+                || !condition(node).isEmpty();
         String name = node.hostname() == null ? "" : " " + node.hostname();
         table.row(
                 failed ? Tone.ERROR : null,
@@ -185,6 +194,8 @@ final class ShardTable {
             words.add("suspected");
         } else if (node.hasFlag(ClusterNode.HANDSHAKE)) {
             words.add("joining");
+        } else if (!condition(node).isEmpty()) {
+            words.add(condition(node));
         } else if (node.linkState().equals(ClusterNode.DISCONNECTED)) {
             words.add("no link");
         } else if (view.format() != TopologyFormat.SLOTS && view.format() != TopologyFormat.CLUSTER_PLAN) {

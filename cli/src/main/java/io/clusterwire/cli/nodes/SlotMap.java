@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -38,7 +39,7 @@ final class SlotMap {
      * @param number the number on the map, from 1
      * @param node the node
      * @param replicas its replicas
-     * @param isDown whether its slots are not served
+     * @param isDown whether clients get errors in its slots
      */
     record Owner(int number, ClusterNode node, List<ClusterNode> replicas, boolean isDown) {
         /** Everything about the owner in one line. */
@@ -83,12 +84,15 @@ final class SlotMap {
     private final int members;
     private final List<Finding> findings;
     private final boolean isQuorumLost;
+    private final NodeConditions conditions;
     private final State state;
     private final String headline;
     private final String origin;
 
     /** The map of one view, with the report on all views; a finding that several views have is shown once. */
-    SlotMap(String title, ClusterView view, CheckReport report) {
+    SlotMap(String title, ClusterView view, Verdict verdict) {
+        CheckReport report = verdict.report();
+        this.conditions = verdict.conditions();
         this.title = title;
         this.members = view.nodes().size();
         this.uncovered = view.covered().complement();
@@ -106,7 +110,7 @@ final class SlotMap {
                 .filter(finding -> finding.code().equals(Finding.NO_REPLICA))
                 .forEach(finding -> unreplicated.addAll(finding.nodes()));
         this.state = report.state();
-        this.headline = headline(report, view);
+        this.headline = verdict.headline().text();
         this.origin = origin(title, view);
         Arrays.fill(ownerOf, NOBODY);
         view.nodes().stream()
@@ -136,6 +140,7 @@ final class SlotMap {
     private void addOwner(ClusterView view, ClusterNode node) {
         boolean isDown = node.hasFlag(ClusterNode.FAIL)
                 || node.hasFlag(ClusterNode.NOADDR)
+                || conditions.isError(node)
                 || (isQuorumLost && node.hasFlag(ClusterNode.SUSPECTED));
         owners.add(new Owner(owners.size() + 1, node, view.replicasOf(node.id()), isDown));
         SlotSet slots = node.slots();
@@ -166,20 +171,6 @@ final class SlotMap {
                 && finding.nodes().stream()
                         .flatMap(id -> view.node(id).stream())
                         .anyMatch(node -> node.hasFlag(ClusterNode.FAIL) || node.hasFlag(ClusterNode.SUSPECTED));
-    }
-
-    private static String headline(CheckReport report, ClusterView view) {
-        int down = report.slotsNotServed().orElse(0);
-        return switch (report.state()) {
-            case DOWN ->
-                down == 0
-                        ? "down: commands with keys are rejected"
-                        : "down: " + (CheckText.lacksSlots(report) ? "at least " : "") + down + " of "
-                                + SlotHash.SLOT_COUNT + " slots are not served";
-            case DEGRADED -> "degraded: " + CheckText.degraded(report, view.format() != TopologyFormat.SLOTS);
-            case OK -> "ok: all slots are served";
-            case UNKNOWN -> "unknown: the input does not show whether all slots are served";
-        };
     }
 
     /** The name of the dump, who printed it, and the last time that it mentions. */
@@ -235,6 +226,20 @@ final class SlotMap {
 
     List<Finding> findings() {
         return findings;
+    }
+
+    /** What is wrong with a node, in capitals; empty if it is up. */
+    String fault(ClusterNode node) {
+        if (node.hasFlag(ClusterNode.FAIL)) {
+            return "FAILED";
+        }
+        boolean reachable = !node.hasFlag(ClusterNode.SUSPECTED) && !node.hasFlag(ClusterNode.NOADDR);
+        return reachable ? conditions.of(node).toUpperCase(Locale.ROOT) : "UNREACHABLE";
+    }
+
+    /** Whether an owner refuses only writes. */
+    boolean isReadOnly(Owner owner) {
+        return conditions.of(owner.node()).equals(NodeConditions.REFUSES_WRITES);
     }
 
     /** Whether an owner has slots and no healthy replica; an excerpt does not show that. */

@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Writes a slot map as one HTML page without scripts or external files: the picture, the findings with the commands that repair them, and all shards. A row of the
- * table leads to its shard on the map.
+ * Writes a slot map as one HTML page without scripts or external files: the findings with the commands that repair
+ * them, the picture, and all shards. A row of the table leads to its shard on the map.
  */
 final class SlotMapHtml {
     private static final int MOST_FINDINGS = 200;
@@ -17,6 +17,8 @@ final class SlotMapHtml {
         :root{color-scheme:light}
         body{font:15px/1.45 system-ui,sans-serif;margin:1rem auto;max-width:1640px;padding:0 1rem;color:#111;background:#fff}
         svg{max-width:100%;height:auto}
+        h1{font-size:1.6rem;margin:0}
+        .findings{margin-bottom:1.5rem}
         h2{margin:1.5rem 0 .3rem}
         table{border-collapse:collapse;width:100%}
         th,td{border-bottom:1px solid #ccc;padding:.25rem .6rem;text-align:left;vertical-align:top}
@@ -46,8 +48,8 @@ final class SlotMapHtml {
         out.element("title", map.headline() + " - " + map.title());
         out.raw("<style>\n" + STYLE + "</style>\n");
         out.close("head").open("body");
-        SlotMapSvg.write(map, out);
         findings();
+        SlotMapSvg.write(map, out);
         shards();
         out.close("body").close("html");
         return out.toString();
@@ -57,6 +59,7 @@ final class SlotMapHtml {
         if (map.findings().isEmpty()) {
             return;
         }
+        out.element("h1", map.headline());
         out.element("h2", "Findings");
         out.open("table", "class", "findings").open("tbody");
         for (Finding finding :
@@ -101,18 +104,17 @@ final class SlotMapHtml {
             }
             out.close("td");
             String hostname = node.hostname() == null ? "" : " " + node.hostname();
-            out.element("td", NodeNames.address(node) + hostname);
+            out.element("td", (NodeNames.address(node) + hostname + " " + map.fault(node)).strip());
             out.element("td", node.id().toString());
             out.element("td", String.valueOf(node.slotCount()));
             out.element("td", NodeNames.slots(node.slots()));
-            out.element(
-                    "td", owner.replicas().stream().map(SlotMapHtml::replica).collect(Collectors.joining(", ")));
+            out.element("td", owner.replicas().stream().map(this::replica).collect(Collectors.joining(", ")));
             out.close("tr");
         }
         out.close("tbody").close("table");
     }
 
-    private static String replica(ClusterNode node) {
-        return NodeNames.name(node) + (node.hasFlag(ClusterNode.FAIL) ? " FAILED" : "");
+    private String replica(ClusterNode node) {
+        return (NodeNames.name(node) + " " + map.fault(node)).strip();
     }
 }

@@ -25,7 +25,11 @@ final class SlotMapSvg {
     private static final int MOST_CHARACTERS = 70;
 
     /** A line of the panel: a swatch or none, and a text. */
-    private record Line(String fill, String text, boolean bold) {}
+    private record Line(String fill, String text, boolean bold, boolean alarm) {
+        Line(String fill, String text, boolean bold) {
+            this(fill, text, bold, false);
+        }
+    }
 
     private final SlotMap map;
     private final Markup out;
@@ -83,12 +87,9 @@ final class SlotMapSvg {
         }
         for (int i = 0; below && i < map.owners().size(); i++) {
             int x = 16 + i / rows * ((WIDTH - 16) / COLUMNS);
+            SlotMap.Owner owner = map.owners().get(i);
             line(
-                    new Line(
-                            grid.fill(i),
-                            shortText(map.owners().get(i))
-                                    + failedReplicas(map.owners().get(i)),
-                            false),
+                    lineOf(owner.node(), grid.fill(i), shortText(owner) + failedReplicas(owner)),
                     x,
                     HEADER + SlotGrid.HEIGHT + 30 + i % rows * LINE);
         }
@@ -117,7 +118,8 @@ final class SlotMapSvg {
                     grid.fill(SlotMap.NOBODY), "not in the input: " + NodeNames.slots(map.uncovered()), false));
         }
         if (!down.isEmpty() || unowned) {
-            lines.add(new Line("", "Not served", true));
+            boolean readable = !unowned && down.stream().allMatch(map::isReadOnly);
+            lines.add(new Line("", readable ? "Served only for reads" : "Not served", true));
         }
         if (unowned) {
             lines.add(new Line(grid.fill(SlotMap.NOBODY), "no owner: " + NodeNames.slots(map.uncovered()), false));
@@ -171,22 +173,22 @@ final class SlotMapSvg {
         String slots = owner.node().slotCount() == 0
                 ? "no slots"
                 : "slots " + NodeNames.slots(owner.node().slots());
-        lines.add(new Line(grid.fill(owner.number() - 1), shortText(owner) + ", " + slots, false));
+        lines.add(lineOf(owner.node(), grid.fill(owner.number() - 1), shortText(owner) + ", " + slots));
         for (ClusterNode replica : owner.replicas()) {
-            lines.add(new Line(
-                    "", "\u2003\u2003\u2003replica " + NodeNames.address(replica) + " " + health(replica), false));
+            lines.add(lineOf(
+                    replica, "", "\u2003\u2003\u2003replica " + NodeNames.address(replica) + " " + health(replica)));
         }
         if (owner.replicas().isEmpty() && map.lacksReplica(owner)) {
             lines.add(new Line("", "\u2003\u2003\u2003no replica", false));
         }
     }
 
-    private static String health(ClusterNode node) {
-        if (node.hasFlag(ClusterNode.FAIL)) {
-            return "FAILED";
-        }
-        boolean reachable = !node.hasFlag(ClusterNode.SUSPECTED) && !node.hasFlag(ClusterNode.NOADDR);
-        return reachable ? "up" : "UNREACHABLE";
+    private Line lineOf(ClusterNode node, String fill, String text) {
+        return new Line(fill, text, false, !map.fault(node).isEmpty());
+    }
+
+    private String health(ClusterNode node) {
+        return map.fault(node).isEmpty() ? "up" : map.fault(node);
     }
 
     private String failedReplicas(SlotMap.Owner owner) {
@@ -196,9 +198,8 @@ final class SlotMapSvg {
         return healthy == 0 && map.lacksReplica(owner) ? ", no replica" : "";
     }
 
-    private static String shortText(SlotMap.Owner owner) {
-        return owner.number() + ": " + NodeNames.address(owner.node())
-                + (owner.isDown() ? " " + health(owner.node()) : "");
+    private String shortText(SlotMap.Owner owner) {
+        return (owner.number() + ": " + NodeNames.address(owner.node()) + " " + map.fault(owner.node())).strip();
     }
 
     private void line(Line line, int x, int y) {
@@ -207,7 +208,6 @@ final class SlotMapSvg {
         }
         String text =
                 line.text().length() > MOST_CHARACTERS ? line.text().substring(0, MOST_CHARACTERS) + "…" : line.text();
-        boolean alarm = text.contains("FAILED") || text.contains("UNREACHABLE");
         out.element(
                 "text",
                 text,
@@ -216,8 +216,8 @@ final class SlotMapSvg {
                 "y",
                 y,
                 "font-weight",
-                line.bold() || alarm ? "bold" : "normal",
+                line.bold() || line.alarm() ? "bold" : "normal",
                 "fill",
-                alarm ? "#a00d24" : "#111");
+                line.alarm() ? "#a00d24" : "#111");
     }
 }

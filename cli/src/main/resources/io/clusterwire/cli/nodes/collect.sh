@@ -96,7 +96,7 @@ find_route() {
 
 # is_view_of ID: whether this node has printed the listing in $reply.
 is_view_of() {
-    say "$reply" | grep -q "^$1 [^ ]* myself"
+    say "$reply" | awk -v id="$1" '$1 "" == id && $3 ~ /^myself/ { found = 1 } END { exit !found }'
 }
 
 visit() {
@@ -118,7 +118,7 @@ visit() {
     shown_as=$1 listing=$reply
     find_route "$id" "$1" "$listing"
     set -- "$route"
-    watch_node "$shown_as/$id@$1" "$listing"
+    watch_node "$id@$1" "$listing" "$shown_as"
     probes=''
     call_unless_hung "$1" INFO server && case $reply in
         *valkey_version:*) note server valkey ;;

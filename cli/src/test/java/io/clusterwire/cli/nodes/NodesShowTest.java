@@ -221,7 +221,7 @@ class NodesShowTest {
         CliRun run = CliRun.of("nodes", "show", folder.toString());
 
         assertThat(run.out())
-                .startsWith("2 views agree: ")
+                .startsWith("degraded: all slots are served, but there are problems\n\n2 views agree: ")
                 .contains("b 192.0.2.2:6379 (nodes)")
                 .containsOnlyOnce("suspected");
     }
@@ -274,7 +274,8 @@ class NodesShowTest {
                 duringReshard(1, 10, "", "11-29") + duringReshard(2, 20, "", "20-29") + duringReshard(3, 30, "", "");
 
         assertThat(show(dump, "text").out())
-                .startsWith("- 192.0.2.1:6379 (nodes)")
+                .startsWith("degraded: there are errors")
+                .contains("\n- 192.0.2.1:6379 (nodes)")
                 .contains(" 10-8191", "2 views differ only", " 30-8191");
     }
 

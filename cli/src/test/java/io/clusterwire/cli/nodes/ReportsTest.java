@@ -37,7 +37,7 @@ class ReportsTest {
 
     @Test
     void shouldFindTheReports() throws IOException {
-        assertThat(reports()).hasSize(60);
+        assertThat(reports()).hasSize(61);
     }
 
     @ParameterizedTest

@@ -1,8 +1,5 @@
 package io.clusterwire.nodes.check;
 
-import io.clusterwire.nodes.check.Finding.Severity;
-import io.clusterwire.slot.SlotSet;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
@@ -23,9 +20,9 @@ public record CheckReport(
     public enum State {
         /** Slots are not served, or the cluster does not accept writes. */
         DOWN,
-        /** Every slot is served, but something is wrong. */
+        /** No slot is known to be down, but there is an error or a warning. */
         DEGRADED,
-        /** Every slot is served, and nothing is wrong. */
+        /** Every slot is served. Only views that newer ones have replaced can have errors or warnings. */
         OK,
         /** The input does not show it. */
         UNKNOWN
@@ -50,28 +47,5 @@ public record CheckReport(
     /** {@return all findings, first those about differences between views} */
     public Stream<Finding> findings() {
         return Stream.concat(viewChecks.stream(), checks.stream());
-    }
-
-    /** One report for several clusters: the state of the worst. */
-    static CheckReport join(List<CheckReport> clusters) {
-        Findings separate = new Findings();
-        String message = "The views are of " + clusters.size() + " clusters that have no node in common.";
-        separate.add(Severity.INFO, Finding.SEPARATE_CLUSTERS, List.of(), SlotSet.EMPTY, message);
-        return new CheckReport(
-                Collections.min(clusters.stream().map(CheckReport::state).toList()),
-                clusters.stream()
-                        .map(CheckReport::slotsNotServed)
-                        .filter(OptionalInt::isPresent)
-                        .max((a, b) -> Integer.compare(a.getAsInt(), b.getAsInt()))
-                        .orElse(OptionalInt.empty()),
-                clusters.stream().mapToInt(CheckReport::views).sum(),
-                sorted(clusters.stream().flatMap(cluster -> cluster.checks().stream())),
-                sorted(Stream.concat(
-                        separate.sorted().stream(),
-                        clusters.stream().flatMap(cluster -> cluster.viewChecks().stream()))));
-    }
-
-    private static List<Finding> sorted(Stream<Finding> findings) {
-        return findings.sorted(Findings.MOST_SEVERE_FIRST).toList();
     }
 }

@@ -2,10 +2,12 @@ package io.clusterwire.nodes.check;
 
 import io.clusterwire.nodes.ClusterInfo;
 import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.check.Finding.Severity;
 import io.clusterwire.nodes.dump.Dump;
 import io.clusterwire.nodes.dump.Observation;
 import io.clusterwire.nodes.dump.Trouble;
 import io.clusterwire.nodes.internal.ShellWords;
+import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -109,7 +111,8 @@ public final class ClusterCheck {
     }
 
     /**
-     * As {@link #checkDumps}, with the other replies of the nodes: INFO replication, ROLE and DBSIZE.
+     * As {@link #checkDumps}, with the other replies of the nodes: INFO replication, ROLE, DBSIZE and the probes of the
+     * collect script. The state is the one that {@code clusterwire nodes check} prints.
      *
      * @param observations the listings in the order in which they were printed, by the names that findings use
      * @return the report and the sequence of its repairs
@@ -125,14 +128,31 @@ public final class ClusterCheck {
                 views.add(new ViewFacts(name, each, words, null));
             }
         });
-        List<CheckReport> reports = new ArrayList<>();
+        return diagnoseGroups(ViewGroup.of(MovedNodes.corrected(views)), views.size() > 1, words);
+    }
+
+    private Diagnosis diagnoseGroups(List<ViewGroup> groups, boolean named, String words) {
+        StateSummary summary = new StateSummary();
+        List<Finding> checks = new ArrayList<>();
+        List<Finding> viewChecks = new ArrayList<>();
         List<Diagnosis.Action> actions = new ArrayList<>();
-        for (ViewGroup group : ViewGroup.of(MovedNodes.corrected(views))) {
+        for (ViewGroup group : groups) {
             GroupCheck check = new GroupCheck(group, epochsMatter, zones);
-            reports.add(check.report(views.size() > 1));
+            check.addTo(summary);
+            viewChecks.addAll(check.viewChecks());
+            checks.addAll(check.checks(named));
             actions.addAll(check.actions());
         }
-        return new Diagnosis(reports.size() == 1 ? reports.get(0) : CheckReport.join(reports), words, actions);
+        if (groups.size() > 1) {
+            String message = "The views are of " + groups.size() + " clusters that have no node in common.";
+            viewChecks.add(new Finding(
+                    Finding.SEPARATE_CLUSTERS, Severity.INFO, List.of(), SlotSet.EMPTY, message, Map.of(), List.of()));
+        }
+        checks.sort(Findings.MOST_SEVERE_FIRST);
+        viewChecks.sort(Findings.MOST_SEVERE_FIRST);
+        int views = groups.stream().mapToInt(ViewGroup::size).sum();
+        CheckReport report = new CheckReport(summary.state(), summary.slotsNotServed(), views, checks, viewChecks);
+        return new Diagnosis(report, words, actions);
     }
 
     /** Whether a CLUSTER INFO is outdated, and the text around it reports no other trouble. */

@@ -133,6 +133,13 @@ public record Finding(
     public static final String NOT_SERVING = "not-serving";
     /** A member reports {@code cluster_state:fail}, and refuses commands with keys in every slot. */
     public static final String KEYS_REFUSED = "keys-refused";
+    /**
+     * A primary refuses writes with MISCONF, OOM or NOREPLICAS. It is a warning if the input shows only that it may.
+     * Only {@link ClusterCheck#diagnose} has the replies that show this.
+     *
+     * @since 0.1.0-M10
+     */
+    public static final String WRITES_REFUSED = "writes-refused";
     /** A primary has keys in slots that it neither owns nor imports, which no client can read. */
     public static final String STRANDED_KEYS = "stranded-keys";
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Runs all checks on the views of one cluster, and gives the findings their repairs. */
 final class GroupCheck {
@@ -82,6 +83,10 @@ final class GroupCheck {
                 placement == null || !ViewFacts.showsReplicas(placement.facts.format())
                         ? List.of()
                         : PlacementRepair.of(placement, all(group.current)));
+        // Last, because refused writes explain no line of trouble and prevent no repair.
+        Stream.concat(group.current.stream(), group.gone.stream())
+                .distinct()
+                .forEach(facts -> service.checkWrites(facts, findings(facts)));
     }
 
     private Findings findings(ViewFacts facts) {
@@ -94,16 +99,25 @@ final class GroupCheck {
         return all;
     }
 
-    /** The report; if {@code named}, findings have the name of their view. */
-    CheckReport report(boolean named) {
-        StateSummary summary = new StateSummary(disowned);
+    /** Adds all that is about the present. A detached view shows no state, but its findings count. */
+    void addTo(StateSummary summary) {
         group.current.stream()
                 .filter(facts -> !detached.contains(facts))
-                .forEach(facts -> summary.add(facts, findings(facts).sorted()));
-        List<Finding> viewChecks = between.sorted().stream().map(repairs::addTo).toList();
+                .forEach(facts -> summary.addView(facts, findings(facts).sorted(), disowned));
+        summary.addFindings(all(List.copyOf(detached)));
+    }
+
+    /** The findings about differences between the views. */
+    List<Finding> viewChecks() {
+        return between.sorted().stream().map(repairs::addTo).toList();
+    }
+
+    /** The findings about each view; if {@code named}, they have the name of their view. */
+    List<Finding> checks(boolean named) {
         List<Finding> checks = new ArrayList<>();
         // Pasted listings can be of different times. The collect script adds INFO replication to each.
         Set<NodeId> collected = new HashSet<>();
+        group.refusingNodes().forEach(node -> collected.add(node.id()));
         group.current.stream()
                 .filter(facts -> !facts.observation.replication().isEmpty())
                 .forEach(facts -> facts.view.myself().ifPresent(node -> collected.add(node.id())));
@@ -118,11 +132,10 @@ final class GroupCheck {
                 checks.add(HealthCheck.noteReplies(named ? noted.in(facts.name) : noted, collected));
             }
         });
-        checks.sort(Findings.MOST_SEVERE_FIRST);
-        return new CheckReport(summary.state(viewChecks), summary.slotsNotServed(), group.size(), checks, viewChecks);
+        return checks;
     }
 
-    /** The repairs that {@link #report} has chosen. */
+    /** The repairs that {@link #viewChecks} and {@link #checks} have chosen. */
     List<Diagnosis.Action> actions() {
         return repairs.actions();
     }

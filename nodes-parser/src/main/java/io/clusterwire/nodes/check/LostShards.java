@@ -32,7 +32,7 @@ final class LostShards {
     /**
      * Finds the lost shards. {@code running} are the nodes that some view shows as healthy, {@code claimed} the slots
      * that nodes claim in their own views, {@code open} those that they migrate or import, and {@code returning} the
-     * owners whose shards have a stray node.
+     * owners whose shards have a stray or loading node.
      */
     LostShards(Collection<ViewFacts> views, Set<NodeId> running, SlotSet claimed, SlotSet open, Set<NodeId> returning) {
         ViewFacts facts = views.stream()

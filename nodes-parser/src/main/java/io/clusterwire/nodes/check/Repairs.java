@@ -114,6 +114,14 @@ final class Repairs {
                 }
             }
         }
+        // A node that loads its data is marked as failed, but will return with its keys.
+        Set<NodeId> returning = new HashSet<>();
+        for (ClusterNode node : group.refusingNodes()) {
+            alive.add(node.id());
+            inUse.add(node.id());
+            own.addAll(node.slots());
+            returning.add(Objects.requireNonNullElse(ViewFacts.primaryId(node), node.id()));
+        }
         reachedByMajority.addAll(alive);
         claimed = own.build();
         moves = new OpenSlots(group.current);
@@ -125,11 +133,11 @@ final class Repairs {
         reachable.keySet().removeAll(replaced);
         // Views from before the end of a node still list it as healthy.
         group.gone.stream()
+                .filter(facts -> !views.contains(facts))
                 .map(facts -> facts.view.myself().orElseThrow().id())
-                .filter(id -> !alive.contains(id))
                 .forEach(reachable::remove);
         strays = StrayRepair.of(group.strays, alive, replication, open);
-        Set<NodeId> returning = new HashSet<>(replaced);
+        returning.addAll(replaced);
         group.strays.stream()
                 .map(Strays.Stray::shard)
                 .filter(Objects::nonNull)

@@ -6,6 +6,7 @@ import io.clusterwire.slot.SlotSet;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param membersChanged whether the node has learned of a member or forgotten one
  * @param migrationRunning whether a tool was working on the node's open slots
  * @param unanswered if the node was gone, its slots in the newest listing of any node; otherwise null
+ * @param refusal if the node counts as gone although it runs, its reply, such as {@code LOADING}; otherwise empty
  */
 record SecondLook(
         boolean answered,
@@ -25,10 +27,15 @@ record SecondLook(
         @Nullable Map<NodeId, SlotSet> lastOwners,
         boolean membersChanged,
         boolean migrationRunning,
-        @Nullable SlotSet unanswered) {
+        @Nullable SlotSet unanswered,
+        String refusal) {
     /** Errors of a node that runs. Clients may have another login than the script. */
     static final Pattern LOGIN = Pattern.compile("NOPERM|NOAUTH|WRONGPASS");
 
+    /** Errors of a node that runs, and refuses clients. */
+    static final Pattern REFUSAL = Pattern.compile("\\b(?:BUSY|LOADING)\\b|max number of clients");
+
+    private static final String LOADING = "LOADING";
     private static final Pattern OWNER = Pattern.compile("[0-9a-zA-Z]{40}=[0-9,-]++");
 
     /** Reads the fields that the script has added to the view of {@code self}. */
@@ -36,15 +43,22 @@ record SecondLook(
         String changed = fields.get("slots_changed");
         String owners = fields.get("last_owners");
         String left = fields.get("slots_unanswered");
-        boolean refused =
-                LOGIN.matcher(fields.getOrDefault("not_checked_changes", "")).find();
+        String reason = fields.getOrDefault("not_checked_changes", "").replace('_', ' ');
+        // Only this probe shows a load in the dumps of older scripts, or a load that follows no restart.
+        if (left == null && fields.getOrDefault("not_checked_stranded_keys", "").startsWith(LOADING)) {
+            left = "";
+            reason = LOADING;
+        }
+        boolean refused = LOGIN.matcher(reason).find();
+        Matcher refusal = REFUSAL.matcher(reason);
         return new SecondLook(
                 changed != null,
                 changed == null ? SlotSet.EMPTY : parseOr(changed, SlotSet.EMPTY),
                 owners == null ? null : parseOwners(owners),
                 fields.containsKey("members_changed"),
                 fields.containsKey("migration_running"),
-                left == null || self == null || refused ? null : parseOr(left, self.slots()));
+                left == null || self == null || refused ? null : parseOr(left, self.slots()),
+                refusal.find() ? refusal.group() : "");
     }
 
     private static SlotSet parseOr(String slots, SlotSet ifDamaged) {
@@ -70,9 +84,14 @@ record SecondLook(
         return owners;
     }
 
-    /** Whether the node had stopped, was hanging, or had been reset or replaced. */
+    /** Whether the node had stopped, was hanging, refused clients, or had been reset or replaced. */
     boolean isGone() {
         return unanswered != null;
+    }
+
+    /** Whether the node was reading its data files. Its other replies then say nothing about the cluster. */
+    boolean isLoading() {
+        return refusal.equals(LOADING);
     }
 
     /** The slots that the last listing certainly ascribes to a node, given those that the view ascribes to it. */

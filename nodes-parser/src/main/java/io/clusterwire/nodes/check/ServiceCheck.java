@@ -3,6 +3,7 @@ package io.clusterwire.nodes.check;
 import io.clusterwire.nodes.ClusterInfo;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterNode.OpenSlot;
+import io.clusterwire.nodes.Endpoint;
 import io.clusterwire.nodes.check.Finding.Severity;
 import io.clusterwire.nodes.dump.Trouble;
 import io.clusterwire.nodes.internal.ShellScript;
@@ -22,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 /** Finds keys that clients cannot use although the cluster bus reports their owner as healthy. */
 final class ServiceCheck {
     private static final Pattern ADDRESS = Pattern.compile("(?:^|\\s)\\[?([^\\s\\[\\]]+?)]?(:[0-9]{1,5})\\b");
-    private static final Pattern REFUSAL = Pattern.compile("\\b(?:BUSY|LOADING)\\b|max number of clients");
 
     private final List<ViewFacts> views;
     private final SlotSet changed;
@@ -30,6 +30,9 @@ final class ServiceCheck {
     private final SlotSet takenOver;
 
     private final Set<String> reported = new HashSet<>();
+    /** The addresses at which nodes gave a view, and refused clients at the end of the collect script. */
+    private final Set<String> refusing = new HashSet<>();
+
     private final Set<NodeId> silent = new HashSet<>();
     private final Set<NodeId> reached = new HashSet<>();
     private final SlotSet.Builder refused = SlotSet.builder();
@@ -54,6 +57,12 @@ final class ServiceCheck {
         replies.forEach(facts ->
                 facts.view.myself().filter(facts::hasAnsweredAtItsAddress).ifPresent(node -> reached.add(node.id())));
         replies.forEach(facts -> facts.dump.context().troubles().forEach(this::addSilence));
+        for (ViewFacts facts : group.gone) {
+            Endpoint queried = facts.dump.context().queried();
+            if (queried != null && !facts.secondLook.refusal().isEmpty()) {
+                refusing.add(queried.host() + ":" + queried.port());
+            }
+        }
     }
 
     private void addSilence(Trouble trouble) {
@@ -102,7 +111,7 @@ final class ServiceCheck {
 
     /** Whether a line says that a node runs and refuses clients. */
     static boolean isRefusal(Trouble trouble) {
-        return REFUSAL.matcher(trouble.text()).find()
+        return SecondLook.REFUSAL.matcher(trouble.text()).find()
                 && ADDRESS.matcher(trouble.text()).find();
     }
 
@@ -111,13 +120,14 @@ final class ServiceCheck {
         boolean inside = !silent.isEmpty() && isInsideNetwork(facts);
         for (Trouble trouble : facts.dump.context().troubles()) {
             Matcher found = ADDRESS.matcher(trouble.text());
-            Matcher refusal = REFUSAL.matcher(trouble.text());
+            Matcher refusal = SecondLook.REFUSAL.matcher(trouble.text());
             if (!found.find()) {
                 continue;
             }
             String address = found.group(1) + found.group(2);
             if (refusal.find()) {
-                if (reported.add(address)) {
+                // A node that refused until the end is reported by its id, in reportGone.
+                if (!refusing.contains(address) && reported.add(address)) {
                     reportRefusal(address, refusal.group(), findings);
                 }
             } else if (trouble.text().startsWith(ShellScript.NO_ANSWER)) {
@@ -134,6 +144,11 @@ final class ServiceCheck {
                 && views.stream().allMatch(facts -> facts.secondLook.lastOwners() == null)) {
             slots = SlotSet.EMPTY; // It has given its slots away, and loads the data of its new primary.
         }
+        addRefusal(node, address, reply, slots, findings);
+    }
+
+    private void addRefusal(
+            @Nullable ClusterNode node, String address, String reply, SlotSet slots, Findings findings) {
         refused.addAll(slots);
         String cause = switch (reply) {
             case "BUSY" ->
@@ -175,6 +190,10 @@ final class ServiceCheck {
         SlotSet slots = Objects.requireNonNull(facts.secondLook.unanswered())
                 .minus(takenOver)
                 .union(slotsSentTo(node));
+        if (!facts.secondLook.refusal().isEmpty()) {
+            addRefusal(node, facts.name, facts.secondLook.refusal(), slots, findings);
+            return;
+        }
         String message = HealthCheck.subject(node)
                 + (slots.isEmpty()
                         ? " stopped answering or left the cluster while the dump was collected. It has no slots now."
@@ -216,12 +235,26 @@ final class ServiceCheck {
         return refused.build();
     }
 
+    /** Checks whether the queried node accepts the writes that clients send to it, also after ASK. */
+    void checkWrites(ViewFacts facts, Findings findings) {
+        ClusterNode node = facts.view.myself().orElse(null);
+        if (node == null || facts.observation.isOutdated() || facts.secondLook.isLoading()) {
+            return;
+        }
+        SlotSet owned = Objects.requireNonNullElse(facts.secondLook.unanswered(), node.slots());
+        SlotSet slots = owned.union(arriving.getOrDefault(node.id(), SlotSet.EMPTY));
+        if (!slots.isEmpty() && (node.primaryId() == null || node.slotRangeCount() > 0)) {
+            new WriteCheck(facts, slots, findings).run();
+        }
+    }
+
     /** Checks what the queried node says about itself. */
     static void checkOwnState(ViewFacts facts, Findings findings) {
         ClusterInfo info = facts.info();
         if (info != null
                 && "fail".equals(info.get(ClusterInfo.STATE))
                 && !facts.isAlone()
+                && !facts.secondLook.isLoading()
                 && !SlotCheck.hasNoOwner(info)
                 && info.number("cluster_known_nodes").orElse(0) != 1) {
             String message = "With cluster_state:fail a node refuses all keys, also in slots that have a healthy owner."

@@ -9,34 +9,37 @@ import io.clusterwire.slot.SlotSet;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** Derives the state of a cluster from the states of its views: the most severe one counts. */
+/** Derives the state from the current views and findings: the most severe one counts. Nothing else decides a state. */
 final class StateSummary {
-    private final SlotSet disowned;
     private State state = State.UNKNOWN;
     private boolean unread;
     private boolean warned;
+    private boolean refusesWrites;
     private OptionalInt notServed = OptionalInt.empty();
 
-    /** A summary without views; slots that are {@code disowned} are not served, whatever single views show. */
-    StateSummary(SlotSet disowned) {
-        this.disowned = disowned;
+    /** Adds findings about the present. */
+    void addFindings(List<Finding> findings) {
+        warned |= warns(findings);
+        refusesWrites |= findings.stream()
+                .anyMatch(finding ->
+                        finding.code().equals(Finding.WRITES_REFUSED) && finding.severity() == Severity.ERROR);
     }
 
-    /** Adds a view and the findings about it. */
-    void add(ViewFacts facts, List<Finding> findings) {
-        OptionalInt count = slotsNotServed(facts, findings);
+    /** Adds a view and the findings about it. Slots that are {@code disowned} are not served, whatever it shows. */
+    void addView(ViewFacts facts, List<Finding> findings, SlotSet disowned) {
+        OptionalInt count = slotsNotServed(facts, findings, disowned);
         if (count.orElse(-1) > notServed.orElse(-1)) {
             notServed = count;
         }
         unread |= facts.dump.hasUnreadText();
-        warned |= warns(findings);
+        addFindings(findings);
         State one = stateOf(facts, count.orElse(0), findings);
         if (one.compareTo(state) < 0) {
             state = one;
         }
     }
 
-    private OptionalInt slotsNotServed(ViewFacts facts, List<Finding> findings) {
+    private static OptionalInt slotsNotServed(ViewFacts facts, List<Finding> findings, SlotSet disowned) {
         ClusterInfo info = facts.info();
         if (!facts.view.nodes().isEmpty()) {
             SlotSet.Builder lost =
@@ -76,12 +79,14 @@ final class StateSummary {
         return facts.format() == TopologyFormat.SLOTS ? State.UNKNOWN : State.OK;
     }
 
-    /** The state of the cluster, given the findings about differences between the views. */
-    State state(List<Finding> viewChecks) {
+    State state() {
+        if (refusesWrites) {
+            return State.DOWN;
+        }
         if (state != State.OK) {
             return state;
         }
-        if (warned || warns(viewChecks)) {
+        if (warned) {
             return State.DEGRADED;
         }
         return unread ? State.UNKNOWN : State.OK;

@@ -111,7 +111,8 @@ final class TroubleCheck {
                 continue; // The other lines say why.
             }
             boolean down = trouble.kind() == Trouble.Kind.CLUSTER_DOWN;
-            if (texts.add(trouble.text()) && !isExplained(trouble) && !(stray && down)) {
+            boolean aboutState = down || trouble.kind() == Trouble.Kind.UNCOVERED_SLOTS;
+            if (texts.add(trouble.text()) && !isExplained(trouble) && !(stray && aboutState)) {
                 ClusterInfo info = facts.info();
                 boolean alone = down
                         && info != null

@@ -207,6 +207,11 @@ final class ViewFacts {
                 && view.nodes().stream().allMatch(node -> node.isMyself() || node.hasFlag(ClusterNode.HANDSHAKE));
     }
 
+    /** Whether {@code --cluster check} found one node, and tried to reach no other. */
+    boolean isAloneByTool() {
+        return format() == TopologyFormat.CLUSTER_CHECK && view.nodes().size() == 1 && !isExtract() && !lacksReplies();
+    }
+
     /** Whether the collect script found the node alone, without slots and without keys. MEET cannot cost it data. */
     boolean isBlank() {
         return secondLook.answered()

@@ -60,6 +60,14 @@ final class ViewGroup {
         }
     }
 
+    /** The own lines of the nodes of {@link #gone} that run, and only refuse clients. */
+    List<ClusterNode> refusingNodes() {
+        return gone.stream()
+                .filter(facts -> !facts.secondLook.refusal().isEmpty())
+                .map(facts -> facts.view.myself().orElseThrow())
+                .toList();
+    }
+
     private static boolean showsCluster(ViewFacts facts) {
         return facts.hasOwners() && ViewFacts.showsVoters(facts.format());
     }
@@ -131,7 +139,7 @@ final class ViewGroup {
     /** Beside a view with all slots, those of new or reset nodes: they know no other node, and no view ascribes a slot to them. */
     List<ViewFacts> ofEmptyNodes() {
         List<ViewFacts> alone = current.stream()
-                .filter(facts -> !facts.hasOwners() && facts.isAlone())
+                .filter(facts -> !facts.hasOwners() && (facts.isAlone() || facts.isAloneByTool()))
                 .toList();
         if (alone.isEmpty()
                 || current.stream().noneMatch(facts -> facts.missingSlots().isEmpty())) {
@@ -147,8 +155,7 @@ final class ViewGroup {
                     .forEach(node -> owners.add(node.id()));
         }
         return alone.stream()
-                .filter(facts ->
-                        !owners.contains(facts.view.myself().orElseThrow().id()))
+                .filter(facts -> facts.view.nodes().stream().noneMatch(node -> owners.contains(node.id())))
                 .toList();
     }
 

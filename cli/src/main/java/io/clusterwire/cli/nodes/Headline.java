@@ -1,0 +1,137 @@
+package io.clusterwire.cli.nodes;
+
+import io.clusterwire.cli.console.Counted;
+import io.clusterwire.nodes.check.CheckReport;
+import io.clusterwire.nodes.check.Finding;
+import io.clusterwire.nodes.check.Finding.Severity;
+import io.clusterwire.nodes.dump.Dump;
+import io.clusterwire.nodes.dump.Observation;
+import io.clusterwire.slot.SlotHash;
+import io.clusterwire.slot.SlotSet;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** Puts the state of a report into words, for the check, the table and the map. */
+final class Headline {
+    /** Warnings that can mean that clients do not reach the owner of a slot. */
+    private static final Set<String> DOUBTS = Set.of(Finding.REPORTED_TROUBLE, Finding.DUPLICATE_ADDRESS);
+
+    private final CheckReport report;
+    /** False for CLUSTER SLOTS alone, which lists a dead primary like a healthy one. */
+    private final boolean showsHealth;
+
+    Headline(CheckReport report, Collection<Observation> observations) {
+        this.report = report;
+        this.showsHealth = !observations.stream().allMatch(each -> each.dump().content() instanceof Dump.Slots);
+    }
+
+    /** The state, such as {@code down}. */
+    String state() {
+        return report.state().name().toLowerCase(Locale.ROOT);
+    }
+
+    /** What the state means for clients. */
+    String meaning() {
+        int lost = report.slotsNotServed().orElse(0);
+        return switch (report.state()) {
+            case DOWN ->
+                lost == 0
+                        ? outage()
+                        : (lacksSlots() ? "at least " : "") + lost + " of " + SlotHash.SLOT_COUNT
+                                + " slots are not served" + refusal();
+            case DEGRADED -> degraded();
+            case OK -> "all slots are served" + (has(ProbeCheck.NOT_CHECKED) ? ", but some checks were not made" : "");
+            case UNKNOWN -> "the input does not show whether all slots are served";
+        };
+    }
+
+    /** The state and its meaning. */
+    String text() {
+        return state() + ": " + meaning();
+    }
+
+    /** Whether the slots that the report does not count as lost are known to be served. */
+    boolean servesTheRest() {
+        return switch (report.state()) {
+            case OK -> true;
+            case DEGRADED -> errors().isEmpty() && !isInDoubt();
+            case DOWN -> report.slotsNotServed().orElse(0) > 0 && !has(Finding.KEYS_REFUSED) && !hasSilentOwner();
+            case UNKNOWN -> false;
+        };
+    }
+
+    private String degraded() {
+        if (hasSilentOwner()) {
+            return "a primary with slots did not reply to the client, although no node reports it as failed";
+        }
+        List<String> errors = errors();
+        if (!errors.isEmpty()) {
+            return errors.contains(Finding.SUSPECTED)
+                    ? "a primary with slots does not reply, and has not been declared failed"
+                    : "there are errors, and clients may be unable to use some slots";
+        }
+        return isInDoubt()
+                ? "there are problems, and the input does not show that every slot is served"
+                : "all slots are served, but there are problems";
+    }
+
+    /** The slots of a primary that does not reply are not known to be down, nor to be served. */
+    private boolean hasSilentOwner() {
+        return report.findings()
+                .anyMatch(finding -> finding.code().equals(Finding.REPORTED_TROUBLE)
+                        && !finding.nodes().isEmpty()
+                        && !finding.slots().isEmpty());
+    }
+
+    private boolean isInDoubt() {
+        return !showsHealth || DOUBTS.stream().anyMatch(this::has);
+    }
+
+    private List<String> errors() {
+        return report.findings()
+                .filter(finding -> finding.severity() == Severity.ERROR)
+                .map(Finding::code)
+                .toList();
+    }
+
+    /** Whether an excerpt lacks the owners of some slots. */
+    boolean lacksSlots() {
+        return report.findings()
+                        .filter(finding -> finding.code().equals(Finding.EXTRACT)
+                                && !finding.slots().isEmpty())
+                        .count()
+                >= Math.max(1, report.views());
+    }
+
+    private String refusal() {
+        long refusing = count(Finding.KEYS_REFUSED);
+        if (refusing == 0) {
+            return "";
+        }
+        return refusing >= report.views() - count(Finding.STRAY_NODE)
+                ? ", and all keys are refused"
+                : ", and all keys are refused at " + Counted.of(refusing, "node");
+    }
+
+    private long count(String code) {
+        return report.findings().filter(finding -> finding.code().equals(code)).count();
+    }
+
+    private boolean has(String code) {
+        return report.findings().anyMatch(finding -> finding.code().equals(code));
+    }
+
+    /** What is down if every slot has a healthy owner. */
+    private String outage() {
+        SlotSet refusing = report.findings()
+                .filter(finding ->
+                        finding.code().equals(Finding.WRITES_REFUSED) && finding.severity() == Severity.ERROR)
+                .map(Finding::slots)
+                .reduce(SlotSet.EMPTY, SlotSet::union);
+        return refusing.isEmpty() || has(Finding.KEYS_REFUSED) || has(Finding.QUORUM_LOST)
+                ? "the cluster does not accept commands with keys"
+                : "writes are refused in " + refusing.size() + " of " + SlotHash.SLOT_COUNT + " slots";
+    }
+}
