@@ -27,7 +27,13 @@ enum CollectEvent {
     FIRST_SLOT_ARRIVES_AND_TARGET_STOPS(false),
     PRIMARY_IS_ADDED(true),
     REPLICA_IS_ADDED(true),
-    REPLICA_IS_REMOVED(true);
+    REPLICA_IS_REMOVED(true),
+    PRIMARY_LOADS(false),
+    REPLICA_LOADS(true),
+    PRIMARY_IS_BUSY(false),
+    REPLICA_IS_BUSY(true),
+    PRIMARY_IS_FULL(false),
+    REPLICA_IS_FULL(true);
 
     /** Whether clients should be able to write afterwards. The test asks a client, and compares. */
     final boolean isHarmless;
@@ -38,6 +44,11 @@ enum CollectEvent {
 
     boolean needsSpare() {
         return this == PRIMARY_IS_ADDED || this == REPLICA_IS_ADDED;
+    }
+
+    /** The start of the commands whose replies show the loss of a node; empty if all do. */
+    String shownBy() {
+        return this == PRIMARY_IS_FULL ? "INFO memory" : "";
     }
 
     /** Runs before the collect script starts. */
@@ -93,6 +104,12 @@ enum CollectEvent {
                         "--cluster-master-id",
                         cluster.node(PRIMARY).id().toString());
             case REPLICA_IS_REMOVED -> cluster.remove(REPLICA);
+            case PRIMARY_LOADS -> cluster.restartAndLoad(PRIMARY);
+            case REPLICA_LOADS -> cluster.restartAndLoad(REPLICA);
+            case PRIMARY_IS_BUSY -> cluster.makeBusy(PRIMARY);
+            case REPLICA_IS_BUSY -> cluster.makeBusy(REPLICA);
+            case PRIMARY_IS_FULL -> cluster.exhaustMemory(PRIMARY);
+            case REPLICA_IS_FULL -> cluster.exhaustMemory(REPLICA);
         }
     }
 }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /**
  * One run of the collect script, with one event before one of its commands.
  *
- * @param order the order in which the script visits the members
+ * @param order the order in which the script visits the members; the two other replicas follow
  * @param member the node that gets the command
  */
 record CollectScenario(CollectEvent event, List<Member> order, Point point, Member member) {
@@ -50,9 +50,11 @@ record CollectScenario(CollectEvent event, List<Member> order, Point point, Memb
      * A dump with its ground truth.
      *
      * @param writable whether a client could write to all slots after the script
-     * @param missed whether a node was lost after the script's last command to it
+     * @param missed whether a node was lost after the script's last command that can show it
+     * @param lostAddress the address of the lost node; empty for none
+     * @param lostId its id
      */
-    record Outcome(String dump, boolean writable, boolean missed) {}
+    record Outcome(String dump, boolean writable, boolean missed, String lostAddress, String lostId) {}
 
     static final List<Member> PRIMARY_FIRST = List.of(PRIMARY, SMALL, OTHER, REPLICA);
     static final List<Member> REPLICA_FIRST = List.of(REPLICA, OTHER, SMALL, PRIMARY);
@@ -75,7 +77,7 @@ record CollectScenario(CollectEvent event, List<Member> order, Point point, Memb
             esac
         fi
         if [ -e resumed ]; then
-            echo "$4" >>later
+            echo "$4 $5 ${6-}" >>later
             [ ! -e "frozen-$4" ] || exec timeout 0.2 '%3$s' "$@"
         fi
         exec '%3$s' "$@"
@@ -102,6 +104,9 @@ record CollectScenario(CollectEvent event, List<Member> order, Point point, Memb
     /** Runs the scenario on a new cluster, with its files in an empty folder. */
     Outcome run(Path folder) throws Exception {
         try (SmallCluster cluster = new SmallCluster(event.needsSpare())) {
+            assertThat(nodes(cluster.replies(), "check").out())
+                    .as("the state at the start")
+                    .startsWith("ok: ");
             event.prepare(cluster);
             String command = cluster.node(member).port() + " " + point.command;
             Files.writeString(folder.resolve("count"), "1\n");
@@ -117,8 +122,13 @@ record CollectScenario(CollectEvent event, List<Member> order, Point point, Memb
                 Files.createFile(folder.resolve("frozen-" + cluster.frozenPort()));
                 Files.createFile(folder.resolve("resumed"));
                 String dump = awaitDump(script, folder);
-                boolean asked = Files.readAllLines(folder.resolve("later")).contains("" + cluster.lostPort());
-                return new Outcome(dump, cluster.isWritable(), cluster.lostPort() != 0 && !asked);
+                if (cluster.lost() == null) {
+                    return new Outcome(dump, cluster.isWritable(), false, "", "");
+                }
+                String question = cluster.lost().port() + " " + event.shownBy();
+                boolean missed = Files.readAllLines(folder.resolve("later")).stream()
+                        .noneMatch(line -> line.startsWith(question));
+                return new Outcome(dump, cluster.isWritable(), missed, "" + cluster.lost(), "" + cluster.lostId());
             } finally {
                 script.descendants().forEach(ProcessHandle::destroyForcibly);
                 script.destroyForcibly();

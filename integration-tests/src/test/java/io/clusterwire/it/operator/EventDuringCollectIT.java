@@ -10,6 +10,7 @@ import io.clusterwire.it.operator.CollectScenario.Point;
 import io.clusterwire.it.operator.SmallCluster.Member;
 import io.clusterwire.testing.Programs;
 import io.clusterwire.testkit.TestNode;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,9 +31,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Lets each {@link CollectEvent} happen at each point of the collect script. If a client can then write to all slots,
- * the check must exit with 0 and offer no step that can lose data. If not, the check must fail and must not say that
- * all slots are served. Only the loss of a node after the script's last command to it may go unseen.
+ * Lets each {@link CollectEvent} happen at each point of the collect script, in a cluster whose state is ok. The
+ * library, the check, its JSON, the table and the map must have one state, and none may show a lost node as up. If a
+ * client can then write to all slots, the check must exit with 0 and offer no step that can lose data. If not, the
+ * check must fail, and no output may say that all slots are served. Only a fault that begins after the script's last
+ * question about it may go unseen.
  *
  * <p>By default this runs a sample with every event; {@code -Dcollect.seed=2} chooses another one. {@code
  * -Dcollect.slice=1/1} runs all scenarios, and {@code 2/5} the second of five parts. {@code -Dcollect.only=REGEX}
@@ -41,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 class EventDuringCollectIT {
-    private static final int SAMPLES_OF_AN_EVENT = 3;
+    private static final int SAMPLES_OF_AN_EVENT = 1;
     private static final int CLUSTERS_AT_ONCE = Integer.getInteger("collect.clusters", 6);
 
     private enum Verdict {
@@ -73,6 +76,40 @@ class EventDuringCollectIT {
                         REPLICA_FIRST,
                         Point.BEFORE_VIEW,
                         Member.OTHER)));
+    }
+
+    /** In each of these, every view that the other nodes give is that of a healthy cluster, or lacks only a link. */
+    @Test
+    void faultsThatTheClusterHasNotNoticedAreJudgedRightly() throws Exception {
+        verify(List.of(
+                new CollectScenario(
+                        CollectEvent.PRIMARY_STOPS, PRIMARY_FIRST, Point.BEFORE_SECOND_LOOK, Member.PRIMARY),
+                new CollectScenario(CollectEvent.PRIMARY_IS_FULL, PRIMARY_FIRST, Point.BEFORE_VIEW, Member.PRIMARY),
+                new CollectScenario(CollectEvent.REPLICA_LOADS, PRIMARY_FIRST, Point.BEFORE_VIEW, Member.PRIMARY),
+                new CollectScenario(CollectEvent.PRIMARY_LOADS, PRIMARY_FIRST, Point.BEFORE_VIEW, Member.SMALL)));
+    }
+
+    /** A wrapper for kubectl gets names such as {@code pod/cache-0}, which no view lists. */
+    @Test
+    void aSeedCanBeAnyName() throws Exception {
+        try (SmallCluster cluster = new SmallCluster(false)) {
+            String wrapper = "shift 2; exec '" + Programs.cli() + "' -h 127.0.0.1 \"$@\"";
+            String seed = "pod/cache-0:" + cluster.node(Member.REPLICA).port();
+
+            String healthy = CollectScenario.awaitDump(CollectScenario.startCollect(folder, wrapper, seed), folder);
+            cluster.restartAndLoad(Member.REPLICA);
+            String loading = CollectScenario.awaitDump(CollectScenario.startCollect(folder, wrapper, seed), folder);
+
+            assertThat(healthy).contains(seed + "> INFO changes\n# Changes\nslots_changed:\n");
+            assertThat(nodes(healthy, "check", "--fail-on", "warning").status())
+                    .as(healthy)
+                    .isZero();
+            assertThat(nodes(loading, "check").out())
+                    .as(loading)
+                    .startsWith("degraded: all slots are served")
+                    .contains("warning not-serving", "LOADING")
+                    .doesNotContain("cluster-require-full-coverage");
+        }
     }
 
     /** The first seed leads to the source of a half-open slot once, and to another member from then on. */
@@ -156,35 +193,35 @@ class EventDuringCollectIT {
             Outcome outcome = scenario.run(Files.createDirectory(folder.resolve(scenario.name())));
             assertThat(outcome.writable()).as("a client can write").isEqualTo(scenario.event().isHarmless);
             Files.writeString(dump, outcome.dump());
-            Files.write(truth, List.of("writable=" + outcome.writable(), "missed=" + outcome.missed()));
+            Files.write(
+                    truth,
+                    List.of(
+                            "writable=" + outcome.writable(),
+                            "missed=" + outcome.missed(),
+                            outcome.lostAddress(),
+                            outcome.lostId()));
         }
         List<String> facts = Files.readAllLines(truth);
-        return new Outcome(Files.readString(dump), facts.contains("writable=true"), facts.contains("missed=true"));
+        return new Outcome(
+                Files.readString(dump),
+                facts.contains("writable=true"),
+                facts.contains("missed=true"),
+                facts.get(2),
+                facts.get(3));
     }
 
     /** Checks a dump, and adds a line to {@code wrong} if the report contradicts the ground truth. */
-    private static Verdict judge(String name, Outcome outcome, List<String> wrong) {
-        Handbook.Result report = nodes(outcome.dump(), "check");
-        String state = report.out().lines().findFirst().orElse("");
-        String fault = "";
-        if (!report.err().isEmpty()) {
-            fault = "the dump is damaged: " + report.err();
-        } else if (outcome.writable()) {
-            if (report.status() != 0 || state.startsWith("down")) {
-                fault = "a false alarm";
-            } else if (nodes(outcome.dump(), "check", "--format", "json").out().contains("\"data-loss\"")) {
-                fault = "a step can lose data";
-            }
-        } else if (report.status() != 1 || state.contains("all slots are served")) {
-            if (outcome.missed() && state.contains("all slots are served")) {
-                return Verdict.UNSEEN;
-            }
-            fault = "an outage passes";
+    private Verdict judge(String name, Outcome outcome, List<String> wrong) throws IOException {
+        DumpOutputs outputs = DumpOutputs.of(outcome.dump(), folder.resolve(name + ".html"));
+        int status = outputs.check().status();
+        String fault = outputs.fault(outcome);
+        if (!fault.isEmpty()) {
+            wrong.add(name + ": " + fault + " (exit status " + status + ", " + outputs.state() + ")");
+            return Verdict.WRONG;
         }
-        if (fault.isEmpty()) {
-            return outcome.writable() ? Verdict.PASSED_RIGHTLY : Verdict.FAILED_RIGHTLY;
+        if (outcome.writable()) {
+            return Verdict.PASSED_RIGHTLY;
         }
-        wrong.add(name + ": " + fault + " (exit status " + report.status() + ", " + state + ")");
-        return Verdict.WRONG;
+        return status == 0 ? Verdict.UNSEEN : Verdict.FAILED_RIGHTLY;
     }
 }

@@ -5,16 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.slot.HashTag;
+import io.clusterwire.slot.NodeId;
 import io.clusterwire.testing.Programs;
 import io.clusterwire.testkit.TestCluster;
 import io.clusterwire.testkit.TestNode;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,8 +26,8 @@ import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.exceptions.JedisMovedDataException;
 
 /**
- * The smallest cluster for each {@link CollectEvent}: three primaries, of which the first has a replica and the last
- * has one slot. The node timeout is long, so that only the test changes the state, however slow the machine is.
+ * The smallest cluster for each {@link CollectEvent} whose state is ok: three primaries with one replica each. The last
+ * primary has one slot. The node timeout is long, so that only the test changes the state, however slow the machine is.
  */
 final class SmallCluster implements AutoCloseable {
     /** The members, by their roles at the start. */
@@ -32,7 +35,9 @@ final class SmallCluster implements AutoCloseable {
         PRIMARY,
         REPLICA,
         OTHER,
-        SMALL
+        SMALL,
+        REPLICA_OF_OTHER,
+        REPLICA_OF_SMALL
     }
 
     /** A slot of {@link Member#PRIMARY} without keys. */
@@ -42,6 +47,7 @@ final class SmallCluster implements AutoCloseable {
     static final int LAST_SLOT = 16383;
 
     private static final int FIRST_OF_OTHER = 8192;
+    private static final int KEYS_TO_LOAD = 3000;
     private static final int FROZEN_WAIT_MILLIS = 200;
     private static final Duration NODE_TIMEOUT = Duration.ofMinutes(10);
 
@@ -51,7 +57,9 @@ final class SmallCluster implements AutoCloseable {
     private final List<TestNode> members = new ArrayList<>();
 
     private int frozenPort;
-    private int lostPort;
+    private TestNode lost;
+    private NodeId lostId;
+    private Process loading;
 
     /** Starts the servers; {@code withSpare} adds one that is no member. */
     SmallCluster(boolean withSpare) {
@@ -78,11 +86,29 @@ final class SmallCluster implements AutoCloseable {
             members.add(node(member));
         }
         servers.await("the members", () -> LiveServers.agree(members));
-        TestNode primary = node(Member.PRIMARY);
-        primary.text("SET", key(0), "v");
-        node(Member.REPLICA).text("CLUSTER", "REPLICATE", primary.id().toString());
-        awaitCopy(node(Member.REPLICA));
-        awaitLine(node(Member.REPLICA), line -> primary.id().equals(line.primaryId()));
+        node(Member.PRIMARY).text("SET", key(0), "v");
+        Map<TestNode, TestNode> primaries = Map.of(
+                node(Member.REPLICA), node(Member.PRIMARY),
+                node(Member.REPLICA_OF_OTHER), node(Member.OTHER),
+                node(Member.REPLICA_OF_SMALL), node(Member.SMALL));
+        primaries.forEach((replica, primary) -> replica.text("CLUSTER", "REPLICATE", "" + primary.id()));
+        primaries.forEach((replica, primary) -> {
+            awaitCopy(replica);
+            servers.await(
+                    "a replica of " + primary, () -> primary.info("slave0").contains("state=online"));
+            awaitLine(replica, line -> primary.id().equals(line.primaryId()));
+        });
+    }
+
+    /** The replies of all members that decide the state. This takes far less time than the collect script. */
+    String replies() {
+        StringBuilder text = new StringBuilder();
+        for (TestNode member : members) {
+            for (String command : List.of("CLUSTER NODES", "CLUSTER INFO", "INFO replication")) {
+                text.append(member + "> " + command + "\n" + member.text(command.split(" ")));
+            }
+        }
+        return text.toString().replace("\r", "");
     }
 
     private static String key(int slot) {
@@ -98,15 +124,21 @@ final class SmallCluster implements AutoCloseable {
         return frozenPort;
     }
 
-    /** The port of the node that has stopped, hangs or has lost its files; 0 if there is none. */
-    int lostPort() {
-        return lostPort;
+    /** The node that has stopped, hangs, refuses clients or has lost its files; null if there is none. */
+    TestNode lost() {
+        return lost;
+    }
+
+    /** The id that this node had as a member. */
+    NodeId lostId() {
+        return lostId;
     }
 
     private TestNode lose(Member member) {
-        members.remove(node(member));
-        lostPort = node(member).port();
-        return node(member);
+        lost = node(member);
+        lostId = lost.id();
+        members.remove(lost);
+        return lost;
     }
 
     void stop(Member member) {
@@ -115,7 +147,7 @@ final class SmallCluster implements AutoCloseable {
 
     void freeze(Member member) {
         lose(member).freeze();
-        frozenPort = lostPort;
+        frozenPort = lost.port();
     }
 
     void restartEmpty(Member member) throws IOException {
@@ -124,6 +156,60 @@ final class SmallCluster implements AutoCloseable {
         Files.delete(folder.resolve("nodes.conf"));
         Files.deleteIfExists(folder.resolve("dump.rdb"));
         node(member).start();
+    }
+
+    /** Restarts a node of the first shard from a snapshot that takes five minutes to load. */
+    void restartAndLoad(Member member) throws IOException {
+        TestNode node = node(member);
+        String fill = "for i = 1, ARGV[1] do redis.call('SETRANGE', KEYS[1] .. i, 1024, 'v') end return 'OK'";
+        node(Member.PRIMARY).text("EVAL", fill, "1", key(0), "" + KEYS_TO_LOAD);
+        servers.await("the keys", () -> node.info("db0").startsWith("keys=" + (KEYS_TO_LOAD + 1)));
+        node.text("CONFIG", "SET", "rdbcompression", "no");
+        node.text("SAVE");
+        Path folder = LiveServers.folder(node);
+        stop(member);
+        // TestNode.start would wait for the end of the load.
+        Files.writeString(folder.resolve("slow.conf"), """
+            include redis.conf
+            appendonly no
+            key-load-delay 100000
+            loading-process-events-interval-bytes 1024
+            """);
+        loading = new ProcessBuilder("" + Programs.server(), "slow.conf")
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("slow.log").toFile())
+                .start();
+        awaitError(node, "LOADING");
+    }
+
+    /** Starts an endless script, at a low priority so that it leaves CPU time for the other tests. */
+    void makeBusy(Member member) throws Exception {
+        TestNode node = lose(member);
+        node.text("CONFIG", "SET", "busy-reply-threshold", "1");
+        new ProcessBuilder("sh", "-c", "renice -n 10 -p " + node.info("process_id"))
+                .start()
+                .waitFor();
+        try (Socket client = new Socket(node.host(), node.port())) {
+            client.getOutputStream().write("EVAL 'while true do end' 0\r\n".getBytes(StandardCharsets.UTF_8));
+            awaitError(node, "BUSY");
+        }
+    }
+
+    /** Puts a node above its maxmemory. A primary then refuses writes, and a replica goes on copying them. */
+    void exhaustMemory(Member member) {
+        (node(member).isPrimary() ? lose(member) : node(member)).text("CONFIG", "SET", "maxmemory", "1");
+    }
+
+    private void awaitError(TestNode node, String code) {
+        servers.await(code + " at " + node, () -> {
+            try (Jedis client = new Jedis(node.host(), node.port(), (int) Operator.LIMIT.toMillis())) {
+                client.dbSize();
+                return false;
+            } catch (JedisException e) {
+                return String.valueOf(e.getMessage()).startsWith(code);
+            }
+        });
     }
 
     void failOver() {
@@ -217,6 +303,9 @@ final class SmallCluster implements AutoCloseable {
 
     @Override
     public void close() {
+        if (loading != null) {
+            loading.destroyForcibly().onExit().join();
+        }
         servers.close();
     }
 }
