@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -51,6 +52,9 @@ final class SmallCluster implements AutoCloseable {
     private static final int FROZEN_WAIT_MILLIS = 200;
     private static final Duration NODE_TIMEOUT = Duration.ofMinutes(10);
 
+    /** An endless script takes a whole CPU, so only one runs at a time. */
+    private static final Semaphore BUSY_SERVERS = new Semaphore(1, true);
+
     private final TestCluster servers;
 
     /** The members that answer and know the cluster. */
@@ -60,6 +64,7 @@ final class SmallCluster implements AutoCloseable {
     private TestNode lost;
     private NodeId lostId;
     private Process loading;
+    private boolean isBusy;
 
     /** Starts the servers; {@code withSpare} adds one that is no member. */
     SmallCluster(boolean withSpare) {
@@ -183,13 +188,12 @@ final class SmallCluster implements AutoCloseable {
         awaitError(node, "LOADING");
     }
 
-    /** Starts an endless script, at a low priority so that it leaves CPU time for the other tests. */
+    /** Starts an endless script. */
     void makeBusy(Member member) throws Exception {
+        BUSY_SERVERS.acquire();
+        isBusy = true;
         TestNode node = lose(member);
         node.text("CONFIG", "SET", "busy-reply-threshold", "1");
-        new ProcessBuilder("sh", "-c", "renice -n 10 -p " + node.info("process_id"))
-                .start()
-                .waitFor();
         try (Socket client = new Socket(node.host(), node.port())) {
             client.getOutputStream().write("EVAL 'while true do end' 0\r\n".getBytes(StandardCharsets.UTF_8));
             awaitError(node, "BUSY");
@@ -303,6 +307,9 @@ final class SmallCluster implements AutoCloseable {
 
     @Override
     public void close() {
+        if (isBusy) {
+            BUSY_SERVERS.release();
+        }
         if (loading != null) {
             loading.destroyForcibly().onExit().join();
         }
