@@ -142,6 +142,15 @@ class OneVerdictTest {
     }
 
     @Test
+    void shouldNotTakeTheViewOfAGoneNodeForAnOldPaste() throws IOException {
+        String before = view(3).replace(" 0 0 ", " 0 1000 ");
+        String after = view(1).replace(" 0 0 ", " 0 2000 ").replace("@13 slave", "@13 slave,fail");
+        Outputs outputs = requireOneState(bytes(before + after + gone(3, "Connection_refused", "")));
+
+        assertThat(outputs.table()).contains("cccccccc no reply").doesNotContain("cccccccc up");
+    }
+
+    @Test
     void shouldShowRefusedWritesEverywhere() throws IOException {
         Outputs outputs = requireOneState(bytes(view(1) + fields(1, "Memory", FULL) + view(2)));
 

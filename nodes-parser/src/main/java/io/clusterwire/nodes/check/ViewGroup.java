@@ -125,6 +125,7 @@ final class ViewGroup {
         Long lastPong =
                 facts.view.myself().map(node -> lastPongs.get(node.id())).orElse(null);
         if (lastPong == null
+                || facts.secondLook.isGone()
                 || !facts.impaired.isEmpty()
                 || !facts.observation.replication().isEmpty()) {
             return false;
