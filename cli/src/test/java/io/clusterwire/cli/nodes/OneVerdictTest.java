@@ -219,7 +219,8 @@ class OneVerdictTest {
     void shouldCountTheWarningsOfASecondClusterWhoseStateIsUnknown() throws IOException {
         String excerpt = """
             g:1> CLUSTER NODES
-            <e> g:1@11 master - 0 0 1 connected 0-99
+            <e> g:1@11 myself,master - 0 0 1 connected 0-99
+            ...
             <f> g:2@12 slave,fail <e> 0 0 1 disconnected
             """;
 
