@@ -3,6 +3,7 @@ package io.clusterwire.client;
 import io.clusterwire.client.Oracle.Submitted;
 import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespValue;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * One lasting fault in a cluster that is otherwise calm, while commands are submitted and messages are published.
@@ -32,7 +34,9 @@ final class Outage {
         HALF_OPEN,
         REMOVED,
         /** A node of another cluster takes the address of a dead one. */
-        REUSED
+        REUSED,
+        /** A shard gives a temporary error to all commands for data, while it answers others. */
+        REFUSING
     }
 
     /** The documented second, and a quarter of a second for each of the checks that lead to it. */
@@ -42,6 +46,12 @@ final class Outage {
     private static final long RESUBSCRIPTION = 10_000;
     private static final long HALF_OPEN_DELAY = 12_500;
     private static final String CHANNEL = "news";
+    private static final List<String> ERRORS = Stream.concat(
+                    SimulatedNode.REFUSALS.stream(),
+                    Stream.of(
+                            "-TRYAGAIN Multiple keys request during rehashing of slot\r\n",
+                            "-CLUSTERDOWN Hash slot not served\r\n"))
+            .toList();
 
     final Fault fault;
 
@@ -87,6 +97,10 @@ final class Outage {
             // Only in the first seconds, which keeps the search of the oracle short.
             for (int burst = cluster.now < start + 3_000 ? random.nextInt(4) : 0; burst > 0; burst--) {
                 submitOne(submitAny);
+            }
+            if (fault == Fault.REFUSING) {
+                InetSocketAddress primary = InetSocketAddress.createUnresolved(failing.primary, 1);
+                cluster.submit("INFO", CallOptions.DEFAULT.withNode(primary));
             }
             publish(sharded);
             pass(random.nextInt(700));
@@ -156,6 +170,11 @@ final class Outage {
             case DEAD -> cluster.crash(server);
             case HALF_OPEN -> victim = cluster.dropPackets();
             case REMOVED -> cluster.servers.get(server).isRemoved = true;
+            case REFUSING -> {
+                server = shard.primary;
+                victim = server;
+                shard.refusal = ERRORS.get(random.nextInt(ERRORS.size()));
+            }
             case REUSED -> {
                 cluster.crash(server);
                 cluster.servers.get(server).isDead = false;
@@ -170,6 +189,7 @@ final class Outage {
             case 0 -> cluster.submit("KEYS " + cluster.submitted.size(), CallOptions.DEFAULT);
             case 1 -> cluster.submit("SCRIPT LOAD x", CallOptions.DEFAULT);
             case 2 -> cluster.submit("ECHO x", CallOptions.DEFAULT);
+            case 3 -> cluster.submit("SCAN 0", CallOptions.DEFAULT);
             default -> submitAny.accept(random.nextInt(SimulatedCluster.SLOTS.length));
         }
     }

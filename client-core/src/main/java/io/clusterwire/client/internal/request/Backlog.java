@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * Commands that cannot become calls yet, in the order in which they were submitted. They wait for the topology, for
  * the description of an unknown command, or for calls whose {@link Scope} excludes theirs. Later commands wait behind
  * them, except for those without an order, such as PING and SCRIPT KILL.
+ *
+ * <p>A scan must see earlier writes, but promises nothing about later ones. In its turn, it therefore moves to a queue
+ * for which no other command waits.
  */
 public final class Backlog extends Timer implements Timer.Action {
     /** The time between two checks for a failing node. */
@@ -45,6 +48,7 @@ public final class Backlog extends Timer implements Timer.Action {
     private final KnownCommands known;
     private final Deque<Entry> ordered = new ArrayDeque<>();
     private final Deque<Entry> unordered = new ArrayDeque<>();
+    private final Deque<Entry> scans = new ArrayDeque<>();
 
     public Backlog(
             Timers timers,
@@ -80,6 +84,7 @@ public final class Backlog extends Timer implements Timer.Action {
         private final Start start;
 
         Scope scope = Scope.NONE;
+        boolean startsScan;
         Refresh.Need need = Refresh.Need.NOTHING;
         /** The commands to ask a server about. */
         Set<String> unknown = Set.of();
@@ -89,6 +94,7 @@ public final class Backlog extends Timer implements Timer.Action {
         @Nullable
         Trouble undescribed;
 
+        private @Nullable EarlierWrites writes;
         private long demand;
         private long demandedAt;
 
@@ -100,9 +106,13 @@ public final class Backlog extends Timer implements Timer.Action {
             this.start = start;
         }
 
+        private @Nullable CoreCall awaitedWrite() {
+            return writes == null ? null : writes.oldest();
+        }
+
         /** Requests what is missing, and returns whether nothing is. */
         private boolean prepare() {
-            if (calls.excludes(scope)) {
+            if (startsScan ? awaitedWrite() != null : calls.excludes(scope)) {
                 return false;
             }
             if (!refresh.satisfies(need)) {
@@ -144,7 +154,8 @@ public final class Backlog extends Timer implements Timer.Action {
             List<CoreCall> earlier = cluster.isKnown() && ordered.peek() == this
                     ? calls.select(call -> scope.excludes(call.scope()) || call.handler() == this)
                     : List.of();
-            Trouble why = earlier.isEmpty() ? cluster.trouble() : dispatcher.troubleOf(earlier.get(0));
+            CoreCall awaited = earlier.isEmpty() ? awaitedWrite() : earlier.get(0);
+            Trouble why = awaited == null || !cluster.isKnown() ? cluster.trouble() : dispatcher.troubleOf(awaited);
             String what = !cluster.isKnown() || demand > 0
                     ? "the nodes of the cluster are unknown"
                     : "an earlier command is unanswered";
@@ -154,7 +165,7 @@ public final class Backlog extends Timer implements Timer.Action {
         @Override
         public void abort(Trouble trouble) {
             super.abort(trouble);
-            if (!unordered.remove(this)) {
+            if (!unordered.remove(this) && !scans.remove(this)) {
                 ordered.remove(this);
             }
             calls.admission.reserve(-1, -length);
@@ -207,7 +218,18 @@ public final class Backlog extends Timer implements Timer.Action {
 
     /** Starts a command whose turn has come. Returns whether there was one. */
     public boolean run() {
-        return (!unordered.isEmpty() && run(unordered)) || (!ordered.isEmpty() && run(ordered));
+        setScansAside();
+        return (!unordered.isEmpty() && run(unordered))
+                || (!scans.isEmpty() && run(scans))
+                || (!ordered.isEmpty() && run(ordered));
+    }
+
+    private void setScansAside() {
+        while (!ordered.isEmpty() && ordered.element().startsScan) {
+            Entry scan = ordered.remove();
+            scan.writes = isolation.earlierWrites();
+            scans.add(scan);
+        }
     }
 
     private boolean run(Deque<Entry> queue) {
@@ -233,9 +255,11 @@ public final class Backlog extends Timer implements Timer.Action {
     public void due() {
         failIfRefused(unordered);
         failIfRefused(ordered);
+        setScansAside();
+        failIfRefused(scans);
         Entry first = ordered.peek();
         boolean hasChanged = first != null && cluster.isKnown() && giveWay(first);
-        if (first != null || !unordered.isEmpty()) {
+        if (first != null || !unordered.isEmpty() || !scans.isEmpty()) {
             // The next command may have the same obstacle.
             timers.schedule(this, timers.now() + (hasChanged ? 1 : INTERVAL));
         }
@@ -245,7 +269,7 @@ public final class Backlog extends Timer implements Timer.Action {
     private boolean giveWay(Entry first) {
         long now = timers.now();
         boolean hasOthers = ordered.stream().anyMatch(entry -> !entry.scope.isWide());
-        if (isolation.confineParts(first.scope, hasOthers)) {
+        if (isolation.confineParts(first.scope, first.submittedAt, hasOthers)) {
             return true;
         }
         if (!hasOthers || !first.scope.isWide() || now - first.submittedAt < INTERVAL) {
@@ -254,7 +278,7 @@ public final class Backlog extends Timer implements Timer.Action {
         boolean hasFailingNode = isolation.hasFailingNode();
         // A slot without an owner has no node that could fail.
         Trouble why =
-                hasFailingNode || now - first.submittedAt >= LONGEST_STALL ? isolation.obstacle(first.scope) : null;
+                hasFailingNode || now - first.submittedAt >= LONGEST_STALL ? isolation.obstacle(first.scope, first.submittedAt) : null;
         if (why == null
                 && hasFailingNode
                 && first.demand > 0

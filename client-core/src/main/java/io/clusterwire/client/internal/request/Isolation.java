@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps a failing node from delaying the commands for other shards. They can wait for it only through a command for
  * all nodes. If that command has started, its part for the failing node is confined to that node. If it has not, it fails.
+ *
+ * <p>A node can keep refusing one call while it answers others, and then never becomes unavailable. So the calls are
+ * judged too.
  */
 public final class Isolation {
     /** Half of the time after which a node fails, so that the result of a probe is there by then. */
@@ -56,13 +59,14 @@ public final class Isolation {
     /**
      * Confines the parts at failing nodes that commands of a scope wait for. Returns whether there was one.
      *
+     * @param since when the first waiting command was submitted
      * @param hasOthers commands for single slots wait. A part whose node cannot be reached then fails
      */
-    boolean confineParts(Scope waiting, boolean hasOthers) {
+    boolean confineParts(Scope waiting, long since, boolean hasOthers) {
         boolean found = false;
         for (CoreCall call : calls.select(one -> one.scope().isWide() && waiting.excludes(one.scope()))) {
             Node node = call.scope().isWide() ? dispatcher.nodeOf(call) : null;
-            if (node != null && mayConfine(call, node)) {
+            if (node != null && mayConfine(call, node, since)) {
                 found = true;
                 boolean fails = nodeOrder.isOutdated(call)
                         || (hasOthers && node.health().isUnreachable());
@@ -79,14 +83,15 @@ public final class Isolation {
      * A node that still works can receive migrating keys. A FLUSHALL that is delayed on its way there would delete what
      * later commands have written at other nodes, so it is confined only if a second connection is silent too.
      */
-    private boolean mayConfine(CoreCall call, Node node) {
+    private boolean mayConfine(CoreCall call, Node node, long since) {
         long now = timers.now();
         Link link = call.link();
         if (call.scope() == Scope.ALL_WRITE && call.state() == CallState.FENCING) {
             return node.health().isSilent() || node.health().isUnreachable(); // CLIENT KILL is the probe.
         }
         if (call.scope() != Scope.ALL_WRITE || call.state() != CallState.WRITTEN || link == null) {
-            return node.health().isFailing(now);
+            // Without the second condition, the seconds of several commands for all nodes would add up.
+            return isStuck(call, node, since) || nodeOrder.hasPartAt(node);
         }
         Silence silence = link.silence();
         if (now - silence.since() < PROBE_TIME && !node.health().isSilent()) {
@@ -96,14 +101,14 @@ public final class Isolation {
         return node.health().isFailing(now) && !silence.nodeAnswers() && now - silence.probedAt() >= PROBE_TIME;
     }
 
-    /** {@return why a command for all nodes would wait long for earlier commands; null if their nodes work} */
+    /** {@return why a command for all nodes would wait long for earlier commands; null if none is stuck} */
     @Nullable
-    Trouble obstacle(Scope waiting) {
+    Trouble obstacle(Scope waiting, long since) {
         Map<Integer, CoreCall> stuck = new HashMap<>();
         for (CoreCall call :
                 calls.select(one -> !one.scope().isWide() && (one.scope() != Scope.NONE || one.isOrdered()))) {
             Node node = dispatcher.nodeOf(call);
-            if (node == null || node.health().isFailing(timers.now())) {
+            if (node == null || isStuck(call, node, since) || nodeOrder.delays(call, node)) {
                 stuck.putIfAbsent(call.slot(), call);
             }
         }
@@ -117,6 +122,18 @@ public final class Isolation {
                         .findFirst()
                         .map(call -> dispatcher.troubleOf(Objects.requireNonNull(stuck.get(call.slot()))))
                         .orElse(null);
+    }
+
+    private boolean isStuck(CoreCall call, Node node, long awaitedSince) {
+        long now = timers.now();
+        return node.health().isFailing(now)
+                || (call.isRetrying() && now - Math.min(call.startedAt(), awaitedSince) >= NodeHealth.FAILING_AFTER);
+    }
+
+    /** {@return the writes that are unfinished now; null if there can be none} */
+    @Nullable
+    EarlierWrites earlierWrites() {
+        return calls.excludes(Scope.ALL_READ) || nodeOrder.hasParts() ? new EarlierWrites(calls, nodeOrder) : null;
     }
 
     boolean hasFailingNode() {

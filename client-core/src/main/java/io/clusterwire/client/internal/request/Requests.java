@@ -169,8 +169,9 @@ public final class Requests {
                 scope != Scope.NONE || session != null || routing.use() == Use.SUBSCRIPTION || !unknown.isEmpty();
         long since = waited == null ? timers.now() : waited.submittedAt;
         long deadline = deadline(own, since);
+        boolean startsScan = scope == Scope.ALL_READ && Scan.isPossible(command);
         boolean waits = waited == null
-                ? (hasOrder && backlog.hasOrdered()) || backlog.delays(scope, need)
+                ? startsScan || (hasOrder && backlog.hasOrdered()) || backlog.delays(scope, need)
                 : (waited.scope != scope || waited.need != need) && backlog.delays(scope, need);
         Trouble failure =
                 spreads && scope.isAllData() && waited == null ? dispatcher.refusalForAllKeys(deadline) : null;
@@ -182,6 +183,7 @@ public final class Requests {
             .new Entry(
                     since, copy.readableBytes(), session, (waiter, turn) -> submit(waiter, copy, own, session, turn));
             entry.scope = scope;
+            entry.startsScan = startsScan;
             entry.need = need;
             // Only in its turn: an earlier command may ask for the same description.
             entry.unknown = waited == null ? Set.of() : unknown;
@@ -205,7 +207,7 @@ public final class Requests {
         } else {
             CoreCall call = create(owner, in, start, slot, own, session, deadline);
             if (call != null) {
-                describe(call, own, scope);
+                describe(call, own, startsScan ? Scope.NONE : scope);
                 specialize(call, transaction, session, since);
                 dispatcher.start(call, call);
             }

@@ -192,6 +192,9 @@ public final class Dispatcher implements SlotOrder.Outlet {
                         parser.withTime(
                                 call.command(), Math.max(1, call.traits().blockedUntil() - timers.now())));
             }
+            if (at > timers.now() && at != Timers.NEVER) {
+                call.attempts().backOff();
+            }
             call.askAt(asked);
             delay(call, at);
         }

@@ -34,13 +34,28 @@ public final class NodeOrder {
         calls.leaveScope(call);
     }
 
+    /** {@return the scope of a call, also if it is confined} */
+    public Scope scopeOf(CoreCall call) {
+        Part part = parts.get(call);
+        return part == null ? call.scope() : part.scope;
+    }
+
+    public boolean hasParts() {
+        return !parts.isEmpty();
+    }
+
+    /** {@return whether a node still owes a confined call} */
+    public boolean hasPartAt(Node node) {
+        return parts.values().stream().anyMatch(part -> part.node == node);
+    }
+
     /** Later commands need not wait for a call any more. */
     void leave(CoreCall call) {
         hasOpened |= !parts.isEmpty() && parts.remove(call) != null;
     }
 
     /** {@return whether a call must not be sent to a node yet} */
-    boolean delays(CoreCall call, Node node) {
+    public boolean delays(CoreCall call, Node node) {
         if (parts.isEmpty()) {
             return false;
         }

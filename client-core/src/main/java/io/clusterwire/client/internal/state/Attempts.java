@@ -7,6 +7,7 @@ public final class Attempts {
     private int redirections;
     private int refusals;
     private boolean lost;
+    private boolean hasBackedOff;
     private boolean metMigration;
     private boolean awaitsResend;
     private @Nullable Trouble last;
@@ -39,6 +40,15 @@ public final class Attempts {
     public int refused() {
         redirections = 0;
         return ++refusals;
+    }
+
+    /** The next attempt has to wait, after a temporary error or for lack of a connection. */
+    public void backOff() {
+        hasBackedOff = true;
+    }
+
+    boolean hasBackedOff() {
+        return hasBackedOff;
     }
 
     /** A reply was lost. The command may have been executed, whatever happens to the next attempt. */

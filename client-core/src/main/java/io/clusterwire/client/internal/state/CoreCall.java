@@ -428,6 +428,11 @@ public final class CoreCall extends Pending {
         return attempts != null && attempts.isLikelyRefused();
     }
 
+    /** {@return whether the call is being retried after more than a redirection} */
+    public boolean isRetrying() {
+        return state == CallState.FENCING || isLikelyRefused() || (attempts != null && attempts.hasBackedOff());
+    }
+
     @Override
     public boolean mayBeExecuted() {
         return state == CallState.WRITTEN || wasLost();
