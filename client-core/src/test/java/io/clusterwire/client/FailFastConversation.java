@@ -3,7 +3,6 @@ package io.clusterwire.client;
 import io.clusterwire.client.Oracle.Submitted;
 import io.clusterwire.client.TimedCluster.Server;
 import io.clusterwire.client.TimedCluster.State;
-import io.clusterwire.slot.SlotHash;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -176,14 +175,9 @@ final class FailFastConversation {
         boolean isPatient = hasPatientCalls && random.nextInt(4) == 0;
         CallOptions options = isPatient ? LONG_WAIT : CallOptions.DEFAULT;
         Server primary = cluster.server(tags.primary);
-        Submitted call;
-        if (command.startsWith("WATCH")) {
-            int session = cluster.core.openSession(SlotHash.slot(tags.exclusive));
-            call = cluster.submit(command, options.withSession(session));
-            cluster.core.closeSession(session);
-        } else {
-            call = cluster.submit(command, options);
-        }
+        Submitted call = command.startsWith("WATCH")
+                ? cluster.submitInSession(tags.exclusive, command, options)
+                : cluster.submit(command, options);
         if (command.equals("DBSIZE")) {
             wideCalls.add(call);
         }

@@ -6,6 +6,7 @@ import io.clusterwire.client.ClientCore.Event;
 import io.clusterwire.client.Oracle.Submitted;
 import io.clusterwire.resp.RespRequestReader;
 import io.clusterwire.resp.RespWriter;
+import io.clusterwire.slot.SlotHash;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
@@ -158,6 +159,14 @@ final class TimedCluster {
         call.commands().forEach(words -> writer.command(words.toArray(String[]::new)));
         core.submit(call, bytes, options, now);
         work();
+        return call;
+    }
+
+    /** Submits the only command of a new session for the slot of a key. */
+    Submitted submitInSession(String key, String command, CallOptions options) {
+        int session = core.openSession(SlotHash.slot(key));
+        Submitted call = submit(command, options.withSession(session));
+        core.closeSession(session);
         return call;
     }
 

@@ -264,6 +264,10 @@ public final class Connections {
         if (end != Link.End.ABANDONED && end != Link.End.UNUSED && wasNeeded) {
             health.connectionFailed(trouble, link.isReady(), timers.now(), random);
             node.linkFailed(trouble, timers.now(), timers.now());
+            if (options.failsFast() && node.hasWorkingLink()) {
+                // Only the next attempt can renew the evidence before it expires.
+                health.retryBy(timers.now() + NodeHealth.FAILING_AFTER);
+            }
         }
         boolean isFault = switch (end) {
             case LOST -> !link.isReady(); // Servers close idle connections.

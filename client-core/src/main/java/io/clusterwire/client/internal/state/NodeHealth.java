@@ -84,6 +84,11 @@ public final class NodeHealth {
         retryAt = now + (cause.isRefusal() ? Math.min(delay, REFUSED_DELAY) : delay);
     }
 
+    /** Shortens the backoff. */
+    public void retryBy(long time) {
+        retryAt = Math.min(retryAt, time);
+    }
+
     /** The node has replied with a temporary error. */
     public void refused(Trouble cause, boolean ofMigration, long now) {
         trouble = cause;
@@ -237,9 +242,9 @@ public final class NodeHealth {
         return isUnreachable() ? hasOldError(now) : errors.lasts(now) && !isLastErrorOfMigration;
     }
 
-    /** {@return whether the last error still describes the node} Without a connection, it does during the backoff. */
+    /** {@return whether the last error still describes the node} Without a connection, it does until the next try. */
     boolean hasCurrentError(boolean isConnected, long now) {
-        return isConnected ? errors.isCurrent(now) : errors.isCurrent(retryAt, now);
+        return isConnected ? errors.isCurrent(now) : errors.isCurrent(Math.max(retryAt, hangsUntil), now);
     }
 
     /** {@return whether the node can be connected to, and can be expected to serve reads} */
