@@ -329,7 +329,7 @@ public final class ClientCore<C> {
         }
         Link link = links.get(connection);
         if (link != null) {
-            link.node().health().resolved(addresses);
+            link.node().addresses().resolved(addresses);
         }
     }
 

@@ -10,11 +10,11 @@ import io.clusterwire.client.internal.recovery.Liveness;
 import io.clusterwire.client.internal.recovery.Recovery;
 import io.clusterwire.client.internal.recovery.Resends;
 import io.clusterwire.client.internal.recovery.Subscriptions;
+import io.clusterwire.client.internal.reply.BreakerReports;
 import io.clusterwire.client.internal.reply.ErrorReplies;
 import io.clusterwire.client.internal.reply.Inbox;
 import io.clusterwire.client.internal.reply.Refresh;
 import io.clusterwire.client.internal.reply.SeedFailures;
-import io.clusterwire.client.internal.reply.ServiceReports;
 import io.clusterwire.client.internal.request.Backlog;
 import io.clusterwire.client.internal.request.Isolation;
 import io.clusterwire.client.internal.request.Jobs;
@@ -116,7 +116,7 @@ public final class Parts {
                 timeout);
         recovery = new Recovery(timers, topology, order, nodeOrder, endings, dispatcher, resends, subscriptions, cache);
 
-        ServiceReports reports = new ServiceReports(options, timers, connections.faults);
+        BreakerReports reports = new BreakerReports(options, timers, connections.faults);
         ErrorReplies errors = new ErrorReplies(
                 timers,
                 random,

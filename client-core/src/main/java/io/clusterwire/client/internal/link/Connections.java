@@ -4,6 +4,7 @@ import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.ClientOptions;
 import io.clusterwire.client.internal.command.CommandParser;
 import io.clusterwire.client.internal.state.Calls;
+import io.clusterwire.client.internal.state.CircuitBreaker;
 import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Counters;
 import io.clusterwire.client.internal.state.Identity;
@@ -111,7 +112,7 @@ public final class Connections {
 
     @Nullable
     Link open(Node node, Link.Use use, int place) {
-        if (node.health().retryAt() > timers.now()) {
+        if (!node.health().mayConnect(timers.now())) {
             return null;
         }
         if (isFull(use)) {
@@ -160,7 +161,8 @@ public final class Connections {
             close(link, Link.End.REFUSED, Trouble.temporary(link.node() + " is no member of the cluster any more"));
         } else if (result == Greeting.Result.READY || result == Greeting.Result.UNKNOWN_NODE) {
             faults.succeeded(task(link));
-            link.node().linkOpened(link);
+            Node node = link.node();
+            node.breaker().connectionOpened(link.use() == Link.Use.ORDINARY, node.hasWorkingLink());
             ready(link);
         } else if (result == Greeting.Result.UNCHECKED && link.calls().allMatch(Connections::needsNoMember)) {
             ready(link);
@@ -249,12 +251,13 @@ public final class Connections {
         Node node = link.node();
         NodeHealth health = node.health();
         // A failure is temporary while the name of a seed has another address to try.
-        Trouble trouble = health.hasOtherAddress() ? cause.asTemporary() : cause;
+        Trouble trouble = node.hasOtherAddress() ? cause.asTemporary() : cause;
         boolean wasNeeded = !link.isSuperseded() && (!link.isReady() || !link.isIdle());
         node.detach(link);
         scripts.forget(link);
+        boolean isConnected = node.hasWorkingLink();
         if (link.silence().isOverdue()) {
-            node.linkFailed(trouble, link.silence().since(), timers.now());
+            node.breaker().stayedSilent(trouble, isConnected, link.silence().since(), timers.now());
         }
         link.silence().end(timers.now());
         Session session = link.session();
@@ -262,16 +265,15 @@ public final class Connections {
             session.lostLink(trouble);
         }
         if (end != Link.End.ABANDONED && end != Link.End.UNUSED && wasNeeded) {
-            health.connectionFailed(trouble, link.isReady(), timers.now(), random);
-            node.linkFailed(trouble, timers.now(), timers.now());
-            if (options.failsFast() && node.hasWorkingLink()) {
-                // Only the next attempt can renew the evidence before it expires.
-                health.retryBy(timers.now() + NodeHealth.FAILING_AFTER);
+            health.connectionFailed(trouble, link.isReady(), node.hasOtherAddress(), timers.now(), random);
+            node.breaker().connectionFailed(trouble, isConnected, timers.now());
+            if (options.failsFast() && isConnected) {
+                health.retryBy(timers.now() + CircuitBreaker.LONGEST_CONNECT_DELAY);
             }
         }
         boolean isFault = switch (end) {
             case LOST -> !link.isReady(); // Servers close idle connections.
-            case UNREACHABLE, REFUSED, SILENT, REPLACED, UNREADABLE -> !health.hasOtherAddress();
+            case UNREACHABLE, REFUSED, SILENT, REPLACED, UNREADABLE -> !node.hasOtherAddress();
             case ABANDONED, UNUSED, SHUTDOWN -> false;
         };
         if (isFault) {
@@ -281,7 +283,7 @@ public final class Connections {
             health.absent(timers.now());
         }
         if (link.use() == Link.Use.ORDINARY) {
-            health.attemptEnded();
+            node.addresses().attemptEnded();
         }
         losses.add(new Loss(link, trouble));
     }
@@ -390,7 +392,7 @@ public final class Connections {
     }
 
     private void watch(Link link) {
-        long at = timers.now() + NodeHealth.FAILING_AFTER;
+        long at = timers.now() + NodeHealth.UNAVAILABLE_AFTER;
         if (link.dueAt() > at) {
             timers.schedule(link, at);
         }

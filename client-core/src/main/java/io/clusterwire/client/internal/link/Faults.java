@@ -39,15 +39,15 @@ public final class Faults {
 
     /** A command has failed fast. Only the first one since the node's last recovery gives a message. */
     public void failedFast(Node node, Purpose purpose) {
-        if (node.startRefusals(purpose)) {
-            Trouble cause = node.causeOfRefusal();
+        if (node.breaker().markOpen(purpose)) {
+            Trouble cause = node.breaker().cause();
             add("commands for " + node + " fail fast: " + (cause == null ? "it is silent" : cause.text()), true);
         }
     }
 
     /** A node has served a command quickly. */
     public void served(Node node, Purpose purpose, long now) {
-        if (node.endRefusals(purpose, now)) {
+        if (node.breaker().markClosed(purpose, now)) {
             add("commands for " + node + " no longer fail fast", false);
         }
     }

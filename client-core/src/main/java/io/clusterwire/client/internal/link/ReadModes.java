@@ -21,7 +21,7 @@ final class ReadModes {
     void opened(Link link) {
         if (usesReplicas
                 && link.use() == Link.Use.ORDINARY
-                && link.node().health().isMember()
+                && link.node().isMember()
                 && !link.node().isPrimary()) {
             link.setReadOnly(true);
             link.greeting().allowReplicaReads();

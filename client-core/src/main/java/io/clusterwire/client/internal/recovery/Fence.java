@@ -76,7 +76,7 @@ final class Fence extends Timer implements Timer.Action, ReplyHandler {
     public void due() {
         long now = timers.now();
         String address = lost.greeting().address();
-        if (address != null && !isAsking && lost.node().health().retryAt() <= now) {
+        if (address != null && !isAsking && lost.node().health().mayConnect(now)) {
             isAsking = true;
             String id = String.valueOf(lost.greeting().connectionId());
             ByteBuf kill = namesId

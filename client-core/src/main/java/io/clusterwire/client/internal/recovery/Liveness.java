@@ -143,7 +143,7 @@ public final class Liveness {
         if (subscriptions.uses(link)) {
             // A node that the others have forgotten still answers PING. Only their topology shows that it has left.
             topology.stale(link.node(), timers.now());
-        } else if (link.isSuperseded() || !link.node().health().isMember()) {
+        } else if (link.isSuperseded() || !link.node().isMember()) {
             connections.drain(link);
             return;
         }
@@ -181,7 +181,10 @@ public final class Liveness {
             silence.limit(limit(link, now - late));
             cache.lost(link);
         }
-        if (late >= NodeHealth.FAILING_AFTER) {
+        if (late >= NodeHealth.UNAVAILABLE_AFTER) {
+            if (!silence.isOverdue()) {
+                node.breaker().fellSilent();
+            }
             silence.setOverdue(true);
             resends.moveAway(link);
             checkStayingReads(link, late);
@@ -226,7 +229,7 @@ public final class Liveness {
 
     /** {@return whether only internal commands wait at a seed, and its name has another address to try} */
     private static boolean isFruitlessSeed(Link link) {
-        return link.node().health().hasOtherAddress()
+        return link.node().hasOtherAddress()
                 && link.unanswered().stream().allMatch(call -> call.traits().isInternal());
     }
 
@@ -291,7 +294,7 @@ public final class Liveness {
             }
         }
         // A read that has failed fast would otherwise wait here.
-        return link.node().hasRefusedReadAfter(link.silence().since());
+        return link.node().breaker().hasRejectedReadAfter(link.silence().since());
     }
 
     /** Asks the node of a silent connection for a sign of life on another connection, once for each silence. */

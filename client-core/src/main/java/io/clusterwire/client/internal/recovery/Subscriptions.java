@@ -200,7 +200,7 @@ public final class Subscriptions extends Timer implements Timer.Action {
         Node primary = cluster.nodeOf(slot, null);
         return subscription.named == null
                 && (slot == CoreCall.NO_SLOT
-                        ? !link.node().health().isMember()
+                        ? !link.node().isMember()
                         : primary != null && primary != link.node());
     }
 

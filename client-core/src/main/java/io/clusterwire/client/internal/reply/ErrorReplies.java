@@ -49,7 +49,7 @@ public final class ErrorReplies {
     private final Recovery recovery;
     private final Counters counters;
     private final Scripts scripts;
-    private final ServiceReports reports;
+    private final BreakerReports reports;
 
     private final RedirectCursor redirection = new RedirectCursor();
 
@@ -66,7 +66,7 @@ public final class ErrorReplies {
             Recovery recovery,
             Counters counters,
             Scripts scripts,
-            ServiceReports reports) {
+            BreakerReports reports) {
         this.timers = timers;
         this.random = random;
         this.cluster = cluster;
@@ -121,7 +121,7 @@ public final class ErrorReplies {
             call.attempts().noteMigration();
         }
         if (!redirects) {
-            link.node().health().refused(trouble, isTryAgain, timers.now());
+            link.node().health().refused(trouble, timers.now());
             reports.refused(link.node(), call, refusal, trouble);
         }
         return switch (decision) {

@@ -44,7 +44,7 @@ public final class Inbox {
     private final Endings endings;
     private final CacheInvalidation cache;
     private final ErrorReplies errors;
-    private final ServiceReports reports;
+    private final BreakerReports reports;
     private final Subscriptions subscriptions;
     private final ReplyFrame frame;
     private final Deque<ByteBuf> spareBuffers = new ArrayDeque<>();
@@ -65,7 +65,7 @@ public final class Inbox {
             SlotOrder order,
             Endings endings,
             ErrorReplies errors,
-            ServiceReports reports,
+            BreakerReports reports,
             Subscriptions subscriptions,
             CacheInvalidation cache) {
         this.timers = timers;

@@ -257,7 +257,7 @@ public final class Refresh extends Timer implements Timer.Action {
             isRead = reader.read(reply.bytes());
             if (identity.accepts(entries, link)) {
                 candidate = query;
-                node.health().reportedTopology();
+                node.addresses().reportedTopology();
                 connections.faults.succeeded(QUERY + node);
             } else if (entries.isEmpty()) {
                 note(node, endAttempt(link, Trouble.temporary(node + " reports that no slot is assigned")));
@@ -275,10 +275,9 @@ public final class Refresh extends Timer implements Timer.Action {
 
     /** Closes the connection to a seed that has given no topology: the next one may lead to another address or server. */
     private Trouble endAttempt(Link link, Trouble trouble) {
-        NodeHealth health = link.node().health();
         connections.faults.failed(QUERY + link.node(), trouble.reason(), trouble);
-        Trouble result = health.hasOtherAddress() ? trouble.asTemporary() : trouble;
-        if (!health.isMember()) {
+        Trouble result = link.node().hasOtherAddress() ? trouble.asTemporary() : trouble;
+        if (!link.node().isMember()) {
             connections.drain(link);
         }
         return result;
@@ -288,7 +287,7 @@ public final class Refresh extends Timer implements Timer.Action {
         cluster.noteQuery(trouble);
         if (accepted == null && failures.add(node, trouble)) {
             retryAt = timers.now() + NodeHealth.REFUSED_DELAY;
-        } else if (node.health().hasUntriedAddress() && node.ordinary().isEmpty()) {
+        } else if (node.hasUntriedAddress() && node.ordinary().isEmpty()) {
             retryAt = timers.now();
         }
     }
@@ -317,7 +316,7 @@ public final class Refresh extends Timer implements Timer.Action {
             if (replaced.contains(link.node())) {
                 timers.schedule(link, timers.now() + REDIRECTION_TIME);
             }
-            if (!link.node().health().isMember() && !recovery.keeps(link)) {
+            if (!link.node().isMember() && !recovery.keeps(link)) {
                 connections.drain(link);
             }
         }

@@ -35,7 +35,7 @@ public final class Backlog extends Timer implements Timer.Action {
     /** The time between two checks for a failing node. */
     private static final long INTERVAL = 100;
     /** How long the topology is awaited if nodes refuse it, or if other commands wait and a node fails. */
-    private static final long LONGEST_STALL = NodeHealth.FAILING_AFTER;
+    private static final long LONGEST_STALL = NodeHealth.UNAVAILABLE_AFTER;
 
     private final Timers timers;
     private final Cluster cluster;
@@ -275,12 +275,12 @@ public final class Backlog extends Timer implements Timer.Action {
         if (!hasOthers || !first.scope.isWide() || now - first.submittedAt < INTERVAL) {
             return false;
         }
-        boolean hasFailingNode = isolation.hasFailingNode();
+        boolean hasUnavailableNode = isolation.hasUnavailableNode();
         // A slot without an owner has no node that could fail.
         Trouble why =
-                hasFailingNode || now - first.submittedAt >= LONGEST_STALL ? isolation.obstacle(first.scope, first.submittedAt) : null;
+                hasUnavailableNode || now - first.submittedAt >= LONGEST_STALL ? isolation.obstacle(first.scope, first.submittedAt) : null;
         if (why == null
-                && hasFailingNode
+                && hasUnavailableNode
                 && first.demand > 0
                 && now - first.demandedAt >= LONGEST_STALL
                 && !refresh.hasAnswered(first.demand)) {

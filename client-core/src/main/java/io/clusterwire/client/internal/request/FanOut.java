@@ -40,7 +40,7 @@ final class FanOut extends Job {
 
     private static final long INTERVAL = 100;
     /** How long a command that every node has to execute waits for a failing replica. */
-    private static final long REPLICA_TIME = 2 * NodeHealth.FAILING_AFTER;
+    private static final long REPLICA_TIME = 2 * NodeHealth.UNAVAILABLE_AFTER;
 
     private final Timers timers;
     private final Dispatcher dispatcher;
@@ -101,8 +101,8 @@ final class FanOut extends Job {
             }
             NodeHealth health = node.health();
             if (skipsReplicas
-                    ? health.isFailing(now) || health.isUnreachable()
-                    : health.isFailing(now) && now - startedAt >= REPLICA_TIME) {
+                    ? health.isUnavailable(now) || health.isUnreachable()
+                    : health.isUnavailable(now) && now - startedAt >= REPLICA_TIME) {
                 Trouble trouble = Trouble.temporary("the replica " + node + " does not answer")
                         .after(dispatcher.troubleOf(call));
                 int part = call.part();
@@ -126,7 +126,7 @@ final class FanOut extends Job {
         for (Part part : parts) {
             Node node = cluster.nodeOf(part.slot, part.node);
             bytes += part.command.readableBytes();
-            if (node != null && node.health().isFailing(timers.now())) {
+            if (node != null && node.health().isUnavailable(timers.now())) {
                 lateCalls++;
                 lateBytes += part.command.readableBytes();
             }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Isolation {
     /** Half of the time after which a node fails, so that the result of a probe is there by then. */
-    private static final long PROBE_TIME = NodeHealth.FAILING_AFTER / 2;
+    private static final long PROBE_TIME = NodeHealth.UNAVAILABLE_AFTER / 2;
 
     private final Timers timers;
     private final Cluster cluster;
@@ -98,7 +98,7 @@ public final class Isolation {
             return false;
         }
         liveness.probe(link);
-        return node.health().isFailing(now) && !silence.nodeAnswers() && now - silence.probedAt() >= PROBE_TIME;
+        return node.health().isUnavailable(now) && !silence.nodeAnswers() && now - silence.probedAt() >= PROBE_TIME;
     }
 
     /** {@return why a command for all nodes would wait long for earlier commands; null if none is stuck} */
@@ -126,8 +126,8 @@ public final class Isolation {
 
     private boolean isStuck(CoreCall call, Node node, long awaitedSince) {
         long now = timers.now();
-        return node.health().isFailing(now)
-                || (call.isRetrying() && now - Math.min(call.startedAt(), awaitedSince) >= NodeHealth.FAILING_AFTER);
+        return node.health().isUnavailable(now)
+                || (call.isRetrying() && now - Math.min(call.startedAt(), awaitedSince) >= NodeHealth.UNAVAILABLE_AFTER);
     }
 
     /** {@return the writes that are unfinished now; null if there can be none} */
@@ -136,7 +136,7 @@ public final class Isolation {
         return calls.excludes(Scope.ALL_READ) || nodeOrder.hasParts() ? new EarlierWrites(calls, nodeOrder) : null;
     }
 
-    boolean hasFailingNode() {
-        return cluster.members().stream().anyMatch(node -> node.health().isFailing(timers.now()));
+    boolean hasUnavailableNode() {
+        return cluster.members().stream().anyMatch(node -> node.health().isUnavailable(timers.now()));
     }
 }

@@ -1,5 +1,6 @@
 package io.clusterwire.client.internal.send;
 
+import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.client.TopologyPolicy;
 import io.clusterwire.client.internal.command.CommandParser;
 import io.clusterwire.client.internal.link.Connections;
@@ -79,7 +80,8 @@ public final class Dispatcher implements SlotOrder.Outlet {
 
     private Trouble refusal(Node node, Purpose purpose) {
         connections.faults.failedFast(node, purpose);
-        return node.refusal();
+        return new Trouble(Reason.OVERLOAD, "not sent, because " + node + " is failing", null, true)
+                .after(node.breaker().cause());
     }
 
     /** Sends a call, or lets it wait for its turn. */
@@ -129,7 +131,7 @@ public final class Dispatcher implements SlotOrder.Outlet {
         Link link = connections.link(node, call);
         if (link != null) {
             connections.add(link, call);
-        } else if (node.health().retryAt() <= timers.now()
+        } else if (node.health().mayConnect(timers.now())
                 && connections.isFull(call.traits().use())) {
             endings.fail(call, connections.overload());
         } else {
@@ -252,7 +254,7 @@ public final class Dispatcher implements SlotOrder.Outlet {
     /** The earlier command may be for another node than the call: a write, if the call reads from a replica. */
     private Trouble troubleOfEarlier(CoreCall call, Node own) {
         Node primary = cluster.nodeOf(call.slot(), null);
-        Node node = primary != null && primary.health().isFailing(timers.now()) ? primary : own;
+        Node node = primary != null && primary.health().isUnavailable(timers.now()) ? primary : own;
         return Trouble.temporary("an earlier command for its slot is unanswered at " + node)
                 .after(node.health().trouble());
     }

@@ -3,12 +3,13 @@ package io.clusterwire.client.internal.send;
 import io.clusterwire.client.ClientOptions;
 import io.clusterwire.client.ReadRule;
 import io.clusterwire.client.internal.state.CallState;
+import io.clusterwire.client.internal.state.Circuit;
+import io.clusterwire.client.internal.state.CircuitBreaker;
 import io.clusterwire.client.internal.state.Cluster;
 import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Link;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.Purpose;
-import io.clusterwire.client.internal.state.Service;
 import io.clusterwire.client.internal.state.Session;
 import io.clusterwire.client.internal.state.Timers;
 import java.util.List;
@@ -16,25 +17,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which new calls {@link ClientOptions#withFailFast} refuses. A call is refused if there is evidence that it
- * would wait in vain, and if an earlier call, the probe, will notice when that ends.
- *
- * <p>The evidence must be current. The probe renews it under steady traffic. It expires in a pause, and when the node
- * accepts a new connection, because the node may have recovered. FailFastInvariantsTest checks both directions.
- *
- * <table>
- * <caption>The evidence, and the probe that it needs</caption>
- * <tr><th>Evidence</th><th>Concerns</th><th>Probe</th></tr>
- * <tr><td>An overdue connection</td>
- *     <td>Its calls. Until the node serves keys again, also all calls without a working shared connection</td>
- *     <td>Any call, also one that was given up</td></tr>
- * <tr><td>The node {@linkplain Node#isDown is down}</td>
- *     <td>Calls that cannot be written at once</td>
- *     <td>Any call that waits for the node</td></tr>
- * <tr><td>A {@link Service} has errors or late replies</td>
- *     <td>Calls of its purpose. The service for keys also concerns {@link Purpose#OTHER}</td>
- *     <td>A call of that service that the failures concern</td></tr>
- * </table>
+ * Finds the node and the connection that a new call needs, and applies the verdicts of that node's
+ * {@link CircuitBreaker}, which explains the mechanism. This class has no state of its own.
  */
 public final class FailFast {
     private final ClientOptions options;
@@ -61,13 +45,13 @@ public final class FailFast {
         if (node == null) {
             return null;
         }
-        if (refuses(node, call)) {
+        if (rejects(node, call)) {
             if (call.traits().isPlainRead()) {
-                node.refusedRead(timers.now());
+                node.breaker().rejectedRead(timers.now());
             }
             return node;
         }
-        call.admitTo(node.service(call.traits().purpose()));
+        call.admitTo(node.breaker().circuit(call.traits().purpose()));
         return null;
     }
 
@@ -80,11 +64,11 @@ public final class FailFast {
         long now = timers.now();
         for (Node node : cluster.primaries()) {
             boolean isSilent = node.health().isSilent();
-            boolean isDown = isSilent ? !node.servesDespiteSilence() : node.isDown(now) && !node.hasWorkingLink();
-            for (Service<CoreCall> service : node.services()) {
-                CoreCall probe = service.probe();
+            boolean failsAll = node.breaker().failsAllCalls(node.hasWorkingLink(), now);
+            for (Circuit<CoreCall> circuit : node.breaker().circuits()) {
+                CoreCall probe = circuit.probe();
                 if (probe != null
-                        && (isDown || (service.fails(false, deadline, now, now) && node.stillFails(service, now)))
+                        && (failsAll || (circuit.fails(false, deadline, now, now) && isCurrent(node, circuit)))
                         && (isSilent || waitsFor(node, probe))) {
                     return node;
                 }
@@ -100,7 +84,7 @@ public final class FailFast {
         }
         if (call.slot() == CoreCall.NO_SLOT && call.node() == null) {
             List<Node> nodes = call.mayUseReplica() ? cluster.members() : cluster.primaries();
-            return call.traits().use() != Link.Use.SUBSCRIPTIONS && areAllDown(nodes) ? nodes.get(0) : null;
+            return call.traits().use() != Link.Use.SUBSCRIPTIONS && areAllCutOff(nodes) ? nodes.get(0) : null;
         }
         Node node = cluster.nodeOf(call.slot(), call.node());
         if (node != null && call.mayUseReplica() && !order.waitsForPrimary(call)) {
@@ -118,18 +102,17 @@ public final class FailFast {
 
     /** PUBLISH goes on to another node if it gets no connection, but not after it was written. */
     private @Nullable Node forPublish(CoreCall call) {
-        if (areAllDown(cluster.members())) {
+        if (areAllCutOff(cluster.members())) {
             return cluster.members().get(0);
         }
         Node node = order.wouldWait(call) ? cluster.nodeOf(call.slot(), null) : choice.choose(call);
-        return node != null && (node.health().hangs(timers.now()) || works(linkOf(node, call))) ? node : null;
+        return node != null && (node.breaker().hangs(timers.now()) || works(linkOf(node, call))) ? node : null;
     }
 
-    private boolean areAllDown(List<Node> nodes) {
+    private boolean areAllCutOff(List<Node> nodes) {
         for (int i = 0; i < nodes.size(); i++) {
             Node node = nodes.get(i);
-            if (node.hasWorkingLink()
-                    || !(node.health().isUnreachable() || node.health().hangs(timers.now()))) {
+            if (!node.breaker().isCutOff(node.hasWorkingLink(), timers.now())) {
                 return false;
             }
         }
@@ -139,35 +122,40 @@ public final class FailFast {
     private boolean isFailing(Node node, CoreCall call) {
         return meetsSilence(node, call)
                 || meetsOutage(node, call)
-                || meetsFailure(node, node.service(call.traits().purpose()), call);
+                || meetsFailure(node, node.breaker().circuit(call.traits().purpose()), call);
     }
 
-    private boolean refuses(Node node, CoreCall call) {
+    private boolean rejects(Node node, CoreCall call) {
         if (meetsSilence(node, call) && hasUnansweredCall(node, call)) {
             return true;
         }
         if (meetsOutage(node, call)
-                && node.services().stream().anyMatch(service -> hasWaitingProbe(node, service, call))) {
+                && node.breaker().circuits().stream().anyMatch(circuit -> hasWaitingProbe(node, circuit, call))) {
             return true;
         }
         Purpose purpose = call.traits().purpose();
-        return refuses(node, node.service(purpose), call)
-                || (purpose == Purpose.OTHER && refuses(node, node.service(Purpose.KEYS), call));
+        return rejects(node, node.breaker().circuit(purpose), call)
+                || (purpose == Purpose.OTHER && rejects(node, node.breaker().circuit(Purpose.KEYS), call));
     }
 
-    private boolean refuses(Node node, Service<CoreCall> service, CoreCall call) {
-        if (!meetsFailure(node, service, call) || !hasWaitingProbe(node, service, call)) {
+    private boolean rejects(Node node, Circuit<CoreCall> circuit, CoreCall call) {
+        if (!meetsFailure(node, circuit, call) || !hasWaitingProbe(node, circuit, call)) {
             return false;
         }
-        CoreCall probe = Objects.requireNonNull(service.probe());
+        CoreCall probe = Objects.requireNonNull(circuit.probe());
         // The reply to WATCH proves nothing, so the command after it must get through.
         return probe.isLikelyRefused()
                 || probe.traits().purpose() != Purpose.WATCH
                 || call.traits().purpose() != Purpose.KEYS;
     }
 
-    private boolean meetsFailure(Node node, Service<CoreCall> service, CoreCall call) {
-        return call.isFailedBy(service, timers.now()) && node.stillFails(service, timers.now());
+    private boolean meetsFailure(Node node, Circuit<CoreCall> circuit, CoreCall call) {
+        return call.isFailedBy(circuit, timers.now()) && isCurrent(node, circuit);
+    }
+
+    /** {@return whether a circuit has just failed, or its next late reply is on its way} */
+    private boolean isCurrent(Node node, Circuit<CoreCall> circuit) {
+        return circuit.hasCurrentFailure(timers.now()) || node.owesOldReply(timers.now());
     }
 
     private boolean meetsSilence(Node node, CoreCall call) {
@@ -179,12 +167,12 @@ public final class FailFast {
             return true;
         }
         boolean sharesWorkingLink = call.traits().use() == Link.Use.ORDINARY && canBeWritten(node, call);
-        return !sharesWorkingLink && !node.servesDespiteSilence();
+        return !sharesWorkingLink && node.breaker().isStalled();
     }
 
     /** A node at {@code maxclients} keeps failing to accept connections, but serves those that it has. */
     private boolean meetsOutage(Node node, CoreCall call) {
-        if (node.health().isSilent() || !node.isDown(timers.now())) {
+        if (!node.breaker().keepsFailing(node.hasWorkingLink(), timers.now())) {
             return false;
         }
         // A node that refuses keys still delivers messages, so PUBLISH needs only the connection.
@@ -194,20 +182,20 @@ public final class FailFast {
     /** {@return whether an earlier command will show the end of a silence} Any byte does, so no caller has to wait. */
     private static boolean hasUnansweredCall(Node node, CoreCall call) {
         Link link = linkOf(node, call);
-        for (Service<CoreCall> service : node.services()) {
-            CoreCall probe = service.probe();
+        for (Circuit<CoreCall> circuit : node.breaker().circuits()) {
+            CoreCall probe = circuit.probe();
             if (probe != null && !areParts(probe, call)) {
                 return true;
             }
-            if (link != null && link.calls().anyMatch(other -> other.isAdmittedBy(service) && !areParts(other, call))) {
+            if (link != null && link.calls().anyMatch(other -> other.isAdmittedBy(circuit) && !areParts(other, call))) {
                 return true;
             }
         }
         return false;
     }
 
-    private boolean hasWaitingProbe(Node node, Service<CoreCall> service, CoreCall call) {
-        CoreCall probe = service.probe();
+    private boolean hasWaitingProbe(Node node, Circuit<CoreCall> circuit, CoreCall call) {
+        CoreCall probe = circuit.probe();
         return probe != null && !areParts(probe, call) && waitsFor(node, probe);
     }
 

@@ -80,7 +80,7 @@ public final class NodeChoice {
     }
 
     private boolean fails(Node node, CoreCall read) {
-        return read.isFailedBy(node.service(read.traits().purpose()), timers.now());
+        return read.isFailedBy(node.breaker().circuit(read.traits().purpose()), timers.now());
     }
 
     /**
@@ -101,7 +101,7 @@ public final class NodeChoice {
                 .min(Comparator.comparingInt(node -> rank(node, node == shard.primary())))
                 .or(() -> nodes.stream()
                         .min(Comparator.comparingLong(
-                                node -> node.service(purpose).lastFailureAt())))
+                                node -> node.breaker().circuit(purpose).lastFailureAt())))
                 .orElse(failing);
     }
 
@@ -112,8 +112,8 @@ public final class NodeChoice {
         }
         Node node = subscriptions;
         if (node == null
-                || !node.health().isMember()
-                || !(isConnected(node) || node.health().isSound(timers.now()))) {
+                || !node.isMember()
+                || !(isConnected(node) || node.health().isPreferred(timers.now()))) {
             node = any(true);
             subscriptions = node;
         }
@@ -137,7 +137,7 @@ public final class NodeChoice {
     private boolean isDown(Node node, int slot) {
         Link link = node.ordinary(node.placeOf(slot));
         if (link == null) {
-            return node.health().retryAt() > timers.now() && node.health().isUnreachable();
+            return !node.health().mayConnect(timers.now()) && node.health().isUnreachable();
         }
         return link.silence().hasLimit();
     }
@@ -147,12 +147,12 @@ public final class NodeChoice {
         return best(nodes, random.nextInt(nodes.size()));
     }
 
-    /** From a position on, the first node that is sound, or else the first that is usable, or else the first. */
+    /** From a position on, the first node that is preferred, or else the first that is usable, or else the first. */
     private Node best(List<Node> nodes, int first) {
         Node usable = null;
         for (int i = 0; i < nodes.size(); i++) {
             Node node = nodes.get((first + i) % nodes.size());
-            if (node.health().isSound(timers.now())) {
+            if (node.health().isPreferred(timers.now())) {
                 return node;
             }
             usable = usable == null && node.health().isUsable(timers.now()) ? node : usable;

@@ -53,7 +53,7 @@ public final class Admission {
         if (node != null && node.calls() >= options.callsPerNode()) {
             return refusal("more than " + options.callsPerNode() + " unfinished commands for " + node, node);
         }
-        boolean fails = needed != null && needed.health().isFailing(timers.now());
+        boolean fails = needed != null && needed.health().isUnavailable(timers.now());
         int shards = cluster.primaries().size();
         String excess = excess(total, moreCalls, moreBytes, options.calls(), options.bytes(), mostMemory);
         if (excess == null && fails) {
@@ -89,7 +89,7 @@ public final class Admission {
         Load sum = new Load();
         sum.add(shareOf(needed).calls, shareOf(needed).bytes);
         for (Node other : cluster.primaries()) {
-            if (other != needed && other.health().isFailing(timers.now())) {
+            if (other != needed && other.health().isUnavailable(timers.now())) {
                 sum.add(other.load.calls, other.load.bytes);
             }
         }

@@ -215,7 +215,7 @@ public final class Cluster {
 
         listed.addAll(primaries);
         members = List.copyOf(listed);
-        nodes.values().forEach(node -> node.health().listed(listed.contains(node)));
+        nodes.values().forEach(node -> node.listed(listed.contains(node)));
         List<Node> replaced = nodes.values().stream()
                 .filter(node -> node.isPrimary() && !slots.containsKey(node))
                 .toList();

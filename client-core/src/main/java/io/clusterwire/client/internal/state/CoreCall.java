@@ -59,8 +59,8 @@ public final class CoreCall extends Pending {
     /** Belongs to {@link Calls}: the node whose limit includes this call. */
     @Nullable
     Node countedAt;
-    /** The service that has accepted the call, if the client fails fast. */
-    private @Nullable Service<CoreCall> admittedBy;
+    /** The circuit that has accepted the call, if the client fails fast. */
+    private @Nullable Circuit<CoreCall> admittedBy;
     /** Belongs to {@link Calls}: the share that includes this call; null for a call of the core itself. */
     @Nullable
     Load share;
@@ -284,18 +284,18 @@ public final class CoreCall extends Pending {
         return state;
     }
 
-    public void admitTo(Service<CoreCall> service) {
-        admittedBy = service;
-        service.admit(this, isFailedBy(service, startedAt), startedAt);
+    public void admitTo(Circuit<CoreCall> circuit) {
+        admittedBy = circuit;
+        circuit.admit(this, isFailedBy(circuit, startedAt), startedAt);
     }
 
-    public boolean isAdmittedBy(Service<CoreCall> service) {
-        return admittedBy == service;
+    public boolean isAdmittedBy(Circuit<CoreCall> circuit) {
+        return admittedBy == circuit;
     }
 
-    /** {@return whether the call must expect an error or a late reply from a service} */
-    public boolean isFailedBy(Service<CoreCall> service, long now) {
-        return service.fails(traits.isRead(), deadline, startedAt, now);
+    /** {@return whether the call must expect an error or a late reply from a circuit} */
+    public boolean isFailedBy(Circuit<CoreCall> circuit, long now) {
+        return circuit.fails(traits.isRead(), deadline, startedAt, now);
     }
 
     public Traits traits() {

@@ -1,6 +1,5 @@
 package io.clusterwire.client.internal.state;
 
-import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
 import java.net.InetSocketAddress;
@@ -30,10 +29,8 @@ public final class Node {
     private final String host;
 
     private final NodeHealth health = new NodeHealth();
-    private final Service<CoreCall> keys = new Service<>();
-    private final Service<CoreCall> messages = new Service<>();
-    private final Service<CoreCall> other = new Service<>();
-    private final List<Service<CoreCall>> services = List.of(keys, messages, other);
+    private final CircuitBreaker<CoreCall> breaker = new CircuitBreaker<>(health);
+    private final AddressRotation addresses = new AddressRotation();
     /** The ordinary connections. Each slot always uses the same one. */
     private final @Nullable Link[] ordinary;
     /** Connections for one command at a time that no one uses at present. */
@@ -44,15 +41,7 @@ public final class Node {
     private int openLinks;
     private int losses;
     private int calls;
-    /** {@link NodeHealth#silences} at the last timely reply to a command with keys. */
-    private int silencesWhenServed;
-
-    private long readRefusedAt = Long.MIN_VALUE;
-    /** The last error or late reply of a service. Any reply clears the trouble of {@link #health}. */
-    private @Nullable Trouble lastFailure;
-
-    /** For the log: the service for which commands have failed fast; null after a recovery. */
-    private @Nullable Service<CoreCall> refused;
+    private boolean isMember;
 
     private @Nullable String zone;
     private @Nullable NodeId id;
@@ -73,6 +62,34 @@ public final class Node {
 
     public NodeHealth health() {
         return health;
+    }
+
+    public CircuitBreaker<CoreCall> breaker() {
+        return breaker;
+    }
+
+    public AddressRotation addresses() {
+        return addresses;
+    }
+
+    /** {@return whether the node is a seed whose name has an address for the attempt after the current one} */
+    public boolean hasOtherAddress() {
+        return !isMember && addresses.hasOther();
+    }
+
+    /** {@return whether the node is a seed without a connection, and its name has an address for the next one} */
+    public boolean hasUntriedAddress() {
+        return !isMember && addresses.hasUntried();
+    }
+
+    /** Says whether the last topology lists the node. */
+    void listed(boolean isListed) {
+        isMember = isListed;
+        health.forgetAbsence();
+    }
+
+    public boolean isMember() {
+        return isMember;
     }
 
     /** {@return the id that the cluster has reported for the address; null if there is none} */
@@ -125,28 +142,6 @@ public final class Node {
         return calls;
     }
 
-    public Service<CoreCall> service(Purpose purpose) {
-        return switch (purpose) {
-            case KEYS, WATCH -> keys;
-            case MESSAGES -> messages;
-            case OTHER -> other;
-        };
-    }
-
-    public List<Service<CoreCall>> services() {
-        return services;
-    }
-
-    /** The node has answered a command with keys in time. */
-    public void servedKeys() {
-        silencesWhenServed = health.silences();
-    }
-
-    /** {@return whether the node has served keys since a connection last became overdue} */
-    public boolean servesDespiteSilence() {
-        return silencesWhenServed == health.silences();
-    }
-
     /** {@return whether an ordinary connection {@linkplain Link#works works}} */
     public boolean hasWorkingLink() {
         for (Link link : ordinary) {
@@ -157,84 +152,15 @@ public final class Node {
         return false;
     }
 
-    /** A connection has failed, or was silent from {@code since} on. That concerns all calls unless another works. */
-    public void linkFailed(Trouble trouble, long since, long now) {
-        if (!hasWorkingLink()) {
-            lastFailure = trouble;
-            services.forEach(service -> service.failed(false, since, now));
-        }
-    }
-
-    /** A connection is about to be ready. The node may have restarted, so only its next replies show what it serves. */
-    public void linkOpened(Link link) {
-        health.outdateErrors();
-        if (link.use() == Link.Use.ORDINARY && !hasWorkingLink()) {
-            services.forEach(Service::outdate);
-        }
-    }
-
-    /** {@return whether the node {@linkplain NodeHealth#keepsFailing keeps failing}, as far as the core knows now} */
-    public boolean isDown(long now) {
-        return health.keepsFailing(now) && health.hasCurrentError(hasWorkingLink(), now);
-    }
-
-    /**
-     * {@return whether a service has just failed, or the next late reply is on its way} After a pause, neither holds.
-     */
-    public boolean stillFails(Service<CoreCall> service, long now) {
-        if (service.hasCurrentFailure(now)) {
-            return true;
-        }
+    /** {@return whether an ordinary connection has owed a reply for a second} It may deliver earlier ones meanwhile. */
+    public boolean owesOldReply(long now) {
         for (Link link : ordinary) {
             CoreCall first = link == null ? null : link.first();
-            if (first != null && now - first.writtenAt() >= NodeHealth.FAILING_AFTER) {
+            if (first != null && now - first.writtenAt() >= NodeHealth.UNAVAILABLE_AFTER) {
                 return true;
             }
         }
         return false;
-    }
-
-    /** {@return the failure of a command that has failed fast} */
-    public Trouble refusal() {
-        return new Trouble(Reason.OVERLOAD, "not sent, because " + this + " is failing", null, true)
-                .after(causeOfRefusal());
-    }
-
-    /** {@return why commands fail fast; null if the node is only silent} */
-    public @Nullable Trouble causeOfRefusal() {
-        Trouble cause = health.trouble();
-        return cause != null || health.isSilent() ? cause : lastFailure;
-    }
-
-    /** Notes that a command has failed fast. Returns whether it is the first one since the last recovery. */
-    public boolean startRefusals(Purpose purpose) {
-        boolean isFirst = refused == null;
-        // Only a reply for keys shows that keys are served again.
-        refused = refused == keys ? keys : service(purpose);
-        return isFirst;
-    }
-
-    /** Notes that a command was served quickly. Returns whether that is the recovery from refusals. */
-    public boolean endRefusals(Purpose purpose, long now) {
-        boolean ends = refused != null
-                && (purpose == Purpose.KEYS || refused == service(purpose))
-                && !refused.keepsFailing(now);
-        refused = ends ? null : refused;
-        return ends;
-    }
-
-    /** Sets the reason that {@link #refusal} gives. */
-    public void noteFailure(Trouble trouble) {
-        lastFailure = trouble;
-    }
-
-    /** A plain read has failed fast. */
-    public void refusedRead(long now) {
-        readRefusedAt = now;
-    }
-
-    public boolean hasRefusedReadAfter(long time) {
-        return readRefusedAt > time;
     }
 
     void countCalls(int change) {

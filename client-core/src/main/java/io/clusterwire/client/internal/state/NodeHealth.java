@@ -4,34 +4,22 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one judge of a node. Other parts report evidence: failed connections, temporary errors, overdue replies, and
- * what topologies say. Routing, commands for all nodes, subscriptions and the choice of a cluster use the verdicts.
+ * What connections and replies have shown about a node. It answers three questions:
  *
- * <table>
- * <caption>The states of a node. Several can hold at once. NodeHealthTest checks each row.</caption>
- * <tr><th>State</th><th>Evidence</th><th>True predicates</th></tr>
- * <tr><td>healthy</td><td>none, or errors for less than a second</td><td>isUsable, isSound</td></tr>
- * <tr><td>in backoff</td><td>a connection has failed, and the next one is not due</td><td>none</td></tr>
- * <tr><td>doubtful</td><td>a connection has failed, and the next one is due</td><td>isUsable</td></tr>
- * <tr><td>unreachable</td><td>two connections have failed in a row</td>
- *     <td>isUnreachable; after the backoff isUsable; after a second isFailing, keepsFailing</td></tr>
- * <tr><td>unconfirmed</td><td>no reply in the second after an error, or a second of TRYAGAIN</td>
- *     <td>isUsable, isSound, isFailing</td></tr>
- * <tr><td>refusing</td><td>other errors have recurred for a second</td>
- *     <td>isUsable, isSound, isFailing, keepsFailing</td></tr>
- * <tr><td>without reads</td><td>a replica read got LOADING, MASTERDOWN or MOVED</td><td>none</td></tr>
- * <tr><td>silent</td><td>a reply is overdue for a second</td><td>isSilent, hangs, isFailing</td></tr>
- * <tr><td>given up</td><td>a silent connection was closed in the last 5 seconds</td>
- *     <td>hangs, isFailing, keepsFailing</td></tr>
- * </table>
+ * <ul>
+ *   <li><b>{@linkplain #mayConnect May a connection be opened?}</b> Not during the backoff after a failed one.
+ *   <li><b>{@linkplain #isPreferred Is the node preferred}</b> for a call that other nodes can serve too? If none is,
+ *       routing takes a {@linkplain #isUsable usable} node. For a replica read, a usable node is enough.
+ *   <li><b>{@linkplain #isUnavailable Is the node unavailable?}</b> It is after a second of silence, of failed
+ *       connections or of errors. The memory limits and commands for all nodes then protect the other shards from it.
+ * </ul>
  *
- * <p>Routing prefers a sound node to a usable one. The memory limits and commands for all nodes use {@link #isFailing}.
- * Only failing fast uses {@link #keepsFailing} and {@link #hangs}, together with the {@link Service}s of the
- * {@link Node}.
+ * <p>Recovery also needs the symptom: the node {@linkplain #isSilent is silent} or
+ * {@linkplain #isUnreachable unreachable}. Whether it is <em>failing</em> is decided by its {@link CircuitBreaker}.
  */
 public final class NodeHealth {
-    /** A node fails if it owes a reply for this time without sending a byte, or has only errors for this time. */
-    public static final long FAILING_AFTER = 1_000;
+    /** A node is unavailable if it owes a reply for this time without sending a byte, or has only errors for it. */
+    public static final long UNAVAILABLE_AFTER = 1_000;
 
     /** The longest backoff after a refusal, so that each new command soon gets a current answer. */
     public static final long REFUSED_DELAY = 200;
@@ -42,7 +30,7 @@ public final class NodeHealth {
 
     private static final long FIRST_EXCLUSION = 1_000;
     private static final long LONGEST_EXCLUSION = 30_000;
-    private static final long SILENT_EXCLUSION = 5_000;
+    static final long SILENT_EXCLUSION = 5_000;
 
     /** What went wrong last; null after a reply to a caller's command. */
     private @Nullable Trouble trouble;
@@ -50,37 +38,29 @@ public final class NodeHealth {
     private int failures;
 
     private final Streak errors = new Streak();
-    private boolean isLastErrorOfMigration;
     /** When it last turned out that nothing of this cluster listens at the address. */
     private long absentAt = NONE;
 
     private long lastSignAt = NONE;
     private long busyAt = NONE;
     private int overdueLinks;
-    private int silences;
     /** No connection is opened before this time. */
     private long retryAt = NONE;
     /** Before this time, other nodes are preferred. */
     private long excludedUntil = NONE;
 
-    private long hangsUntil = NONE;
     /** How often in a row it was excluded. */
     private int exclusions;
     /** Greetings in a row that took too long. */
     private int slowGreetings;
 
-    private boolean isMember;
-    /** How many addresses its name has, and how many connections have ended since its last topology. */
-    private int addresses = 1;
-
-    private int attempts;
-
     /** A connection could not be opened, or was lost while it was in use. */
-    public void connectionFailed(Trouble cause, boolean wasReady, long now, RandomGenerator random) {
-        refused(cause, false, now);
+    public void connectionFailed(
+            Trouble cause, boolean wasReady, boolean hasOtherAddress, long now, RandomGenerator random) {
+        refused(cause, now);
         failures++;
         long limit = Math.min(FIRST_DELAY << Math.min(failures - 1, Byte.SIZE), LONGEST_DELAY);
-        long delay = (wasReady && failures == 1) || hasOtherAddress() ? 0 : 1 + random.nextLong(limit);
+        long delay = (wasReady && failures == 1) || hasOtherAddress ? 0 : 1 + random.nextLong(limit);
         retryAt = now + (cause.isRefusal() ? Math.min(delay, REFUSED_DELAY) : delay);
     }
 
@@ -90,10 +70,9 @@ public final class NodeHealth {
     }
 
     /** The node has replied with a temporary error. */
-    public void refused(Trouble cause, boolean ofMigration, long now) {
+    public void refused(Trouble cause, long now) {
         trouble = cause;
         errors.add(now, now);
-        isLastErrorOfMigration = ofMigration;
     }
 
     /** The address refuses connections, or has a node that is not in this cluster. */
@@ -120,33 +99,16 @@ public final class NodeHealth {
     /** A connection has become overdue, or is not any more. */
     void countOverdue(int change) {
         overdueLinks += change;
-        silences += Math.max(0, change);
-    }
-
-    /** {@return how often a connection has become overdue} */
-    int silences() {
-        return silences;
     }
 
     /** An overdue connection has ended without its reply. */
     void stayedSilent(long since, long now) {
         errors.add(since, now);
-        hangsUntil = now + SILENT_EXCLUSION;
-        excludedUntil = Math.max(excludedUntil, hangsUntil);
-    }
-
-    /** {@return whether the node is silent, or was so when its last connection was given up} */
-    public boolean hangs(long now) {
-        return isSilent() || hangsUntil > now;
+        excludedUntil = Math.max(excludedUntil, now + SILENT_EXCLUSION);
     }
 
     public void greeted(boolean inTime) {
         slowGreetings = inTime ? 0 : slowGreetings + 1;
-    }
-
-    /** The node has accepted a connection, so its earlier errors may be over. */
-    void outdateErrors() {
-        errors.outdate();
     }
 
     /** The node has answered a command. */
@@ -171,34 +133,13 @@ public final class NodeHealth {
         return isDue;
     }
 
-    /** Says whether the last topology lists the node. */
-    void listed(boolean isListed) {
-        isMember = isListed;
+    /** A new topology has arrived. */
+    void forgetAbsence() {
         absentAt = NONE;
     }
 
-    /** The name of the node has this many addresses, which the driver tries in turn. */
-    public void resolved(int count) {
-        addresses = count;
-    }
-
-    /** A shared connection has ended. */
-    public void attemptEnded() {
-        attempts = Math.min(attempts + 1, addresses);
-    }
-
-    public void reportedTopology() {
-        attempts = 0;
-    }
-
-    /** {@return whether the node is a seed whose name has an address for the attempt after the current one} */
-    public boolean hasOtherAddress() {
-        return !isMember && attempts + 1 < addresses;
-    }
-
-    /** {@return whether the node is a seed without a connection, and its name has an address for the next one} */
-    public boolean hasUntriedAddress() {
-        return !isMember && attempts > 0 && attempts < addresses;
+    Streak errors() {
+        return errors;
     }
 
     public @Nullable Trouble trouble() {
@@ -214,10 +155,6 @@ public final class NodeHealth {
         return slowGreetings;
     }
 
-    public boolean isMember() {
-        return isMember;
-    }
-
     /** {@return whether a connection to the node is overdue} */
     public boolean isSilent() {
         return overdueLinks > 0;
@@ -229,31 +166,22 @@ public final class NodeHealth {
     }
 
     /** {@return whether commands for other nodes must not wait for this one} */
-    public boolean isFailing(long now) {
-        return isSilent() || hasOldError(now);
+    public boolean isUnavailable(long now) {
+        return isSilent() || now - errors.since(now) >= UNAVAILABLE_AFTER;
     }
 
-    private boolean hasOldError(long now) {
-        return now - errors.since(now) >= FAILING_AFTER;
-    }
-
-    /** {@return whether errors go on, and the node is not just idle after one error or migrating a slot} */
-    public boolean keepsFailing(long now) {
-        return isUnreachable() ? hasOldError(now) : errors.lasts(now) && !isLastErrorOfMigration;
-    }
-
-    /** {@return whether the last error still describes the node} Without a connection, it does until the next try. */
-    boolean hasCurrentError(boolean isConnected, long now) {
-        return isConnected ? errors.isCurrent(now) : errors.isCurrent(Math.max(retryAt, hangsUntil), now);
+    /** {@return whether the backoff after a failed connection is over} */
+    public boolean mayConnect(long now) {
+        return retryAt <= now;
     }
 
     /** {@return whether the node can be connected to, and can be expected to serve reads} */
     public boolean isUsable(long now) {
-        return retryAt <= now && excludedUntil <= now && !isSilent();
+        return mayConnect(now) && excludedUntil <= now && !isSilent();
     }
 
     /** {@return whether the node is usable, and no connection has failed since its last reply} */
-    public boolean isSound(long now) {
+    public boolean isPreferred(long now) {
         return failures == 0 && isUsable(now);
     }
 

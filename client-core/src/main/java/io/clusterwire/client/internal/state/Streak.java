@@ -3,7 +3,7 @@ package io.clusterwire.client.internal.state;
 /** Failures in a row, without a success in between. */
 final class Streak {
     /** A failure is ignored after this time. A node that is needed is retried sooner, so a lasting one stays known. */
-    static final long LIFETIME = NodeHealth.LONGEST_DELAY + NodeHealth.FAILING_AFTER;
+    static final long LIFETIME = NodeHealth.LONGEST_DELAY + NodeHealth.UNAVAILABLE_AFTER;
 
     /** For this time, a failure is a reason to fail fast. It is below the two seconds of the guarantee. */
     static final long CURRENT_FOR = 1_500;
@@ -55,6 +55,6 @@ final class Streak {
 
     /** {@return whether failures have recurred for a second} One failure and a second without calls is not enough. */
     boolean lasts(long now) {
-        return isActive(now) && lastAt - firstAt >= NodeHealth.FAILING_AFTER;
+        return isActive(now) && lastAt - firstAt >= NodeHealth.UNAVAILABLE_AFTER;
     }
 }

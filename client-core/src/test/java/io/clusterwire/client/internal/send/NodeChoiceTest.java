@@ -44,7 +44,7 @@ class NodeChoiceTest {
         Node node = cluster.node(address(host));
         node.reportZone(zone.replace("down", "near"));
         if (zone.equals("down")) {
-            node.health().connectionFailed(Trouble.temporary("refused"), false, 0, new SplittableRandom(1));
+            node.health().connectionFailed(Trouble.temporary("refused"), false, false, 0, new SplittableRandom(1));
         }
         return node;
     }

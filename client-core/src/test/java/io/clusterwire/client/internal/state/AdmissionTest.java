@@ -93,7 +93,7 @@ class AdmissionTest {
     void limitsTheCommandsOfOneNodeAndNamesItsLastFault() {
         start(GIVEN, "AB");
         Node node = node("A");
-        node.health().refused(Trouble.temporary("LOADING"), false, 0);
+        node.health().refused(Trouble.temporary("LOADING"), 0);
         node.countCalls(9);
         assertThat(admission.overload(1, 1, node, null)).isNull();
         node.countCalls(1);

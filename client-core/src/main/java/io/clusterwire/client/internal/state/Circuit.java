@@ -3,12 +3,19 @@ package io.clusterwire.client.internal.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a node has lately served the commands of one {@link Purpose}, and which call waits to find out more. Only failing
- * fast reads this state. It is apart from {@link NodeHealth}, so that the option changes no limit of {@link Admission}.
+ * The part of a {@link CircuitBreaker} for the commands of one {@link Purpose}: their recent failures, and their probe.
  *
  * @param <C> the type of the calls, of which this class keeps only the identity
  */
-public final class Service<C> {
+public final class Circuit<C> {
+    /** How a timely reply compares with the usual timeout of the client. */
+    public enum Speed {
+        FAST,
+        SLOW,
+        /** It took longer, but the command may have blocked. */
+        UNKNOWN
+    }
+
     private final Streak errors = new Streak();
     private final Streak lateReplies = new Streak();
 
@@ -20,19 +27,19 @@ public final class Service<C> {
     private @Nullable C probe;
 
     /** The node has refused a command, or has had no working connection from {@code since} on. */
-    public void failed(boolean onlyWrites, long since, long now) {
+    void failed(boolean onlyWrites, long since, long now) {
         errors.add(since, now);
         refusesOnlyWrites = onlyWrites;
     }
 
     /** A reply took longer than the timeout of its call. Errors before that now count as a delay. */
-    public void answeredLate(boolean isRead, long millis, long now) {
+    void answeredLate(boolean isRead, long millis, long now) {
         lateReplies.add(isExempt(isRead) ? now : errors.since(now), now);
         latency = millis;
     }
 
     /** The node does not refuse commands like this one any more. */
-    public void endErrors(boolean isRead) {
+    void endErrors(boolean isRead) {
         if (!isExempt(isRead)) {
             errors.end();
             refusesOnlyWrites = false;
@@ -40,19 +47,20 @@ public final class Service<C> {
     }
 
     /** The node has answered a call within its timeout, after this many milliseconds. */
-    public void answeredWithin(long millis) {
+    void answeredWithin(long millis) {
         latency = Math.min(latency, millis);
     }
 
-    /** A reply was in time for its own call, but too late for the usual timeout. That starts no streak. */
-    public void continueLateReplies(long now) {
-        if (lateReplies.isActive(now)) {
+    /** The node has executed a command within its timeout. */
+    void served(boolean isRead, long millis, Speed speed, long now) {
+        endErrors(isRead);
+        answeredWithin(millis);
+        if (speed == Speed.FAST) {
+            lateReplies.end();
+        } else if (speed == Speed.SLOW && lateReplies.isActive(now)) {
+            // A call with a long timeout of its own must not hide that the replies are too late for the others.
             lateReplies.add(now, now);
         }
-    }
-
-    public void endLateReplies() {
-        lateReplies.end();
     }
 
     /** {@return whether the errors do not concern a call} Its reply then says nothing about their end. */
@@ -75,7 +83,7 @@ public final class Service<C> {
     }
 
     /** {@return whether the last failure still describes the node} */
-    boolean hasCurrentFailure(long now) {
+    public boolean hasCurrentFailure(long now) {
         return errors.isCurrent(now) || lateReplies.isCurrent(now);
     }
 
