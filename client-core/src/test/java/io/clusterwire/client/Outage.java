@@ -238,7 +238,7 @@ final class Outage {
 
     /** Whether a command uses the slot of a script at the silent replica, and has not waited longer than it. */
     private boolean endsWithScript(Submitted call, List<String> keys) {
-        boolean usesAllSlots = call.text.startsWith("KEYS") || call.text.startsWith("FLUSHALL");
+        boolean usesAllSlots = call.text.matches("(KEYS|FLUSHALL|SCAN) .*");
         return fault == Fault.SILENT
                 && call.hasEnded()
                 && cluster.submitted.stream()

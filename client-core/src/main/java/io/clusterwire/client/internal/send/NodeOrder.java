@@ -59,6 +59,7 @@ public final class NodeOrder {
         if (parts.isEmpty()) {
             return false;
         }
+        Scope scope = scopeOf(call);
         Node primary = cluster.nodeOf(call.slot(), null);
         // A node that imports a slot, and is not known as a primary, may be the successor of the failing one.
         boolean mayBeSuccessor = !node.isPrimary() && (call.asked() != null || call.session() != null);
@@ -66,7 +67,7 @@ public final class NodeOrder {
                 .anyMatch(part ->
                         (part.node == node || part.node == primary || (mayBeSuccessor && part.scope.isAllData()))
                                 && part.call.sequence() < call.sequence()
-                                && part.scope.excludes(call.scope()));
+                                && part.scope.excludes(scope));
     }
 
     /** Returns true once after a call has left. */
