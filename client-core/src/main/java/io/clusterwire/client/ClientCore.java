@@ -98,6 +98,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A read from a replica, a blocking command and a session wait for each command of their slot on another
  *       connection, also while its primary is down.
  *   <li>A write waits for KEYS and DBSIZE, and each command with a key waits for FLUSHALL.
+ *   <li>The first page of a scan waits for earlier writes. Later commands do not wait for the scan.
  * </ul>
  *
  * <p>A target cannot tell two migrations of one slot apart. For example, A redirects {@code GET k} to B with ASK, and the
@@ -108,7 +109,7 @@ import org.jspecify.annotations.Nullable;
  * <h2>Commands for all nodes</h2>
  *
  * <p>The core keeps the order with one queue for each slot. A command such as FLUSHALL waits in all queues. While a
- * node is unavailable, these rules apply:
+ * node is unavailable, or an awaited command is still being retried there after a second, these rules apply:
  *
  * <ul>
  *   <li>If the command has not started, it fails as {@linkplain ClientException#isOvertaken() overtaken}, and later commands go on.

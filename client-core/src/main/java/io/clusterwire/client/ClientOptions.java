@@ -327,22 +327,13 @@ public final class ClientOptions {
     }
 
     /**
-     * {@return these options with or without failing fast} A node is failing after a second of silence, of errors, or
-     * of replies that come after their timeout. While one command waits for it, a new one that no other node can serve
-     * fails at once and as a whole, with {@link ClientException#isNodeFailing()}. Only a timely reply to a command with
-     * keys shows that the node serves keys again: servers answer PUBLISH, INFO or WATCH also while they refuse keys.
+     * {@return these options with or without a circuit breaker for each node} A node is failing after a second of
+     * silence, of errors, or of replies that come after their timeout. While one command waits for it, a new one that
+     * no other node can serve fails at once and as a whole, with {@link ClientException#isNodeFailing()}.
      *
-     * <ul>
-     *   <li>No command fails for a node that has been healthy for two seconds and has a working connection. So after a
-     *       pause in the traffic, one burst may wait for its timeout.
-     *   <li>Late replies fail only the commands whose timeout is too short for the last of them.
-     *   <li>A connection that works is still used while the node refuses new ones, or while another one is silent.
-     *   <li>If a cluster that is down accepts reads, only writes fail.
-     *   <li>A read that replicas may serve goes to a node of the shard that is not failing. It fails if there is none,
-     *       or if its slot has an unanswered write at the failing node.
-     *   <li>PUBLISH fails at a silent, slow or busy node, and if no node is reachable.
-     *   <li>Commands such as INFO and SCRIPT KILL are always sent.
-     * </ul>
+     * <p>No command fails for a node that has been healthy for two seconds and has a working connection. So after a
+     * pause in the traffic, one burst may wait for its timeout. The manual has the complete rules, under "Which calls
+     * fail fast" in {@code docs/client/guarantees.md}.
      *
      * @param newFailsFast the default is false: all commands wait until their timeout
      */
