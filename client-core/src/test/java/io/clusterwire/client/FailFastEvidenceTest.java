@@ -136,7 +136,16 @@ class FailFastEvidenceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"+x", "-WRONGTYPE wrong kind of value", "-LIMITED by a script", "-ERR no such key"})
+    @ValueSource(
+            strings = {
+                "+x",
+                "-WRONGTYPE wrong kind of value",
+                "-LIMITED by a script",
+                "-ERR no such key",
+                "-NOGROUP no such group",
+                "-BUSYGROUP the group exists",
+                "-BUSYKEY the key exists"
+            })
     void endsWithAReplyThatNeededTheKey(String reply) {
         answer(DOWN, "GET a1");
         assertMostlyRefused(lasting(() -> scenario.call("GET a1", USUAL)), "GET a1");

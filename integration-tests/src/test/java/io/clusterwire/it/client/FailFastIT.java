@@ -13,17 +13,22 @@ import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.it.support.StallWatch;
 import io.clusterwire.netty.client.Batch;
 import io.clusterwire.netty.client.ClusterClient;
+import io.clusterwire.netty.client.Session;
 import io.clusterwire.resp.RespValue;
+import io.clusterwire.slot.SlotHash;
 import io.clusterwire.testing.Programs;
 import io.clusterwire.testkit.HeldMove;
 import io.clusterwire.testkit.TestCluster;
 import io.clusterwire.testkit.TestNode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -215,6 +220,54 @@ class FailFastIT {
         node.delayReplies(Duration.ofHours(1));
         awaitRefusals();
         assertThat(client.call(LONG_WAIT, STRING, "GET", "a").join()).isEqualTo("cached");
+    }
+
+    @Test
+    void shouldKeepRefusingReplicaReadsAtASilentShard() {
+        connect(ReadRule.REPLICA_PREFERRED);
+        client.call(LONG_WAIT, "GET", "a").join();
+        node.replicas().forEach(replica -> replica.delayReplies(Duration.ofHours(1)));
+        node.delayReplies(Duration.ofHours(1));
+
+        // The silent connections are given up after 10 seconds, and their nodes are avoided for 5 more.
+        assertKeepsRefusing(16, () -> client.call("GET", "a"));
+    }
+
+    @Test
+    void shouldKeepRefusingSessionsAtMaxclients() {
+        connect(ReadRule.PRIMARY);
+        CallOptions atNode = LONG_WAIT.withSlot(SlotHash.slot("d"));
+        client.call(atNode, STRING, "CONFIG", "SET", "maxclients", "1").join();
+        try {
+            assertKeepsRefusing(12, () -> {
+                try (Session session = client.session("a")) {
+                    return session.call("WATCH", "a");
+                }
+            });
+        } finally {
+            // Only a connection that exists can lift the limit.
+            cluster.await(
+                    "the end of the limit",
+                    () -> !failsFast(client.call(atNode, "CONFIG", "SET", "maxclients", "900")));
+        }
+    }
+
+    /** Makes 20 calls a second. After the first refusal, only probes may wait, unless the machine stalls. */
+    private void assertKeepsRefusing(int seconds, Supplier<CompletableFuture<?>> call) {
+        stalls.reset();
+        List<CompletableFuture<?>> calls = new ArrayList<>();
+        for (int i = 0; i < 20 * seconds; i++) {
+            calls.add(call.get());
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+        }
+        List<Boolean> refusals = calls.stream()
+                .map(FailFastIT::failsFast)
+                .dropWhile(isRefused -> !isRefused)
+                .toList();
+        assertThat(refusals).isNotEmpty();
+        if (stalls.longest().toMillis() < 500) {
+            assertThat(Collections.frequency(refusals, false)).isLessThan(2 * seconds);
+        }
     }
 
     @Test

@@ -21,7 +21,6 @@ import io.clusterwire.it.support.StallWatch;
 import io.clusterwire.netty.client.Batch;
 import io.clusterwire.netty.client.ClientBuilder;
 import io.clusterwire.netty.client.ClusterClient;
-import io.clusterwire.resp.RespText;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
 import io.clusterwire.testing.Programs;
@@ -29,8 +28,6 @@ import io.clusterwire.testkit.TestCluster;
 import io.clusterwire.testkit.TestNode;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -225,37 +222,37 @@ class ProductionSettingsIT {
     }
 
     @Test
-    void shouldFailAScanThatHoldsUpWritesAtASlowNodeAndContinueItLater() throws InterruptedException {
+    void shouldLetAScanWaitForASlowNodeButFailDbsizeAndKeys() throws InterruptedException {
         connect(OPTIONS);
         client.call(STRING, "MSET", "a", "1", "b", "1").join();
         TestNode node = cluster.primaryOf("a");
         node.delayReplies(Duration.ofHours(1));
         var waiting = client.call(LONG, "INCR", "a");
         workers.start(1, "write", () -> client.call(LONG, "INCR", "b").join());
-        Iterator<RespText> scan = client.scan().iterator();
-        Set<String> found = new HashSet<>();
+        var page = client.call("SCAN", "0");
 
-        assertOvertaken(() -> scan.forEachRemaining(key -> found.add(key.text())));
         assertOvertaken(() -> client.call("DBSIZE").join());
         assertOvertaken(() -> client.call("KEYS", "*").join());
         workers.awaitRound();
         assertThat(waiting).isNotDone();
+        assertThat(page).isNotDone();
 
         node.heal();
         assertThat(waiting.join()).isEqualTo(2);
         assertThat(workers.finish()).isEmpty();
-        scan.forEachRemaining(key -> found.add(key.text()));
-        assertThat(found).containsOnly("a", "b");
+        assertThat(page.join().isError()).isFalse();
     }
 
     @Test
-    void shouldFailAScanThatHoldsUpWritesAtACrashedNode() throws InterruptedException {
+    void shouldLetAScanWaitForACrashedNodeButFailDbsize() throws InterruptedException {
         connect(OPTIONS);
         cluster.primaryOf("a").kill();
         var waiting = client.call("SET", "a", "1");
         workers.start(1, "write", () -> client.call(LONG, "INCR", "b").join());
+        var page = client.call("SCAN", "0");
 
-        assertOvertaken(() -> client.scan().forEach(key -> {}));
+        assertOvertaken(() -> client.call("DBSIZE").join());
+        assertThat(page).isNotDone();
         assertThat(waiting).isNotDone();
         assertThat(workers.finish()).isEmpty();
     }

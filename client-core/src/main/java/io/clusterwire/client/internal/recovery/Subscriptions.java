@@ -199,9 +199,7 @@ public final class Subscriptions extends Timer implements Timer.Action {
         int slot = subscription.channel.slot();
         Node primary = cluster.nodeOf(slot, null);
         return subscription.named == null
-                && (slot == CoreCall.NO_SLOT
-                        ? !link.node().isMember()
-                        : primary != null && primary != link.node());
+                && (slot == CoreCall.NO_SLOT ? !link.node().isMember() : primary != null && primary != link.node());
     }
 
     /** Notes why a subscription was not renewed, or null if it needs no renewal. All of them share one message. */

@@ -277,8 +277,9 @@ public final class Backlog extends Timer implements Timer.Action {
         }
         boolean hasUnavailableNode = isolation.hasUnavailableNode();
         // A slot without an owner has no node that could fail.
-        Trouble why =
-                hasUnavailableNode || now - first.submittedAt >= LONGEST_STALL ? isolation.obstacle(first.scope, first.submittedAt) : null;
+        Trouble why = hasUnavailableNode || now - first.submittedAt >= LONGEST_STALL
+                ? isolation.obstacle(first.scope, first.submittedAt)
+                : null;
         if (why == null
                 && hasUnavailableNode
                 && first.demand > 0

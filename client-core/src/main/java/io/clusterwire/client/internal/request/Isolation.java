@@ -127,7 +127,8 @@ public final class Isolation {
     private boolean isStuck(CoreCall call, Node node, long awaitedSince) {
         long now = timers.now();
         return node.health().isUnavailable(now)
-                || (call.isRetrying() && now - Math.min(call.startedAt(), awaitedSince) >= NodeHealth.UNAVAILABLE_AFTER);
+                || (call.isRetrying()
+                        && now - Math.min(call.startedAt(), awaitedSince) >= NodeHealth.UNAVAILABLE_AFTER);
     }
 
     /** {@return the writes that are unfinished now; null if there can be none} */

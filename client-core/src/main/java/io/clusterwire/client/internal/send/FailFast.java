@@ -116,7 +116,7 @@ public final class FailFast {
                 return false;
             }
         }
-        return cluster.isKnown() && !nodes.isEmpty();
+        return cluster.isKnown();
     }
 
     private boolean isFailing(Node node, CoreCall call) {
