@@ -30,14 +30,16 @@ class IsolationTest {
     /** Repeats the commands 20 times a second, so that their delays would add up. B1 keeps answering PUBLISH. */
     @ParameterizedTest
     @CsvSource(textBlock = """
-        LOADING,     SET a x / DBSIZE,    1500
-        LOADING,     DBSIZE / SET a x,    1500
-        LOADING,     DBSIZE,              1500
-        LOADING,     FLUSHALL,            1500
-        LOADING,     FLUSHALL / GET a,    1500
-        CLUSTERDOWN, SET a x / DBSIZE,    1500
-        CLUSTERDOWN, GET a / FLUSHALL,    1500
-        MAXCLIENTS,  BLPOP a 1 / DBSIZE,  1500
+        LOADING,     SET a x / DBSIZE,    1200
+        LOADING,     DBSIZE / SET a x,    1200
+        LOADING,     DBSIZE,              1200
+        LOADING,     FLUSHALL,            1200
+        LOADING,     FLUSHALL / GET a,    1200
+        CLUSTERDOWN, SET a x / DBSIZE,    1200
+        CLUSTERDOWN, GET a / FLUSHALL,    1200
+        MAXCLIENTS,  BLPOP a 1 / DBSIZE,  1200
+        SILENT,      DBSIZE,              1200
+        CRASHED,     DBSIZE,              1200
         LOADING,     SET a x / SCAN 0,    1
         SILENT,      SET a x / SCAN 0,    1
         CRASHED,     SET a x / SCAN 0,    1

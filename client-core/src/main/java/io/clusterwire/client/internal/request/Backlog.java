@@ -241,10 +241,13 @@ public final class Backlog extends Timer implements Timer.Action {
         calls.admission.reserve(-1, -first.length);
         first.start.start(Objects.requireNonNull(calls.disown(first)), first);
         first.leaveSession();
+        if (first.scope.isWide() && (isolation.hasConfinedParts() || isolation.hasUnavailableNode())) {
+            checkNow(); // Otherwise, the intervals of several such commands would add up.
+        }
         return true;
     }
 
-    /** A node has been found to be silent. */
+    /** Checks for obstacles at once, as when a node has been found to be silent. */
     public void checkNow() {
         if (!ordered.isEmpty()) {
             timers.schedule(this, timers.now());

@@ -137,6 +137,10 @@ public final class Isolation {
         return calls.excludes(Scope.ALL_READ) || nodeOrder.hasParts() ? new EarlierWrites(calls, nodeOrder) : null;
     }
 
+    boolean hasConfinedParts() {
+        return nodeOrder.hasParts();
+    }
+
     boolean hasUnavailableNode() {
         return cluster.members().stream().anyMatch(node -> node.health().isUnavailable(timers.now()));
     }
