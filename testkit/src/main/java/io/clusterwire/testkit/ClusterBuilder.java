@@ -1,6 +1,7 @@
 package io.clusterwire.testkit;
 
 import io.clusterwire.testkit.internal.backend.NettyVersions;
+import io.clusterwire.testkit.internal.backend.Node;
 import io.clusterwire.testkit.internal.backend.Ports;
 import io.clusterwire.testkit.internal.backend.ServerChoice;
 import io.clusterwire.testkit.internal.backend.Setup;
@@ -280,8 +281,12 @@ public final class ClusterBuilder {
             throw new IllegalStateException(
                     "Java nodes have no setting " + settings.get(0).getKey() + ": call servers() on the builder");
         }
-        List<Map.Entry<String, String>> lines =
-                Stream.concat(SERVER_DEFAULTS.stream(), settings.stream()).toList();
+        List<Map.Entry<String, String>> lines = new ArrayList<>(SERVER_DEFAULTS);
+        if (nodes == 1 && unformed == 0) {
+            // A server learns its host from other nodes, and Redisson cannot connect without it.
+            lines.add(Map.entry("cluster-announce-ip", Node.HOST));
+        }
+        lines.addAll(settings);
         Setup setup = new Setup(servers, lines, nodeTimeout, password, tls, waitLimit, isProxied);
         String settingsOfProxy = ".*-announce-(client-)?port|bind-source-addr";
         if (isProxied && (tls || setup.value(settingsOfProxy).isPresent())) {

@@ -267,10 +267,12 @@ public final class TestCluster implements AutoCloseable {
     /**
      * Shortens the time to live of all keys and hash fields, in all databases, so that a test of an expiry needs no
      * sleep. Returns when those whose time is up have expired, also at the reachable, unpaused replicas. Other replicas
-     * follow when they replicate again. Servers publish their usual events for the expiries.
+     * follow when they replicate again. Servers publish their usual events for the expiries, but not necessarily in the
+     * order of the deadlines.
      *
      * <p>No clock moves. TIME, the idle times of stream entries, the timeouts of blocking commands, and times that your
-     * application has stored or keeps in memory stay as they are.
+     * application has stored or keeps in memory stay as they are. So the call can end a lock that a watchdog renews,
+     * such as Redisson's: the watchdog does not run earlier.
      *
      * <p>The kit changes each expiry with an ordinary write. That write aborts a transaction that watches the key,
      * invalidates the key in client-side caches, publishes the event {@code expire} or {@code hexpire}, and counts as

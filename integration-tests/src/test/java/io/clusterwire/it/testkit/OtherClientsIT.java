@@ -3,6 +3,7 @@ package io.clusterwire.it.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.it.support.NeedsNetty42;
+import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.testing.Programs;
 import io.clusterwire.testkit.ClusterBuilder;
 import io.clusterwire.testkit.TestCluster;
@@ -29,6 +30,35 @@ class OtherClientsIT extends OtherClients {
     void tlsAndAPassword() throws IOException {
         Programs.tlsServer();
         super.tlsAndAPassword();
+    }
+
+    @Test
+    void redissonConnectsToASingleServer() {
+        try (TestCluster single = builder().primaries(1).replicas(0).start()) {
+            single.node(0).kill();
+            single.reset();
+            Config config = new Config();
+            config.useClusterServers().setNodeAddresses(single.uris());
+            RedissonClient client = Redisson.create(config);
+            try {
+                assertThat(client.getAtomicLong("count").incrementAndGet()).isEqualTo(1);
+            } finally {
+                client.shutdown();
+            }
+        }
+    }
+
+    @Test
+    void onlyASingleServerWithoutTheSettingGetsAHost(TestCluster cluster) {
+        String setting = "cluster-announce-ip";
+        assertThat(((RespAggregate) cluster.node(0).call("CONFIG", "GET", setting))
+                        .child(1)
+                        .text())
+                .isEmpty();
+        try (TestCluster single =
+                builder().primaries(1).replicas(0).setting(setting, "127.0.0.9").start()) {
+            assertThat(single.node(0).text("CLUSTER", "NODES")).contains(" 127.0.0.9:");
+        }
     }
 
     @Test
