@@ -37,10 +37,12 @@ final class PrimaryConnection {
     /** Until when the copy is known to be current; 0 before the first copy from this primary. */
     private long dataTime;
 
-    PrimaryConnection(NettyNode node, ClusterNode primary, ReplicatedStore store) {
+    PrimaryConnection(NettyNode node, ClusterNode primary, ReplicatedStore store, @Nullable PrimaryConnection former) {
         this.node = node;
         this.primary = primary;
         this.store = store;
+        // If only the address has changed or is lost, the copy stays valid, and the replica can be elected.
+        dataTime = former != null && former.primary.id().equals(primary.id()) ? former.dataTime : 0;
     }
 
     /** Without a complete copy, the replica must neither serve reads nor be elected. */
@@ -79,7 +81,7 @@ final class PrimaryConnection {
             if (!node.primaryPassword().isEmpty()) {
                 out.command(2).argument("AUTH").argument(node.primaryPassword());
             }
-            out.command(1).argument("COPYMAP");
+            out.command("CLUSTER", "MYID");
             context.writeAndFlush(bytes, context.voidPromise()); // A failure goes to exceptionCaught.
         }
 
@@ -104,7 +106,19 @@ final class PrimaryConnection {
                 dataTime = copy == null ? heardAt : dataTime;
             } else if (message.isError()) {
                 throw new IllegalStateException(message.text());
+            } else if (!message.text().equals("OK")) { // OK is the reply to AUTH.
+                requestCopy(context, message.text());
             }
+        }
+
+        /** Another node can have the address by now, such as the primary's empty replacement. */
+        private void requestCopy(ChannelHandlerContext context, String id) {
+            if (!id.equals(primary.id().toString())) {
+                throw new IllegalStateException("node " + id + " has its address");
+            }
+            ByteBuf bytes = context.alloc().buffer();
+            new RespWriter().wrap(bytes).command(1).argument("COPYMAP");
+            context.writeAndFlush(bytes, context.voidPromise());
         }
 
         private void apply(List<RespValue> words) {

@@ -29,8 +29,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Strings in a {@link MapStore}, with replicas and failover. A replica sends {@code COPYMAP} to its primary, and gets
- * these messages as RESP arrays:
+ * Strings in a {@link MapStore}, with replicas and failover. A replica checks the id of its primary with CLUSTER MYID.
+ * It then sends {@code COPYMAP}, and gets these messages as RESP arrays:
  *
  * <ul>
  *   <li>the full copy: {@code SET key value expiry} for each key, and then {@code SYNCED offset};
@@ -41,7 +41,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The example leaves out:
  *
  * <ul>
- *   <li>Persistence. A primary that restarts before a replica has replaced it is empty, and its replicas copy that.
+ *   <li>Persistence. A primary that restarts with its id before a replica has replaced it is empty, and its replicas
+ *       copy that.
  *   <li>Acknowledgements. A crash loses the writes and the moved keys that have not reached the replica.
  *   <li>Partial resynchronisation. Each connection starts with a full copy, which is built in memory while the event
  *       loop waits.
@@ -223,7 +224,7 @@ public final class ReplicatedStore implements MigratingStore, ReplicatingStore {
             primary.close();
         }
         replicas.forEach(replica -> replica.channel.close());
-        primary = next == null ? null : new PrimaryConnection(node, next, this);
+        primary = next == null ? null : new PrimaryConnection(node, next, this, primary);
     }
 
     /** Called at a replica when a full copy is complete. Until then, the former data stays. */

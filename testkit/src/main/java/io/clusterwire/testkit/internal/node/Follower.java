@@ -132,7 +132,7 @@ final class Follower {
                 && primary.host() != null
                 && millis() >= retryAt) {
             retryAt = millis() + RETRY_PERIOD;
-            Connection next = new Connection();
+            Connection next = new Connection(primary.id());
             connection = next;
             node.connect(new InetSocketAddress(primary.host(), primary.port()), next)
                     .addListener(done -> {
@@ -194,10 +194,15 @@ final class Follower {
 
     private final class Connection extends ByteToMessageDecoder {
         private final PrimaryLink link = links.get();
+        private final NodeId primaryId;
         private final long since = millis();
         private long receivedAt = since;
         private @Nullable Channel channel;
         private boolean hasGap;
+
+        Connection(NodeId primaryId) {
+            this.primaryId = primaryId;
+        }
 
         @Override
         public void handlerAdded(ChannelHandlerContext context) {
@@ -211,6 +216,7 @@ final class Follower {
             int announcedPort = node.view().myself().orElseThrow().port();
             link.start(node.primaryPassword(), announcedPort, version, out);
             link.identify(node.id(), out);
+            link.expect(primaryId, out);
             context.writeAndFlush(out);
             context.channel().closeFuture().addListener(done -> lost("it was closed"));
         }

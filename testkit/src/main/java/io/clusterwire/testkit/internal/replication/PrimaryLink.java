@@ -5,6 +5,7 @@ import io.clusterwire.resp.ErrorReplyException;
 import io.clusterwire.resp.ReplicationReader;
 import io.clusterwire.resp.ReplicationReader.Event;
 import io.clusterwire.resp.RespLimits;
+import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespValueReader;
 import io.clusterwire.resp.RespWriter;
 import io.clusterwire.slot.NodeId;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * REPLCONF listening-port port      +OK
  * REPLCONF capa eof capa psync2     +OK
  * REPLCONF version 9.1.0            +OK                               ; from Valkey 8.0 on, such replicas get CLUSTER SETSLOT
+ * CLUSTER MYID                      the id of the primary
  * PSYNC id offset                   see {@link ReplicationReader}
  * </pre>
  *
@@ -47,6 +49,9 @@ public final class PrimaryLink {
     private int replies = 4;
     /** Null until PSYNC is sent. */
     private @Nullable ReplicationReader reader;
+
+    /** The id that the last reply of the handshake must contain; null if it was not asked for. */
+    private @Nullable NodeId expectedId;
 
     private boolean isAccepted;
     private boolean isUp;
@@ -92,6 +97,27 @@ public final class PrimaryLink {
         command(out, "REPLCONF", "set-cluster-node-id", node.toString());
     }
 
+    /** Ends the handshake with a check of the primary's id, because another node can have its address by now. */
+    public void expect(NodeId primary, ByteBuf out) {
+        replies++;
+        expectedId = primary;
+        command(out, "CLUSTER", "MYID");
+    }
+
+    /** A server that allows PSYNC can still forbid or rename CLUSTER. It is copied unchecked, as servers do it. */
+    private void checkId(RespValue reply) {
+        if (expectedId == null) {
+            return;
+        }
+        String text = reply.text();
+        if (reply.isError() && !text.startsWith("NOPERM") && !text.startsWith("ERR unknown command")) {
+            throw new ReplicationException("reply to CLUSTER MYID: -" + text);
+        }
+        if (!reply.isError() && !text.equals(expectedId.toString())) {
+            throw new ReplicationException("node " + text + " has its address");
+        }
+    }
+
     /** {@return whether the primary has accepted PSYNC} A failure after that makes the copy unusable. */
     public boolean isAccepted() {
         return isAccepted;
@@ -113,15 +139,18 @@ public final class PrimaryLink {
      */
     public void receive(ByteBuf in, ByteBuf out) {
         try {
-            while (reader == null && handshake.next(in) != null) {
+            while (reader == null) {
+                RespValue reply = handshake.next(in);
+                if (reply == null) {
+                    return;
+                }
                 if (--replies == 0) { // Servers refuse PSYNC while they have other replies to send.
+                    checkId(reply);
                     command(out, "PSYNC", stream.id(), Long.toString(stream.offset() + 1));
                     reader = ReplicationReader.afterPsync(stream.id(), stream.offset() + 1);
                 }
             }
-            if (reader != null) {
-                read(reader, in, out);
-            }
+            read(reader, in, out);
         } catch (ErrorReplyException e) {
             throw new ReplicationException("reply to PSYNC: -" + e.getMessage());
         } catch (RuntimeException | OutOfMemoryError e) {

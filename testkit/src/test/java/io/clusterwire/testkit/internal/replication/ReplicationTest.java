@@ -8,6 +8,7 @@ import io.clusterwire.netty.node.internal.rdb.RdbException;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.resp.RespRequestReader;
 import io.clusterwire.resp.RespWriter;
+import io.clusterwire.slot.NodeId;
 import io.clusterwire.testkit.internal.data.DataCommands;
 import io.clusterwire.testkit.internal.data.Entry;
 import io.clusterwire.testkit.internal.data.Keyspace;
@@ -308,6 +309,30 @@ class ReplicationTest {
         assertThatThrownBy(() -> link.receive(in, Unpooled.buffer()))
                 .hasMessage("the snapshot " + problem + " its checksum");
         assertThat(node.stream.isUsable()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "+aaaa, ",
+        "-NOPERM no permissions, ",
+        "-ERR unknown command CLUSTER, ",
+        "+bbbb, node bbbb has its address",
+        "-ERR This instance has cluster support disabled, support disabled",
+        "-LOADING the dataset, LOADING"
+    })
+    void psyncFollowsTheCheckOfTheId(String reply, String problem) {
+        Node node = new Node();
+        PrimaryLink link = new PrimaryLink(node.stream, node.keyspace, node.data, words -> {});
+        ByteBuf out = Unpooled.buffer();
+        link.expect(NodeId.parse("aaaa"), out);
+        ByteBuf in = Unpooled.copiedBuffer("+OK\r\n".repeat(4) + reply + "\r\n", ISO_8859_1);
+        if (problem == null) {
+            link.receive(in, out);
+        } else {
+            assertThatThrownBy(() -> link.receive(in, out)).hasMessageContaining(problem);
+        }
+        assertThat(out.toString(ISO_8859_1).contains("PSYNC")).isEqualTo(problem == null);
+        assertThat(node.stream.isUsable()).isTrue();
     }
 
     @Test
