@@ -8,6 +8,7 @@ import io.clusterwire.node.internal.host.Randomness;
 import io.clusterwire.node.internal.host.SaveRequests;
 import io.clusterwire.node.internal.membership.Handshakes;
 import io.clusterwire.node.internal.membership.Removals;
+import io.clusterwire.node.internal.membership.Seeds;
 import io.clusterwire.node.internal.state.Address;
 import io.clusterwire.node.internal.state.Epochs;
 import io.clusterwire.node.internal.state.ForgottenNodes;
@@ -16,6 +17,7 @@ import io.clusterwire.node.internal.state.NodeTable;
 import io.clusterwire.node.internal.state.Settings;
 import io.clusterwire.node.internal.state.SlotOwners;
 import io.clusterwire.slot.NodeId;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +46,7 @@ public final class NodeCommands {
     private final ForgottenNodes forgotten;
     private final Removals removals;
     private final Handshakes handshakes;
+    private final Seeds seeds;
     private final OwnRole role;
     private final Clock clock;
     private final InputCycle cycle;
@@ -58,6 +61,7 @@ public final class NodeCommands {
         forgotten = parts.forgotten;
         removals = parts.removals;
         handshakes = parts.handshakes;
+        seeds = parts.seeds;
         role = parts.role;
         clock = parts.clock;
         cycle = parts.cycle;
@@ -73,12 +77,36 @@ public final class NodeCommands {
      * @return null, or the refusal
      */
     public @Nullable String meet(String host, int port, int busPort, long now) {
+        return introduce(host, port, busPort, now, handshakes::meet);
+    }
+
+    /**
+     * Joins a cluster through a seed node. Unlike {@link #meet}, this is safe at every start, also if another cluster
+     * has taken the address of the seed. Servers have no such command.
+     *
+     * <p>A node that has started without other members, or was reset since, does the same as with {@code meet}. A node
+     * that has started as a member meets the seed only if it knows the seed's id. While it misses other members, it
+     * retries about once per node timeout, until a member replies at that address. {@link NodeCore#nextNotice} reports
+     * a seed that is refused or does not reply.
+     *
+     * @param host as for {@link #meet}. The seed may be this node
+     * @param port its client port
+     * @param busPort its bus port
+     * @param now the time
+     * @return null, or the refusal of an invalid address
+     * @since 0.1.0-M10
+     */
+    public @Nullable String joinCluster(String host, int port, int busPort, long now) {
+        return introduce(host, port, busPort, now, seeds::join);
+    }
+
+    private @Nullable String introduce(String host, int port, int busPort, long now, Consumer<Address> handshake) {
         boolean inRange = port > 0 && port <= MAX_PORT && busPort > 0 && busPort <= MAX_PORT;
         if (!inRange || host.isEmpty() || host.length() > Address.MAX_IP_LENGTH || !Address.isPlain(host)) {
             return "Invalid node address specified: " + host + ":" + port;
         }
         clock.advanceTo(now);
-        handshakes.meet(new Address(Address.canonical(host), port, 0, busPort));
+        handshake.accept(new Address(Address.canonical(host), port, 0, busPort));
         return done();
     }
 
@@ -194,6 +222,7 @@ public final class NodeCommands {
         }
         role.leaveShard(settings.rules.newShard(random));
         removals.leaveCluster();
+        seeds.start();
         if (hard) {
             table.rename(table.self(), random.id());
             epochs.reset();

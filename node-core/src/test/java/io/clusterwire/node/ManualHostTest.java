@@ -100,7 +100,9 @@ class ManualHostTest {
                         "connect 0 192.0.2.1:17000",
                         "send 0 RCmb",
                         "save",
-                        "close 0: the handshake has timed out");
+                        "close 0: the handshake has timed out",
+                        "the handshake with 192.0.2.1:7000@17000 has timed out. Check that the node runs and that its"
+                                + " bus port is reachable, and then repeat the MEET");
         assertThat(start(file, 2, NOW + 7000).state().id())
                 .isEqualTo(core.state().id());
         byte[] cut = Arrays.copyOf(file, new String(file, UTF_8).indexOf("vars"));

@@ -21,7 +21,7 @@ class ReusedAddressesTest {
     private static final int FAULTS_TO = 30_000;
 
     /** Each release at which a rule changes. */
-    private static final List<String> RELEASES = List.of(
+    static final List<String> RELEASES = List.of(
             "redis-6.2.6",
             "redis-7.0.15",
             "redis-7.2.8",

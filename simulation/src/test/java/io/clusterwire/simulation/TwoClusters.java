@@ -64,7 +64,8 @@ final class TwoClusters {
     /** Runs the faults, checks the invariants after each event, and waits until both clusters have recovered. */
     void run(List<Fault> faults) {
         List<Property> always = List.of(
-                new Property("no node knows a member of the other cluster", 0, first -> areApart()),
+                new Property(
+                        "no node knows a member of the other cluster", 0, first -> areApart(first, clusters.get(1))),
                 new Property("no epoch comes from the other cluster", 0, TwoClusters::hasOwnEpochs));
         List<Property> eventually = List.of(
                 new Property("all slots are served", 40_000, both(Cluster::isServingAll)),
@@ -77,9 +78,9 @@ final class TwoClusters {
         return first -> clusters.stream().allMatch(condition);
     }
 
-    private boolean areApart() {
-        for (SimulatedNode one : clusters.get(0).members()) {
-            for (SimulatedNode other : clusters.get(1).members()) {
+    static boolean areApart(Cluster first, Cluster second) {
+        for (SimulatedNode one : first.members()) {
+            for (SimulatedNode other : second.members()) {
                 if (knows(one, other) || knows(other, one)) {
                     return false;
                 }

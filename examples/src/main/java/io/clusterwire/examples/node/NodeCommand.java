@@ -37,7 +37,10 @@ public final class NodeCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--meet", paramLabel = "HOST:PORT", description = "Join the cluster of this node.")
+    @Option(
+            names = "--meet",
+            paramLabel = "HOST:PORT",
+            description = "Join the cluster of this node. A restarted member meets only a node that it knows.")
     private @Nullable Address meet;
 
     @Option(
@@ -98,7 +101,7 @@ public final class NodeCommand implements Callable<Integer> {
             say("node " + started.id() + " at " + host + ":" + started.address().getPort() + ", like "
                     + options.version());
             if (meet != null) {
-                started.meet(meet.host(), meet.port());
+                started.joinCluster(meet.host(), meet.port());
             }
             new NodeHost(node).awaitEnd();
         }

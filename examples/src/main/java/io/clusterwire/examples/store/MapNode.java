@@ -32,7 +32,7 @@ public final class MapNode {
         }
         try (NettyNode node = builder.start()) {
             Runtime.getRuntime().addShutdownHook(new Thread(node::close)); // SIGTERM and Ctrl+C
-            node.meet("127.0.0.1", portToMeet);
+            node.joinCluster("127.0.0.1", portToMeet);
             System.out.println("node " + node.id() + " at port " + port);
             node.ended().join();
         }

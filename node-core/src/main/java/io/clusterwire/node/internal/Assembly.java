@@ -17,6 +17,7 @@ import io.clusterwire.node.internal.membership.Handshakes;
 import io.clusterwire.node.internal.membership.Heartbeat;
 import io.clusterwire.node.internal.membership.PeerRoles;
 import io.clusterwire.node.internal.membership.Removals;
+import io.clusterwire.node.internal.membership.Seeds;
 import io.clusterwire.node.internal.membership.UnclaimedImports;
 import io.clusterwire.node.internal.state.CheckSchedule;
 import io.clusterwire.node.internal.state.Epochs;
@@ -54,6 +55,7 @@ public final class Assembly {
     public final FailureDetector failures;
     public final Removals removals;
     public final Handshakes handshakes;
+    public final Seeds seeds;
     public final Heartbeat heartbeat;
     public final OwnRole role;
     public final FrameHandler handler;
@@ -83,10 +85,10 @@ public final class Assembly {
         outbox = new Outbox(saves, events, table);
         failures = new FailureDetector(settings, clock, table, serving, outbox);
         removals = new Removals(schedule, table, links, openSlots, owners, forgotten, failures);
-        handshakes =
-                new Handshakes(events, settings, clock, random, schedule, table, links, outbox, failures, removals);
+        handshakes = new Handshakes(events, settings, clock, random, schedule, table, links, failures, removals);
+        seeds = new Seeds(events, settings, clock, schedule, table, outbox, removals, handshakes);
         Gossip gossip = new Gossip(settings, clock, random, schedule, table, forgotten, failures, handshakes);
-        heartbeat = new Heartbeat(settings, clock, random, schedule, table, links, outbox, failures, removals);
+        heartbeat = new Heartbeat(settings, clock, random, schedule, table, links, outbox, failures, handshakes, seeds);
         PeerRoles peerRoles = new PeerRoles(table, epochs, openSlots, owners);
         ClaimHandler claims = new ClaimHandler(settings, table, epochs, openSlots, owners, tentative, outbox);
         UnclaimedImports imports = new UnclaimedImports(table, epochs, openSlots, owners, serving, heartbeat);
@@ -120,6 +122,7 @@ public final class Assembly {
                 failures,
                 removals,
                 handshakes,
+                seeds,
                 gossip,
                 peerRoles,
                 claims,
@@ -142,5 +145,6 @@ public final class Assembly {
             table.self().shard(settings.rules.newShard(random));
         }
         table.configure(settings);
+        seeds.start();
     }
 }

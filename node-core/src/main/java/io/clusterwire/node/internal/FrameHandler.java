@@ -14,6 +14,7 @@ import io.clusterwire.node.internal.membership.Gossip;
 import io.clusterwire.node.internal.membership.Handshakes;
 import io.clusterwire.node.internal.membership.PeerRoles;
 import io.clusterwire.node.internal.membership.Removals;
+import io.clusterwire.node.internal.membership.Seeds;
 import io.clusterwire.node.internal.membership.UnclaimedImports;
 import io.clusterwire.node.internal.state.Epochs;
 import io.clusterwire.node.internal.state.KnownNode;
@@ -39,6 +40,7 @@ public final class FrameHandler {
     private final FailureDetector failures;
     private final Removals removals;
     private final Handshakes handshakes;
+    private final Seeds seeds;
     private final Gossip gossip;
     private final PeerRoles peerRoles;
     private final ClaimHandler claims;
@@ -59,6 +61,7 @@ public final class FrameHandler {
             FailureDetector failures,
             Removals removals,
             Handshakes handshakes,
+            Seeds seeds,
             Gossip gossip,
             PeerRoles peerRoles,
             ClaimHandler claims,
@@ -76,6 +79,7 @@ public final class FrameHandler {
         this.failures = failures;
         this.removals = removals;
         this.handshakes = handshakes;
+        this.seeds = seeds;
         this.gossip = gossip;
         this.peerRoles = peerRoles;
         this.claims = claims;
@@ -160,7 +164,9 @@ public final class FrameHandler {
         }
         KnownNode peer = link.inbound ? null : link.member();
         if (peer != null && peer.isInHandshake()) {
-            if (handshakes.complete(peer, sender, frame) && frame.type == BusMessageType.PONG) {
+            if (peer.isProbe()) {
+                seeds.answered(link, peer, sender, frame.sender);
+            } else if (handshakes.complete(peer, sender, frame) && frame.type == BusMessageType.PONG) {
                 answered(link, peer);
                 if (frame.slots.isEmpty()) {
                     peer.introduced(); // Its later claims are those of a member.

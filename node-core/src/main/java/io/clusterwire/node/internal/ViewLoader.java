@@ -108,7 +108,6 @@ public final class ViewLoader {
         }
         boolean isReplica = line.hasFlag(ClusterNode.SLAVE);
         boolean isLost = line.hasFlag(ClusterNode.NOADDR);
-        boolean hasFailed = isLost || line.hasFlag(ClusterNode.FAIL);
         int flags = (isReplica ? NodeFlags.SLAVE : NodeFlags.MASTER)
                 | (isLost ? NodeFlags.NOADDR : 0)
                 | (line.isMyself() ? NodeFlags.MYSELF : 0)
@@ -117,7 +116,7 @@ public final class ViewLoader {
         member.introduced();
         member.address(swapsPorts ? address(line).swapped() : address(line));
         epochs.restore(member, isReplica ? 0 : line.configEpoch());
-        if (hasFailed) {
+        if (line.hasFlag(ClusterNode.FAIL)) {
             member.fail(clock.now());
         }
         member.pongReceived(line.pongReceived() == 0 ? 0 : clock.now());

@@ -40,6 +40,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code
  * NettyNode node = NettyNode.builder(store).port(7006).folder(Path.of("node7006")).start();
- * node.meet("127.0.0.1", 7000);
+ * node.joinCluster("127.0.0.1", 7000);
  * }</pre>
  *
  * <p>Thread-safe. Everything runs on one event loop, and a method that is called from another thread waits for it. Methods that need a running node throw
@@ -226,21 +227,41 @@ public final class NettyNode implements AutoCloseable {
 
     /**
      * Introduces this node to another one, and so to its cluster. Returns before the other node has replied: {@link #view} shows the result.
+     * If both nodes have a cluster, the two clusters merge. So use {@link #joinCluster} at the start of a program.
      *
      * @param host address or name of the other node, looked up in the calling thread
      * @param port its client port; its bus port must be 10000 above. Otherwise use {@link NodeCommands#meet} in {@link #call}
      * @throws IllegalArgumentException if the name is unknown or the port is out of range
      */
     public void meet(String host, int port) {
+        int bus = port + Listeners.BUS_PORT_INCREMENT;
+        introduce(host, port, (commands, ip) -> commands.meet(ip, port, bus, System.currentTimeMillis()));
+    }
+
+    /**
+     * Joins a cluster through a seed node. Call it at every start. Returns before the seed has replied: {@link #view}
+     * shows the result, and the log names a seed that is refused or does not reply.
+     *
+     * <p>A node that has started without other members {@linkplain #meet meets} any node, and gives up after the node
+     * timeout. A restarted member meets the seed only if it knows the seed's id, and retries while it misses other
+     * members. So it finds its cluster after all addresses have changed, and stays apart from other clusters.
+     *
+     * @param host address or name of the seed, looked up once, in the calling thread. The seed may be this node
+     * @param port its client port; its bus port must be 10000 above. Otherwise use {@link NodeCommands#joinCluster} in
+     *     {@link #call}
+     * @throws IllegalArgumentException if the name is unknown or the port is out of range
+     * @since 0.1.0-M10
+     */
+    public void joinCluster(String host, int port) {
+        int bus = port + Listeners.BUS_PORT_INCREMENT;
+        introduce(host, port, (commands, ip) -> commands.joinCluster(ip, port, bus, System.currentTimeMillis()));
+    }
+
+    private void introduce(String host, int port, BiFunction<NodeCommands, String, @Nullable String> command) {
         InetAddress ip = new InetSocketAddress(host, port).getAddress();
         String refusal = ip == null
                 ? "unknown host: " + host
-                : this.<@Nullable String>call(core -> core.commands()
-                        .meet(
-                                NetUtil.toAddressString(ip),
-                                port,
-                                port + Listeners.BUS_PORT_INCREMENT,
-                                System.currentTimeMillis()));
+                : this.<@Nullable String>call(core -> command.apply(core.commands(), NetUtil.toAddressString(ip)));
         if (refusal != null) {
             throw new IllegalArgumentException(refusal);
         }

@@ -5,6 +5,7 @@ import io.clusterwire.bus.NodeFlags;
 import io.clusterwire.node.internal.host.Clock;
 import io.clusterwire.node.internal.state.FailureReports;
 import io.clusterwire.node.internal.state.KnownNode;
+import io.clusterwire.node.internal.state.Link;
 import io.clusterwire.node.internal.state.NodeTable;
 import io.clusterwire.node.internal.state.ServingState;
 import io.clusterwire.node.internal.state.Settings;
@@ -44,8 +45,69 @@ public final class FailureDetector {
         promote(member);
     }
 
+    /**
+     * Called when another node has replied at the address of a member. That proves a failure only if the member has
+     * just been there. Otherwise it may have moved while this core was down or cut off, and be healthy.
+     */
+    void addressLost(KnownNode member) {
+        if (member.hasFailed()) {
+            return;
+        }
+        // The frames of a suspected node can be old ones that a partition has delayed.
+        boolean isRecent = !member.is(NodeFlags.PFAIL) && clock.now() - member.dataReceived() <= settings.nodeTimeout;
+        if (member.isAddressConfirmed() && isRecent) {
+            announceFailure(member);
+        } else {
+            awaitAddress(member);
+        }
+    }
+
+    /** Gossip has a node timeout to bring the address. It does not spread this suspicion. */
+    private void awaitAddress(KnownNode member) {
+        member.pingSent(clock.now());
+        suspect(member);
+    }
+
+    private boolean awaitsAddress(KnownNode member) {
+        return member.is(NodeFlags.NOADDR) && clock.now() - member.pingSent() <= settings.nodeTimeout;
+    }
+
+    /** Ends the suspicion of a node that could not be pinged. */
+    void addressFound(KnownNode member) {
+        if (!member.hasFailed()) {
+            clear(member);
+            member.pingSent(clock.now());
+        }
+    }
+
+    /**
+     * Marks a node without an address as failed if a majority has not named one for a node timeout. Failure reports
+     * would never come, because gossip omits such nodes.
+     */
+    void checkLost(KnownNode member) {
+        if (!member.is(NodeFlags.PFAIL)) {
+            awaitAddress(member); // It was saved without an address.
+        } else if (!awaitsAddress(member) && steadyVoters() >= serving.majority()) {
+            announceFailure(member);
+        }
+    }
+
+    /** Counts the voters to which this core has been connected for a node timeout, and itself if it votes. */
+    private int steadyVoters() {
+        int count = table.self().isVoter() ? 1 : 0;
+        for (int i = 0; i < table.end(); i++) {
+            KnownNode voter = table.at(i);
+            Link link = voter != null && voter.isVoter() && voter.pingSent() == 0 ? voter.outbound() : null;
+            if (link != null && link.isAnswered() && clock.now() - link.created > settings.nodeTimeout) {
+                count++;
+            }
+        }
+        return count;
+    }
+
     /** Called when a node has replied to a ping. */
     public void answered(KnownNode member) {
+        member.addressConfirmed(true);
         member.pongReceived(clock.now());
         member.pingSent(0);
         if (member.is(KnownNode.SUSPECTED_OR_FAILED)) {
@@ -91,7 +153,7 @@ public final class FailureDetector {
 
     /** PFAIL becomes FAIL if a majority agrees. */
     private void promote(KnownNode member) {
-        if (!member.is(NodeFlags.PFAIL)) {
+        if (!member.is(NodeFlags.PFAIL) || awaitsAddress(member)) {
             return;
         }
         int needed = serving.majority() - (table.self().isVoter() ? 1 : 0);
@@ -101,9 +163,13 @@ public final class FailureDetector {
             enough = reports(member) >= needed;
         }
         if (enough) {
-            fail(member);
-            outbox.broadcast(BusMessageType.FAIL, member);
+            announceFailure(member);
         }
+    }
+
+    private void announceFailure(KnownNode member) {
+        fail(member);
+        outbox.broadcast(BusMessageType.FAIL, member);
     }
 
     /** Marks a node as FAIL: by agreement, or after a FAIL frame. */

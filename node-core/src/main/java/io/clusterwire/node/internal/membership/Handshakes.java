@@ -13,7 +13,6 @@ import io.clusterwire.node.internal.state.Links;
 import io.clusterwire.node.internal.state.NodeTable;
 import io.clusterwire.node.internal.state.Settings;
 import io.clusterwire.node.internal.wire.Frame;
-import io.clusterwire.node.internal.wire.Outbox;
 import io.clusterwire.slot.NodeId;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +26,6 @@ public final class Handshakes {
     private final CheckSchedule schedule;
     private final NodeTable table;
     private final Links links;
-    private final Outbox outbox;
     private final FailureDetector failures;
     private final Removals removals;
 
@@ -39,7 +37,6 @@ public final class Handshakes {
             CheckSchedule schedule,
             NodeTable table,
             Links links,
-            Outbox outbox,
             FailureDetector failures,
             Removals removals) {
         this.events = events;
@@ -49,7 +46,6 @@ public final class Handshakes {
         this.schedule = schedule;
         this.table = table;
         this.links = links;
-        this.outbox = outbox;
         this.failures = failures;
         this.removals = removals;
     }
@@ -65,24 +61,46 @@ public final class Handshakes {
      * @param sender the node that has sent MEET from this address; null for an operator's MEET
      */
     private void start(Address address, @Nullable NodeId sender) {
+        KnownNode running = find(address, false);
+        if (running == null && !table.isFull()) {
+            add(address, sender == null ? NodeFlags.MEET : 0).expectedId(sender);
+        } else if (running != null && running.expectedId() != null) {
+            running.expectedId(sender);
+        }
+    }
+
+    /** Starts a probe for {@link Seeds}, unless there is one with the same address. It does not affect a MEET. */
+    void probe(Address address) {
+        if (find(address, true) == null && !table.isFull()) {
+            add(address, 0).markProbe();
+        }
+    }
+
+    private @Nullable KnownNode find(Address address, boolean isProbe) {
         for (int i = 0; i < table.end(); i++) {
             KnownNode other = table.at(i);
             if (other != null
                     && other.isInHandshake()
-                    && other.address().ip().equals(address.ip())
-                    && other.address().busPort() == address.busPort()) {
-                if (other.expectedId() != null) {
-                    other.expectedId(sender);
-                }
-                return;
+                    && other.isProbe() == isProbe
+                    && other.address().hasBusOf(address)) {
+                return other;
             }
         }
-        if (!table.isFull()) {
-            KnownNode member = table.add(random.id(), NodeFlags.HANDSHAKE | (sender == null ? NodeFlags.MEET : 0));
-            member.expectedId(sender);
-            member.address(address);
-            schedule.check(member.index, clock.now());
-        }
+        return null;
+    }
+
+    private KnownNode add(Address address, int flags) {
+        KnownNode member = table.add(random.id(), NodeFlags.HANDSHAKE | flags);
+        member.address(address);
+        schedule.check(member.index, clock.now());
+        return member;
+    }
+
+    void timedOut(KnownNode member) {
+        events.notice("the handshake with " + member.address().text()
+                + " has timed out. Check that the node runs and that its bus port is reachable"
+                + (member.isProbe() ? "" : ", and then repeat the MEET"));
+        removals.remove(member, "the handshake has timed out");
     }
 
     /** Handles a MEET. */
@@ -124,7 +142,7 @@ public final class Handshakes {
         return true;
     }
 
-    /** Called when another node replies at the address of this one: removes the address and marks the node as failed. */
+    /** Called when another node replies at the address of this one: removes the address. */
     public void replaced(KnownNode member) {
         links.close(member.outbound(), "a node with another id has replied");
         member.change(0, NodeFlags.NOADDR);
@@ -132,10 +150,8 @@ public final class Handshakes {
         if (member == table.self().primary()) {
             events.changed();
         }
-        if (!member.hasFailed()) {
-            failures.fail(member);
-            outbox.broadcast(BusMessageType.FAIL, member);
-        }
+        failures.addressLost(member);
+        member.addressConfirmed(false);
     }
 
     /** Adopts the address in the header of a PING. */
@@ -159,7 +175,11 @@ public final class Handshakes {
             return;
         }
         member.address(address);
-        member.change(NodeFlags.NOADDR, 0);
+        member.addressConfirmed(false);
+        if (member.is(NodeFlags.NOADDR)) {
+            member.change(NodeFlags.NOADDR, 0);
+            failures.addressFound(member);
+        }
         links.close(member.outbound(), "the node has another address");
         if (member == table.self().primary()) {
             events.replicationChanged();

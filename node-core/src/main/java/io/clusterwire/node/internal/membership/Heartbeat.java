@@ -32,7 +32,8 @@ public final class Heartbeat {
     private final Links links;
     private final Outbox outbox;
     private final FailureDetector failures;
-    private final Removals removals;
+    private final Handshakes handshakes;
+    private final Seeds seeds;
 
     public Heartbeat(
             Settings settings,
@@ -43,7 +44,8 @@ public final class Heartbeat {
             Links links,
             Outbox outbox,
             FailureDetector failures,
-            Removals removals) {
+            Handshakes handshakes,
+            Seeds seeds) {
         this.settings = settings;
         this.clock = clock;
         this.random = random;
@@ -52,7 +54,8 @@ public final class Heartbeat {
         this.links = links;
         this.outbox = outbox;
         this.failures = failures;
-        this.removals = removals;
+        this.handshakes = handshakes;
+        this.seeds = seeds;
     }
 
     /** Checks all nodes at the next tick, because their times were computed from other settings. */
@@ -88,11 +91,19 @@ public final class Heartbeat {
 
     /** Performs what is due for one node, in the order of the servers, and schedules the next time. */
     private void check(KnownNode member) {
-        if (member == table.self() || member.is(NodeFlags.NOADDR)) {
+        if (member == table.self()) {
+            seeds.retry();
+            return;
+        }
+        if (member.is(NodeFlags.NOADDR)) {
+            if (!member.hasFailed()) {
+                failures.checkLost(member);
+                schedule.check(member.index, clock.now() + settings.nodeTimeout / RETRY_DIVISOR);
+            }
             return;
         }
         if (member.isInHandshake() && clock.now() - member.created() > settings.handshakeTimeout()) {
-            removals.remove(member, "the handshake has timed out");
+            handshakes.timedOut(member);
             return;
         }
         if (member.outbound() == null) {
@@ -159,10 +170,8 @@ public final class Heartbeat {
      * address may belong to a node of another cluster, and a MEET would merge the two clusters.
      */
     private static boolean isMissing(KnownNode member) {
-        Link outbound = member.outbound();
         return member.inbound() == null
-                && outbound != null
-                && outbound.isAnswered()
+                && member.isConnected()
                 && member.is(NodeFlags.LIGHT_HDR_MODULE)
                 && !member.is(NodeFlags.MEET | KnownNode.SUSPECTED_OR_FAILED);
     }

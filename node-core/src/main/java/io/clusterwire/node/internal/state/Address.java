@@ -31,6 +31,15 @@ public record Address(String ip, int port, int otherPort, int busPort) {
         return !ip.isEmpty() && busPort != 0;
     }
 
+    public boolean hasBusOf(Address other) {
+        return busPort == other.busPort && ip.equals(other.ip);
+    }
+
+    /** Returns the address as CLUSTER NODES shows it. */
+    public String text() {
+        return ip + ":" + port + "@" + busPort;
+    }
+
     /** Returns whether a header contains this address, given the source address of the connection. */
     public boolean isShownBy(Address header, String remoteHost) {
         return port == header.port

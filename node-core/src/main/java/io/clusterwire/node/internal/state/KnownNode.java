@@ -65,6 +65,12 @@ public final class KnownNode {
     /** Whether the host has reported that the node cannot copy its data. */
     private boolean isUnableToCopy;
 
+    /** Whether the node has replied to this core at its address. One from nodes.conf or from gossip can be stale. */
+    private boolean isAddressConfirmed;
+
+    /** Whether this is a handshake that only asks for the id of a seed. */
+    private boolean isProbe;
+
     private NodeId id;
     /** In a handshake that a received MEET has started: the sender of that MEET. Null if any id is accepted. */
     private @Nullable NodeId expectedId;
@@ -110,6 +116,27 @@ public final class KnownNode {
 
     public void unableToCopy(boolean isUnable) {
         isUnableToCopy = isUnable;
+    }
+
+    public boolean isAddressConfirmed() {
+        return isAddressConfirmed;
+    }
+
+    public void addressConfirmed(boolean isConfirmed) {
+        isAddressConfirmed = isConfirmed;
+    }
+
+    /** Whether the node has replied on the present connection to it. */
+    public boolean isConnected() {
+        return outbound != null && outbound.isAnswered();
+    }
+
+    public boolean isProbe() {
+        return isProbe;
+    }
+
+    public void markProbe() {
+        isProbe = true;
     }
 
     public NodeId id() {

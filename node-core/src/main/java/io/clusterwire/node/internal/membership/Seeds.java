@@ -1,0 +1,141 @@
+package io.clusterwire.node.internal.membership;
+
+import io.clusterwire.bus.BusMessageType;
+import io.clusterwire.bus.NodeFlags;
+import io.clusterwire.node.internal.host.Clock;
+import io.clusterwire.node.internal.host.HostEvents;
+import io.clusterwire.node.internal.state.Address;
+import io.clusterwire.node.internal.state.CheckSchedule;
+import io.clusterwire.node.internal.state.KnownNode;
+import io.clusterwire.node.internal.state.Link;
+import io.clusterwire.node.internal.state.NodeTable;
+import io.clusterwire.node.internal.state.Settings;
+import io.clusterwire.node.internal.wire.Outbox;
+import io.clusterwire.slot.NodeId;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Joins a cluster through the address of a seed. Another cluster can have that address when a member restarts. So a
+ * member first sends a probe: a handshake that starts with PING, and never adds a node.
+ */
+public final class Seeds {
+    private final HostEvents events;
+    private final Settings settings;
+    private final Clock clock;
+    private final CheckSchedule schedule;
+    private final NodeTable table;
+    private final Outbox outbox;
+    private final Removals removals;
+    private final Handshakes handshakes;
+
+    /** The seeds at which no member has replied yet. */
+    private final Set<Address> pending = new LinkedHashSet<>();
+    /** The last refused node at each seed, which is logged once. */
+    private final Map<Address, NodeId> refused = new HashMap<>();
+
+    private boolean hasStartedAsMember;
+    private long retryAt;
+
+    public Seeds(
+            HostEvents events,
+            Settings settings,
+            Clock clock,
+            CheckSchedule schedule,
+            NodeTable table,
+            Outbox outbox,
+            Removals removals,
+            Handshakes handshakes) {
+        this.events = events;
+        this.settings = settings;
+        this.clock = clock;
+        this.schedule = schedule;
+        this.table = table;
+        this.outbox = outbox;
+        this.removals = removals;
+        this.handshakes = handshakes;
+    }
+
+    /** Called at the start and after a reset. Later members do not count: another new node can send its MEET first. */
+    public void start() {
+        hasStartedAsMember = table.size() > 1;
+        pending.clear();
+        refused.clear();
+    }
+
+    public void join(Address seed) {
+        if (hasStartedAsMember) {
+            pending.add(seed);
+            probe();
+        } else {
+            handshakes.meet(seed);
+        }
+    }
+
+    /** Repeats the probes when that is due, because a seed can start long after this core. */
+    void retry() {
+        if (pending.isEmpty()) {
+            return;
+        }
+        if (clock.now() < retryAt) {
+            schedule.check(table.self().index, retryAt);
+        } else {
+            pending.removeIf(seed -> !missesMemberOutside(seed));
+            refused.keySet().retainAll(pending);
+            probe();
+        }
+    }
+
+    private void probe() {
+        pending.forEach(handshakes::probe);
+        // By then the former probes have timed out, and are removed.
+        retryAt = clock.now() + settings.handshakeTimeout() + 2 * CheckSchedule.TICK_MILLIS;
+        schedule.check(table.self().index, retryAt);
+    }
+
+    /** Whether a member has not replied yet, other than one that this core expects at the seed anyway. */
+    private boolean missesMemberOutside(Address seed) {
+        for (int i = 0; i < table.end(); i++) {
+            KnownNode member = table.at(i);
+            if (member != null
+                    && !member.is(NodeFlags.MYSELF | NodeFlags.HANDSHAKE)
+                    && !member.isAddressConfirmed()
+                    && !member.address().hasBusOf(seed)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Handles the reply to a probe.
+     *
+     * @param known the node with the id of the reply, if there is one
+     */
+    public void answered(Link link, KnownNode probe, @Nullable KnownNode known, NodeId id) {
+        Address seed = probe.address();
+        if (known == null || known.isInHandshake()) {
+            if (!id.equals(refused.put(seed, id))) {
+                events.notice("does not meet node " + id + " at " + seed.text()
+                        + ": it is not a known member, and may belong to another cluster. Use a member as the seed."
+                        + " If that node is to be in this cluster, send this node CLUSTER MEET "
+                        + seed.ip() + " " + seed.port() + " " + seed.busPort());
+            }
+            removals.remove(probe, "the seed is not a member");
+        } else if (known == table.self() || link.isAnswered()) {
+            pending.remove(seed);
+            refused.remove(seed);
+            removals.remove(probe, "the seed is a member");
+        } else {
+            if (!known.isConnected()) {
+                handshakes.move(known, seed);
+            }
+            // The member may not know this core. Another connection could reach another node.
+            link.markAnswered();
+            outbox.send(link, BusMessageType.MEET);
+        }
+    }
+}

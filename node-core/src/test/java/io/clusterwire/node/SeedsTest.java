@@ -1,0 +1,102 @@
+package io.clusterwire.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.bus.BusMessageType;
+import io.clusterwire.node.TestCluster.Host;
+import io.clusterwire.nodes.ServerVersion;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** {@code joinCluster}. Hosts 0 to 2 are a cluster, of a release that repeats no MEET by itself. */
+class SeedsTest {
+    private final TestCluster cluster = TestCluster.of(ServerVersion.parse("redis-7.0.15"), 3, 0, TestCluster::fast);
+    private final Host member = cluster.host(0);
+    private final Host foreign = cluster.add();
+
+    private void join(Host node, Host seed) {
+        int port = 7000 + seed.number;
+        assertThat(node.command(commands -> commands.joinCluster("127.0.0.1", port, port + 10_000, cluster.now)))
+                .isNull();
+    }
+
+    private void restartWith(Host seed) {
+        member.kill();
+        cluster.run(10);
+        member.restart();
+        join(member, seed);
+    }
+
+    private static List<String> notices(Host node) {
+        return Stream.generate(node.core::nextNotice)
+                .takeWhile(Objects::nonNull)
+                .toList();
+    }
+
+    @Test
+    void shouldJoinAlthoughAnotherNewNodeHasComeFirst() {
+        Host early = cluster.add();
+        join(early, foreign);
+        cluster.await("the new nodes meet", () -> foreign.member(early) != null);
+        join(foreign, member);
+        cluster.await("all know each other", cluster::areJoined);
+    }
+
+    @Test
+    void shouldRefuseAnUnknownSeedAndSayOnceWhatToDo() {
+        cluster.host(2).kill();
+        int[] meets = cluster.count(BusMessageType.MEET);
+        restartWith(foreign);
+        cluster.run(20_000);
+        assertThat(meets).containsExactly(0);
+        assertThat(member.member(foreign)).isNull();
+        assertThat(notices(member))
+                .singleElement()
+                .asString()
+                .contains(foreign.id().toString(), "CLUSTER MEET 127.0.0.1 7003 17003");
+    }
+
+    @Test
+    void shouldExecuteAnOperatorsMeetDuringTheProbe() {
+        restartWith(foreign);
+        member.command(commands -> commands.meet("127.0.0.1", 7003, 17_003, cluster.now));
+        cluster.await("all know each other", cluster::areJoined);
+    }
+
+    @Test
+    void shouldMeetAnyNodeAfterAReset() {
+        restartWith(member);
+        member.command(commands -> commands.reset(true, cluster.now));
+        join(member, foreign);
+        cluster.await("the seed adds the node", () -> foreign.member(member) != null);
+    }
+
+    @Test
+    void shouldMeetAKnownSeedThatLacksThisNode() {
+        Host seed = cluster.host(1);
+        seed.command(commands -> commands.forget(member.id(), cluster.now));
+        cluster.run(65_000); // For a minute, gossip would remove the node again.
+        assertThat(seed.member(member)).isNull();
+        int[] meets = cluster.count(BusMessageType.MEET);
+        restartWith(seed);
+        cluster.run(1000);
+        assertThat(meets).containsExactly(1);
+        assertThat(seed.member(member)).isNotNull();
+        assertThat(member.core.state().view().nodes()).hasSize(3);
+    }
+
+    @Test
+    void shouldRetryASilentSeedOnlyWhileAMemberIsMissing() {
+        foreign.kill();
+        cluster.host(2).kill();
+        restartWith(foreign);
+        cluster.run(11_000);
+        assertThat(notices(member)).hasSize(3).allMatch(line -> line.contains("127.0.0.1:7003@17003 has timed out"));
+        cluster.host(2).restart();
+        cluster.run(20_000);
+        assertThat(notices(member)).hasSize(1);
+        assertThat(member.core.state().view().nodes()).hasSize(3);
+    }
+}

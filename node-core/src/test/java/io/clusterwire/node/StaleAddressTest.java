@@ -1,0 +1,89 @@
+package io.clusterwire.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.bus.NodeFlags;
+import io.clusterwire.node.internal.state.Address;
+import io.clusterwire.nodes.ClusterNode;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Another node replies where nodes.conf has primary 1. The node timeout is 3000 ms. */
+class StaleAddressTest extends TestNode {
+    private static final NodeOptions OPTIONS = TestCluster.fast(LargeCluster.OPTIONS);
+
+    StaleAddressTest() {
+        super(0);
+        start(0, OPTIONS);
+    }
+
+    private List<String> flags() {
+        return core.state().view().node(id(1)).orElseThrow().flags();
+    }
+
+    /** Lets time pass while one peer replies, and returns the events. */
+    private List<String> talkTo(int peer, long until) {
+        List<String> events = new ArrayList<>();
+        while (now < NOW + until) {
+            advanceTo(now - NOW + 100);
+            answer(peer);
+            events.addAll(events());
+        }
+        return events;
+    }
+
+    @Test
+    void shouldTakeTheNewAddressFromGossip() {
+        connect(2);
+        replace(1);
+        report(2, 1);
+        assertThat(events()).doesNotContain("FAIL");
+        Address moved = new Address("10.9.9.9", 7000, 0, 17_000);
+        gossip(2, id(1), NodeFlags.MASTER, moved, now);
+        assertThat(at(1).address()).isEqualTo(moved);
+        assertThat(flags()).containsExactly(ClusterNode.MASTER);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldFailThePrimaryIfAMajorityNamesNoAddress(boolean restartsAgain) {
+        replace(1);
+        if (restartsAgain) {
+            start(core.state().view(), OPTIONS, 5000);
+        }
+        connect(2);
+        assertThat(talkTo(2, 3000)).doesNotContain("FAIL");
+        assertThat(flags()).contains(ClusterNode.SUSPECTED, ClusterNode.NOADDR);
+        assertThat(talkTo(2, 3500)).containsOnlyOnce("FAIL");
+        assertThat(flags()).contains(ClusterNode.FAIL);
+    }
+
+    @Test
+    void shouldOnlySuspectThePrimaryWithoutAMajority() {
+        replace(1);
+        connect(3);
+        assertThat(talkTo(3, 20_000)).doesNotContain("FAIL");
+        assertThat(core.state().isServing()).isFalse();
+    }
+
+    @Test
+    void shouldNotTrustAnAddressFromBeforeAPause() {
+        connect(1);
+        advanceTo(3100);
+        replace(1);
+        assertThat(flags()).doesNotContain(ClusterNode.FAIL);
+    }
+
+    @Test
+    void shouldNotTrustAFrameThatAPartitionHasDelayed() {
+        connect(1);
+        connect(2);
+        talkTo(2, 5500);
+        pong(1, delayed -> {});
+        replace(1);
+        assertThat(flags()).doesNotContain(ClusterNode.FAIL);
+    }
+}
