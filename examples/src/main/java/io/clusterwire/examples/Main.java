@@ -1,5 +1,6 @@
 package io.clusterwire.examples;
 
+import io.clusterwire.examples.load.LoadCommand;
 import io.clusterwire.examples.node.ClusterCommand;
 import io.clusterwire.examples.node.NodeCommand;
 import io.clusterwire.examples.proxy.ProxyCommand;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Spec;
             ClusterCommand.class,
             TourCommand.class,
             ClientCommand.class,
+            LoadCommand.class,
             ReshardCommand.class,
             ProxyCommand.class,
             NodeCommand.class

@@ -1,0 +1,88 @@
+package io.clusterwire.examples.load;
+
+import io.clusterwire.client.ClientOptions;
+import io.clusterwire.netty.client.ClusterClient;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/**
+ * Sends the commands of a file to a cluster.
+ *
+ * @since 0.1.0-M10
+ */
+@CommandLine.Command(
+        name = "load",
+        description = {
+            "Sends the commands of a file to a cluster, as redis-cli --pipe does for one server.",
+            "A command or transaction may take a sixteenth of the heap (-Xmx), at most 512 MiB.",
+            "An inline command may take a quarter of that."
+        },
+        footer = {"", "Example: load 127.0.0.1:7000 commands.txt"},
+        mixinStandardHelpOptions = true)
+public final class LoadCommand implements Callable<Integer> {
+    /** The {@link Window} limits the load by waiting. The client's own limits would fail calls instead. */
+    static final ClientOptions OPTIONS =
+            ClientOptions.DEFAULT.withLoad(Integer.MAX_VALUE, Integer.MAX_VALUE, Long.MAX_VALUE);
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(
+            index = "0",
+            paramLabel = "SEED",
+            description = "Any node: HOST:PORT, or redis[s]://[[USER:]PASSWORD@]HOST:PORT[/DATABASE].")
+    private String seed;
+
+    @Parameters(
+            index = "1",
+            paramLabel = "FILE",
+            arity = "0..1",
+            defaultValue = "-",
+            description = "RESP or inline commands (default: standard input).")
+    private String file;
+
+    private LoadCommand() {}
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        // A command is copied several times on its way to the socket.
+        int limit = (int) Math.min(Runtime.getRuntime().maxMemory() / 16, 512 << 20);
+        try (InputStream stream = file.equals("-") ? System.in : new FileInputStream(file);
+                ClusterClient client = connect()) {
+            Report report = new Report(spec.commandLine().getErr(), isStandardErrorATerminal());
+            client.ready().get();
+            new Loader(new CommandInput(stream, limit), client, report).run();
+            return report.finish(spec.commandLine().getOut()) ? 0 : 1;
+        } catch (ExecutionException e) {
+            throw new IOException(
+                    "nothing was sent: " + Objects.requireNonNull(e.getCause()).getMessage(), e);
+        }
+    }
+
+    private ClusterClient connect() {
+        try {
+            return ClusterClient.builder(seed).options(OPTIONS).connect();
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), "SEED: " + e.getMessage(), e);
+        }
+    }
+
+    /** {@link System#console} only describes standard input and output, so it is the fallback for Windows. */
+    @SuppressWarnings("SystemConsoleNull") // Console.isTerminal needs Java 22.
+    private static boolean isStandardErrorATerminal() throws InterruptedException {
+        try {
+            return new ProcessBuilder("test", "-t", "2").inheritIO().start().waitFor() == 0;
+        } catch (IOException noSuchProgram) {
+            return System.console() != null;
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package io.clusterwire.examples.load;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.clusterwire.client.CommandRouting;
+import io.clusterwire.client.CommandRouting.Target;
+import io.clusterwire.client.CommandRouting.Use;
+import io.clusterwire.netty.client.Batch;
+import io.clusterwire.netty.client.ClusterCommands;
+import io.clusterwire.resp.command.CommandCursor;
+import io.clusterwire.resp.command.CommandTable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the commands of an input into calls. The client routes them, keeps their order and follows redirections. */
+final class Loader {
+    /** The commands since MULTI. Nothing is sent before EXEC. */
+    private static final class Transaction {
+        final Batch commands = new Batch();
+        final List<Position> positions = new ArrayList<>();
+        long size;
+    }
+
+    private final CommandRouting routing = new CommandRouting(CommandTable.builtIn());
+    private final CommandInput input;
+    private final ClusterCommands client;
+    private final Report report;
+    private final Window window;
+    private @Nullable Transaction transaction;
+
+    Loader(CommandInput input, ClusterCommands client, Report report) {
+        this.input = input;
+        this.client = client;
+        this.report = report;
+        window = new Window(report);
+    }
+
+    /** Returns when each command that was sent has its outcome in the report. */
+    void run() {
+        try {
+            sendAll();
+        } catch (IOException e) {
+            window.drain();
+            report.stop(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void sendAll() throws IOException {
+        while (!report.isStopped() && input.fill()) {
+            while (!report.isStopped() && input.next()) {
+                accept(input.route(routing));
+            }
+            if (input.isIdle()) {
+                window.drain(); // a failure must not wait for more input
+            }
+        }
+        window.drain();
+        if (transaction != null && !report.isStopped()) {
+            throw new IOException(transaction.positions.get(0) + ": the input ends before the EXEC of this MULTI");
+        }
+    }
+
+    private void accept(Target target) throws IOException {
+        CommandCursor command = routing.command();
+        if (command.argumentCount() == 2 && command.isWord(0, "select") && command.isWord(1, "0")) {
+            return;
+        }
+        if (transaction != null) {
+            continueTransaction(transaction);
+        } else if (routing.use() == Use.SHARED) {
+            window.send(
+                    List.of(input.position()),
+                    weight(target),
+                    input.size(),
+                    () -> client.call(ReplyError.OF_COMMAND, input.words()));
+        } else if (isCommand("multi")) {
+            transaction = new Transaction();
+            count(transaction);
+        } else {
+            throw refusal(isCommand("exec") ? "has no MULTI" : "needs a connection of its own");
+        }
+    }
+
+    private int weight(Target target) {
+        return switch (target) {
+            // The client splits it into at most one command for each key.
+            case SLOTS -> routing.command().keyCount();
+            // It runs alone, because later commands may depend on it, as on CONFIG SET or SCRIPT LOAD.
+            case ALL_PRIMARIES, ALL_NODES -> Window.MAX_COMMANDS;
+            default -> 1;
+        };
+    }
+
+    private void continueTransaction(Transaction open) throws IOException {
+        count(open);
+        if (isCommand("exec")) {
+            transaction = null;
+            window.send(
+                    open.positions,
+                    open.positions.size(),
+                    open.size,
+                    () -> client.transaction(ReplyError.OF_EXEC, open.commands));
+        } else if (routing.use() == Use.SHARED || routing.use() == Use.BLOCKING) {
+            open.commands.add(input.words()); // No command blocks in a transaction.
+        } else {
+            throw refusal("is not supported in the transaction that starts at " + open.positions.get(0));
+        }
+    }
+
+    private void count(Transaction open) throws IOException {
+        open.positions.add(input.position());
+        open.size += input.size();
+        input.checkSize(open.positions.get(0), "transaction", open.size);
+    }
+
+    private boolean isCommand(String name) {
+        return routing.command().argumentCount() == 1 && routing.command().isWord(0, name);
+    }
+
+    /** Quotes no argument, which could be a password. */
+    private IOException refusal(String reason) {
+        String name = new String(input.words().get(0), UTF_8);
+        return new IOException(input.position() + ": " + name + " " + reason + ". Remove it from the input");
+    }
+}
