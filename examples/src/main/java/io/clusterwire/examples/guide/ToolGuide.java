@@ -1,0 +1,87 @@
+package io.clusterwire.examples.guide;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.clusterwire.nodes.Endpoint;
+import io.clusterwire.nodes.ServerVersion;
+import io.clusterwire.nodes.Shard;
+import io.clusterwire.nodes.SlotEntry;
+import io.clusterwire.nodes.reply.ReplyReader;
+import io.clusterwire.nodes.reply.ReplyWriter;
+import io.clusterwire.resp.ReplyDecoder;
+import io.clusterwire.resp.ReplyStream;
+import io.clusterwire.resp.RespLimits;
+import io.clusterwire.resp.RespRequestReader;
+import io.clusterwire.resp.RespText;
+import io.clusterwire.resp.RespValue;
+import io.clusterwire.resp.RespWriter;
+import io.clusterwire.resp.command.CommandCursor;
+import io.clusterwire.resp.command.CommandTable;
+import io.clusterwire.slot.SlotHash;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The snippets of docs/build-a-tool.md. */
+final class ToolGuide {
+    private ToolGuide() {}
+
+    static Endpoint outside(Endpoint inside) {
+        return Endpoint.of("proxy.example.com", inside.port()).withNames("203.0.113.7", "proxy.example.com");
+    }
+
+    static void rewriteSlots(RespValue reply, ServerVersion version, RespWriter out) {
+        List<SlotEntry> entries = new ArrayList<>();
+        for (SlotEntry entry : ReplyReader.SLOTS.read(reply)) {
+            List<SlotEntry.Node> nodes = entry.nodes().stream()
+                    .map(node -> new SlotEntry.Node(outside(node.endpoint()), node.id(), node.metadata()))
+                    .toList();
+            entries.add(new SlotEntry(entry.slots(), nodes));
+        }
+        ReplyWriter.writeSlots(entries, version, out);
+    }
+
+    static void rewriteShards(RespValue reply, RespWriter out) {
+        List<Shard> shards = new ArrayList<>();
+        for (Shard shard : ReplyReader.SHARDS.read(reply)) {
+            List<Shard.Node> nodes = shard.nodes().stream()
+                    .map(node -> new Shard.Node(
+                            node.id(),
+                            outside(node.endpoint()),
+                            node.roleWord(),
+                            node.replicationOffset(),
+                            node.health(),
+                            node.availabilityZone()))
+                    .toList();
+            shards.add(new Shard(shard.id(), shard.slots(), nodes));
+        }
+        ReplyWriter.writeShards(shards, out);
+    }
+
+    static void countKeys(Socket socket, int samples, Map<RespText, Long> keys, long[] slots) throws IOException {
+        ReplyStream lines = new ReplyStream(socket.getInputStream());
+        RespWriter.writeCommand(socket.getOutputStream(), "MONITOR");
+        lines.read(ReplyDecoder.STRING); // OK
+
+        RespRequestReader reader = new RespRequestReader(RespLimits.DEFAULT.withInline(RespLimits.DEFAULT.line()));
+        CommandCursor command = new CommandCursor(CommandTable.builtIn());
+        ByteBuf in = Unpooled.buffer();
+        for (int sample = 0; sample < samples; sample++) {
+            String line = lines.read().text();
+            in.clear().writeCharSequence(line.substring(line.indexOf("] \"") + 2) + "\n", ISO_8859_1);
+            reader.next(in);
+            command.read(reader, in);
+            for (int i = 0; i < command.keyCount(); i++) {
+                int argument = command.keyArgument(i);
+                byte[] key = ByteBufUtil.getBytes(command.buffer(), command.index(argument), command.length(argument));
+                keys.merge(RespText.bulk(key), 1L, Long::sum);
+                slots[SlotHash.slot(key)]++;
+            }
+        }
+    }
+}
