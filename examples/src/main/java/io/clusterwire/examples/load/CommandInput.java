@@ -53,14 +53,15 @@ final class CommandInput {
     }
 
     private void skipByteOrderMark() throws IOException {
-        byte[] first = stream.readNBytes(3);
+        byte[] first = new byte[3];
+        int length = stream.readNBytes(first, 0, first.length); // readNBytes(int) of Java 17 fails on a named pipe
         String hex = HexFormat.of().formatHex(first);
         if (hex.equals("efbbbf")) {
             following = new Position(1, 1, first.length);
         } else if (hex.startsWith("fffe") || hex.startsWith("feff")) {
             throw new IOException("the input is UTF-16. Convert it to UTF-8");
         } else {
-            in.writeBytes(first);
+            in.writeBytes(first, 0, length);
         }
     }
 

@@ -49,7 +49,8 @@ final class Report {
             unknown += commands.size();
         } else if (failure.reason() == Reason.CROSS_SLOT || failure.reason() == Reason.UNSUPPORTED) {
             // The client refuses in place of a server, which would reply CROSSSLOT or "unknown command".
-            replied(commands, List.of(new ReplyError(0, message)));
+            String withoutApiAdvice = message.replaceFirst("; name .* with CallOptions", "");
+            replied(commands, List.of(new ReplyError(0, withoutApiAdvice)));
             return;
         } else {
             notExecuted += commands.size();

@@ -147,8 +147,8 @@ class BulkLoadIT {
     }
 
     @Test
-    void loadsACommandWithKeysOfMostSlots() throws Exception {
-        start(loader());
+    void loadsACommandWithKeysOfMostSlotsFromAFileThatIsAPipe() throws Exception {
+        start(loader("/dev/stdin"));
         try (OutputStream input = process.getOutputStream()) {
             List<String> words = new ArrayList<>(List.of("MSET"));
             for (int i = 0; i < 45_000; i++) {
