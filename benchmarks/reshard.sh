@@ -9,43 +9,13 @@ if [[ ! -f $jar || ! -x $server || ! -x $cli || ! $runs$first =~ ^[1-9][0-9]*$ |
     echo "usage: reshard.sh JAR SERVER [RUNS [PORT]], for example: reshard.sh cli/target/clusterwire.jar /usr/bin/valkey-server" >&2
     exit 64
 fi
-export LC_ALL=C
-unset REDISCLI_AUTH VALKEYCLI_AUTH
-work=$(mktemp -d) pids=()
-trap 'kill "${pids[@]}"; wait; rm -r "$work"' EXIT
+# shellcheck source=benchmarks/three-primaries.sh
+source "$(dirname "$0")/three-primaries.sh"
 
 clusterwire() {
     "${JAVA_HOME:+$JAVA_HOME/bin/}java" -jar "$jar" "$@"
 }
 
-# await PORT COMMAND TEXT
-await() {
-    for _ in {1..300}; do
-        # shellcheck disable=SC2086 # the words of a command
-        [[ $("$cli" -p "$1" $2 2>&1) != *"$3"* ]] || return 0
-        sleep 0.1
-    done
-    echo "port $1 does not report $3" >&2
-    exit 1
-}
-
-# Redis 8.12 needs a setting for a bus without TLS, which other servers refuse. Without a port, a server ends at once.
-protection=cluster-bus-port-protected-mode settings=(--bind 127.0.0.1 --cluster-enabled yes --save '')
-if [[ $("$server" "${settings[@]}" --port 0 --dir "$work" 2>&1) == *"$protection"* ]]; then
-    settings+=("--$protection" no)
-fi
-
-ports=("$first" $((first + 1)) $((first + 2)))
-for port in "${ports[@]}"; do
-    mkdir "$work/$port"
-    "$server" "${settings[@]}" --port "$port" --dir "$work/$port" >/dev/null &
-    pids+=($!)
-    await "$port" 'INFO server' "process_id:$!" # Another server on this port is left alone.
-done
-"$cli" --cluster create "${ports[@]/#/127.0.0.1:}" --cluster-yes >/dev/null
-for port in "${ports[@]}"; do
-    await "$port" 'CLUSTER INFO' cluster_state:ok
-done
 source=$("$cli" -p "${ports[0]}" CLUSTER MYID) target=$("$cli" -p "${ports[1]}" CLUSTER MYID)
 clusterwire slot --tag-for 0-999 | awk '{ for (i = 0; i < 5; i++) print "SET {" $2 "}" i, "value" }' | "$cli" -p "$first" >/dev/null
 
