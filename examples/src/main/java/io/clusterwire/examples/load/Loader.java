@@ -12,6 +12,7 @@ import io.clusterwire.resp.command.CommandTable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the commands of an input into calls. The client routes them, keeps their order and follows redirections. */
@@ -122,6 +123,12 @@ final class Loader {
     /** Quotes no argument, which could be a password. */
     private IOException refusal(String reason) {
         String name = new String(input.words().get(0), UTF_8);
-        return new IOException(input.position() + ": " + name + " " + reason + ". Remove it from the input");
+        String advice = switch (name.toUpperCase(Locale.ROOT)) {
+            case "AUTH" -> ". Put the password in SEED instead";
+            case "SELECT" -> ". Load each database separately, with its number in SEED";
+            case "DISCARD" -> ". Remove the whole transaction";
+            default -> "";
+        };
+        return new IOException(input.position() + ": " + name + " " + reason + advice);
     }
 }

@@ -122,6 +122,14 @@ class LoaderTest {
     }
 
     @Test
+    void givesAdviceThatKeepsTheMeaningOfTheInput() {
+        assertThat(load("select 1\n").messages().get(0)).endsWith("separately, with its number in SEED");
+        assertThat(load("MULTI\nDEL a\nDISCARD\n").messages().get(0)).endsWith("Remove the whole transaction");
+        assertThat(load("BLPOP k 0\n").messages().get(0)).doesNotContain("Remove");
+        assertThat(load("AUTH secret\n").messages().get(0)).contains("SEED").doesNotContain("secret");
+    }
+
+    @Test
     void doesNotJoinLinesThatEndWithCr() {
         assertThat(load("RPUSH k a\r").succeeded()).isTrue();
         assertThat(load("RPUSH k a\rRPUSH k b\r").messages().get(0)).contains("CR alone");
