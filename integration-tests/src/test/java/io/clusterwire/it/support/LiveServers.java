@@ -53,7 +53,9 @@ public final class LiveServers {
     /** Returns an extension for a static field, which JUnit reads before {@code ServerCondition} can skip its class. */
     public static ClusterExtension extension(int primaries, int replicas) {
         try {
-            return new ClusterExtension(builder().primaries(primaries).replicas(replicas));
+            // The default of servers: a single one reports no host, and clients and tools must handle that.
+            ClusterBuilder builder = builder().setting("cluster-announce-ip", "");
+            return new ClusterExtension(builder.primaries(primaries).replicas(replicas));
         } catch (TestAbortedException e) {
             return new ClusterExtension();
         }
