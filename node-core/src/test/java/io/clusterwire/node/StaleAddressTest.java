@@ -66,6 +66,7 @@ class StaleAddressTest extends TestNode {
         replace(1);
         connect(3);
         assertThat(talkTo(3, 20_000)).doesNotContain("FAIL");
+        assertThat(flags()).contains(ClusterNode.SUSPECTED).doesNotContain(ClusterNode.FAIL);
         assertThat(core.state().isServing()).isFalse();
     }
 
