@@ -129,6 +129,9 @@ public final class NodeCommand implements Callable<Integer> {
                 connection.text("AUTH", "default", password);
             }
             return connection.version();
+        } catch (IOException e) {
+            throw new IOException(
+                    e.getMessage() + " (to start without asking that node for its release, use --like)", e);
         }
     }
 
