@@ -21,13 +21,17 @@ import io.clusterwire.it.support.StallWatch;
 import io.clusterwire.netty.client.Batch;
 import io.clusterwire.netty.client.ClientBuilder;
 import io.clusterwire.netty.client.ClusterClient;
+import io.clusterwire.resp.RespText;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
 import io.clusterwire.testing.Programs;
+import io.clusterwire.testkit.HeldMove;
 import io.clusterwire.testkit.TestCluster;
 import io.clusterwire.testkit.TestNode;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -255,6 +259,27 @@ class ProductionSettingsIT {
         assertThat(page).isNotDone();
         assertThat(waiting).isNotDone();
         assertThat(workers.finish()).isEmpty();
+    }
+
+    @Test
+    void shouldFailAScanInALongMigrationAndContinueItLater() throws InterruptedException {
+        connect(OPTIONS);
+        client.call(STRING, "MSET", "a", "1", "b", "1").join();
+        HeldMove move = cluster.holdMove("a");
+        Iterator<RespText> scan = client.scan().iterator();
+        Set<String> found = new HashSet<>();
+
+        assertThatThrownBy(() -> scan.forEachRemaining(key -> found.add(key.text())))
+                .cause()
+                .isInstanceOfSatisfying(
+                        ClientException.class,
+                        failure -> assertThat(failure.reason()).isEqualTo(Reason.TOO_MANY_REDIRECTIONS));
+
+        move.finish();
+        // Only a scan that still visits the slot finds this key.
+        client.call(STRING, "SET", "{a}new", "1").join();
+        scan.forEachRemaining(key -> found.add(key.text()));
+        assertThat(found).containsOnly("a", "b", "{a}new");
     }
 
     private static void assertOvertaken(Runnable call) {
