@@ -24,15 +24,16 @@ public final class ViewChoice {
 
     private record Candidate(String name, Observation observation, ClusterView view) {
         /**
-         * What counts, the most important first: the view is of a node that knows others, is complete, lists all
-         * members, has seen the last election or slot move, and is not of a node that is cut off or was gone at the end
-         * of the collect script.
+         * What counts, the most important first: the view is of a node that knows others and is not loading, is
+         * complete, lists all members, has seen the last election or slot move, and is not of a node that is cut off or
+         * was gone at the end of the collect script.
          */
         long[] merits() {
             Dump dump = observation.dump();
             return new long[] {
                 Math.min(2, view.nodes().size()),
                 observation.isOutdated() ? 0 : 1,
+                isLoading() ? 0 : 1,
                 dump.lacksLines() || dump.lacksParts() ? 0 : 1,
                 switch (view.format()) {
                     case NODES -> 5;
@@ -54,6 +55,11 @@ public final class ViewChoice {
                 observation.usage().containsKey("slots_unanswered") ? 0 : 1,
                 view.nodes().size()
             };
+        }
+
+        /** Whether a probe found the node loading. It then lists its nodes.conf, which can be of any age. */
+        private boolean isLoading() {
+            return observation.usage().values().stream().anyMatch(reply -> reply.startsWith("LOADING"));
         }
     }
 

@@ -184,6 +184,24 @@ class OneVerdictTest {
         assertThat(outputs.table()).contains("cccccccc not serving");
     }
 
+    /** Slots that move to the primary with the greatest epoch change no epoch, so the old view seems as new. */
+    @ParameterizedTest
+    @CsvSource({
+        "Changes, not_checked_changes:LOADING slots_unanswered:",
+        "Probes, not_checked_stranded_keys:LOADING_Valkey_is_loading"
+    })
+    void shouldNotPlanOrDrawFromTheViewOfALoadingNode(String section, String fields) throws IOException {
+        String stale = loadingView(3).replace("0-99", "0-8191").replace("100-16383", "8192-16383");
+        String current = view(1).replace("@13 slave", "@13 slave,fail?");
+        byte[] dump = bytes(stale + fields(3, section, fields) + current);
+
+        CliRun plan = CliRun.with(dump, "nodes", "plan", "--rebalance");
+
+        assertThat(plan.status()).as(plan.err()).isZero();
+        assertThat(plan.out()).contains("h:1 (aaaaaaaa)  100-8191");
+        assertThat(requireOneState(dump).map()).contains("h:1, slots 0-99");
+    }
+
     /** A node that loads does not answer on the bus, so the others mark it as failed. */
     @ParameterizedTest
     @CsvSource({"1, LOADING, false", "3, LOADING, false", "1, Connection_refused, true"})
