@@ -30,7 +30,7 @@ public final class DiskNode {
                 node.call(core -> free.isEmpty() || core.slotCommands().add(free, System.currentTimeMillis()) == null);
             } else if (isAlone && node.view().covered().equals(SlotSet.ALL)) {
                 throw new IOException(folder + " has all slots, and would lose keys in a cluster: use a new folder");
-            } else if (arguments.length == 4) {
+            } else if (isAlone || (arguments.length == 4 && !arguments[3].isEmpty())) {
                 node.joinCluster("127.0.0.1", Integer.parseInt(arguments[3]));
             }
             System.out.println(
