@@ -29,7 +29,7 @@ final class Headings {
 
     /** The start of an error of a server, of redis-cli, or of a program that runs it. */
     private static final Pattern ERROR = Pattern.compile("(?:Error|error)(?:: \\S| from | response )|AUTH failed"
-            + "|command terminated with |(?:ssh|sh|bash|zsh): \\S");
+            + "|command terminated with |(?:ssh|sh|bash|zsh): (?!warning: )\\S");
 
     /** The first lines, which can be quoted. */
     private final List<Line> lines = new ArrayList<>();
@@ -76,7 +76,8 @@ final class Headings {
             end(notes, raw);
             return;
         }
-        if (name(text, notes) || !raw) {
+        boolean isTitle = last.number == 1; // It follows no command that could have failed.
+        if (name(text, notes) || !raw || isTitle) {
             notes.heading = problem(last, 1, raw);
             count--;
         }

@@ -83,6 +83,16 @@ class ShellLoopTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "bash: warning: setlocale: LC_ALL: cannot change locale (en_US.UTF-8)\n",
+                "Before the reshard\n$ redis-cli -h 192.0.2.1 -p 6379 cluster shards\n"
+            })
+    void shouldAcceptAHarmlessFirstLineAs0a4da03Does(String start) {
+        assertThat(Dumps.read(start + HEALTHY).problems()).isEmpty();
+    }
+
     @Test
     void shouldReportRepliesWithoutHeadingsThatCanBeMixed() {
         String joining = "slots\n\nnodes\n" + node(9, "master", "online");
