@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.opentest4j.TestAbortedException;
 
-/** Finds the programs that tests run. A method that finds none skips the calling test, with a reason that {@link TestReports} reports. */
+/**
+ * Finds the programs that tests run. A method that finds none skips the calling test, with a reason that
+ * {@link TestReports} reports.
+ */
 public final class Programs {
     /** The system property that names server programs, separated by commas. {@code java} is the Java node, {@code redis} the fallback. */
     public static final String SERVERS = "live.server";
