@@ -105,7 +105,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- Tests against real servers mostly wait. -->
-          <forkCount>3</forkCount>
+          <forkCount>4</forkCount>
         </configuration>
       </plugin>
       <plugin>
