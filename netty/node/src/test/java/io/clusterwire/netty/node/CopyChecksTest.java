@@ -9,6 +9,7 @@ import io.clusterwire.testing.PlainClient;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What nodes say about themselves decides who replicates with a store. The target stands in for a server. */
@@ -289,9 +291,9 @@ class CopyChecksTest extends ShardFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @CsvSource({"false, false", "true, false", "true, true"})
     @Tag("long")
-    void thePasswordIsNotSentToTheAddressOfADeadNode(boolean isInShard) throws Exception {
+    void thePasswordIsNotSentToTheAddressOfADeadNode(boolean isInShard, boolean connectHangs) throws Exception {
         InetSocketAddress address = target.address();
         if (isInShard) {
             assertThat(ask(target, "CLUSTER REPLICATE " + SOURCE)).isEqualTo("+OK");
@@ -299,23 +301,36 @@ class CopyChecksTest extends ShardFixture {
             assertThat(operator.call("CLUSTER SAVECONFIG")).isEqualTo("+OK");
         }
         NodeId dead = target.id();
+        int busPort = target.view().myself().orElseThrow().busPort();
         source.kill();
         target.kill();
         PlainClient.await(
                 () -> !replica.view().node(dead).orElseThrow().linkState().equals(ClusterNode.CONNECTED));
         settle(replica);
         Files.writeString(folder.resolve("empty-replicas"), TARGET + "\n");
+        if (connectHangs) {
+            fillBacklog(closing(new ServerSocket(busPort, 1, address.getAddress())));
+        }
         try (ServerSocket stranger = new ServerSocket(address.getPort(), 50, address.getAddress())) {
             int before = copy.infoCalls.get();
             source = closing(builder(from).folder(folder).password("secret").start());
 
-            // The dead node would be asked no later than the living one is for the first time.
-            PlainClient.await(() -> copy.infoCalls.get() >= before + 2);
+            // By the third question to the living node, both nodes have tried to reconnect to the dead one.
+            PlainClient.await(() -> copy.infoCalls.get() >= before + 3);
 
             try (Socket last = new Socket(address.getAddress(), address.getPort());
                     Socket first = stranger.accept()) {
                 assertThat(first.getRemoteSocketAddress()).isEqualTo(last.getLocalSocketAddress());
             }
+        }
+    }
+
+    /** Further attempts to connect get no answer, as from a host that is down. */
+    private void fillBacklog(ServerSocket server) throws Exception {
+        for (int i = 0; i < 3; i++) {
+            SocketChannel channel = closing(SocketChannel.open());
+            channel.configureBlocking(false);
+            channel.connect(server.getLocalSocketAddress());
         }
     }
 

@@ -235,11 +235,13 @@ public final class CopyChecks {
     }
 
     private void askIfDue(ClusterNode node, Peer peer) {
+        if (millis() < peer.askAt || node.host() == null || node.port() == 0) {
+            return;
+        }
         boolean isPrimary = primary.equals(node.id());
         // Another program may have the address of a node that is down. A new primary can die before its next pong.
-        boolean isThere = (node.linkState().equals(ClusterNode.CONNECTED) && node.pingSent() == 0)
-                || (isPrimary && peer.info.isEmpty() && peer.failures == 0);
-        if (millis() < peer.askAt || !isThere || node.host() == null || node.port() == 0) {
+        boolean isThere = repliesOnBus(node) || (isPrimary && peer.info.isEmpty() && peer.failures == 0);
+        if (!isThere) {
             return;
         }
         peer.askAt = Long.MAX_VALUE;
@@ -259,6 +261,15 @@ public final class CopyChecks {
                                         + " Its client port must be reachable. Cause: " + failure.getMessage());
                     }
                 }));
+    }
+
+    /** As at the servers, the link state is "connected" during an attempt to connect. Such a link does not read yet. */
+    private boolean repliesOnBus(ClusterNode node) {
+        return node.pingSent() == 0
+                && member.state().links().stream()
+                        .anyMatch(link -> link.node().equals(node.id())
+                                && link.direction().equals("to")
+                                && link.events().contains("r"));
     }
 
     private void answered(Peer peer, Probe.Answer answer, boolean isAfterTrial) {
