@@ -31,8 +31,11 @@ final class RawLines {
     private final BitSet slots = new BitSet();
     /** The links, or the ids of the complete nodes of shards. */
     private final Set<String> members = new HashSet<>();
+    /** Those of the ids whose shard has no slots. */
+    private final Set<String> withoutSlots = new HashSet<>();
 
     private boolean resp3;
+    private boolean shardHasSlots;
     /** The last id, until its node is complete. */
     private String id = "";
     /** Whether the last node or link has its last field. */
@@ -204,15 +207,21 @@ final class RawLines {
             return opener.equals("direction") && !members.add(value(at) + value(next));
         }
         int slot = number(value(at));
-        if (slot < 0) {
+        shardHasSlots = slot >= 0;
+        if (!shardHasSlots) {
             // Proxies list one node in several shards, but only with slots.
-            return members.contains(resp3 ? text(next).replace("nodes id ", "") : text(next + 2));
+            return members.contains(firstId(next));
         }
         boolean repeats = false;
         for (; slot >= 0 && number(next) >= 0; slot = number(next + 1), next += 2) {
             repeats |= repeatsSlots(slot, number(next));
         }
-        return repeats && at > first;
+        return at > first && (repeats || withoutSlots.contains(firstId(next - 1)));
+    }
+
+    /** The id of the first node after the key {@code nodes} at an index. */
+    private String firstId(int at) {
+        return resp3 ? text(at).replace("nodes id ", "") : text(at + 2);
     }
 
     private boolean repeatsSlots(int from, int to) {
@@ -259,6 +268,9 @@ final class RawLines {
                 id = value(at).replace("id ", "");
             } else if (LAST_KEYS.contains(key)) {
                 members.add(id);
+                if (!shardHasSlots) {
+                    withoutSlots.add(id);
+                }
                 id = "";
             }
             complete = LAST_KEYS.contains(key) || (complete && AFTER_NODE.contains(key));

@@ -93,6 +93,24 @@ class ShellLoopTest {
         assertThat(Dumps.read(start + HEALTHY).problems()).isEmpty();
     }
 
+    /** Redis can list a shard of failed nodes without its slots. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "redis-1\n"})
+    void shouldSeparateAReplyThatStartsWithTheSlotsThatThePreviousOneLacks(String heading) {
+        String partial = HEALTHY.replace("slots\n0\n5460\n", "slots\n\n");
+        String text = partial + heading + HEALTHY;
+        String resp3 =
+                text.replaceAll("(?m)^(slots|nodes|id|port|ip|endpoint|role|replication-offset|health)\n", "$1 ");
+
+        for (List<Dump> dumps : List.of(read(text), read(resp3))) {
+            assertThat(dumps)
+                    .extracting(Dump::content)
+                    .containsExactly(
+                            Dumps.read(partial).content(), Dumps.read(HEALTHY).content());
+            assertThat(dumps).flatExtracting(Dump::problems).isEmpty();
+        }
+    }
+
     @Test
     void shouldReportRepliesWithoutHeadingsThatCanBeMixed() {
         String joining = "slots\n\nnodes\n" + node(9, "master", "online");
