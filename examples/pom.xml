@@ -117,7 +117,7 @@
         <version>2.7.1</version>
         <configuration>
           <includedScopes>compile,runtime</includedScopes>
-          <excludedGroups>^\Q${project.groupId}\E$</excludedGroups>
+          <excludedGroups>${project.groupId}</excludedGroups>
           <outputDirectory>${project.build.outputDirectory}/META-INF</outputDirectory>
         </configuration>
         <executions>
