@@ -18,6 +18,8 @@
     <netty.version>${netty.newest}</netty.version>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- The rest of a parallel build waits for these tests. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>

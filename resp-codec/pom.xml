@@ -15,6 +15,8 @@
   <properties>
     <library.rules.skip>false</library.rules.skip>
     <mutation.threshold>88</mutation.threshold>
+    <!-- The rest of a parallel build waits for these tests. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>

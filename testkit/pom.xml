@@ -19,6 +19,8 @@
     <!-- The API of JUnit would be on the module path, and its engine on the class path. -->
     <surefire.useModulePath>false</surefire.useModulePath>
     <failsafe.useModulePath>false</failsafe.useModulePath>
+    <!-- The tests mostly wait, and the rest of a parallel build waits for them. -->
+    <forkCount>3</forkCount>
     <!-- For classes with @Execution(CONCURRENT), whose tests mostly wait for node timeouts. -->
     <argLine>
       -Djunit.jupiter.execution.parallel.enabled=true
@@ -69,10 +71,6 @@
       </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <!-- Tests against real servers mostly wait. -->
-          <forkCount>2</forkCount>
-        </configuration>
       </plugin>
     </plugins>
   </build>

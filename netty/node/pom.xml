@@ -17,6 +17,8 @@
     <library.rules.skip>false</library.rules.skip>
     <library.dependencies.skip>true</library.dependencies.skip>
     <mutation.threshold>88</mutation.threshold>
+    <!-- The rest of a parallel build waits for these tests. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>
