@@ -44,6 +44,7 @@ record CommandLine(
                         + "|(?<!(?:client|script|function) )p?kill|(?:docker|docker-compose|compose|systemctl) (?:stop|start|restart|pause)|delete pods?"),
         NODES("cluster nodes"),
         DBSIZE("dbsize"),
+        TOPOLOGY_REPLY("cluster (?:slots|shards|links)"),
         OTHER("");
 
         private final Pattern words;
@@ -121,6 +122,10 @@ record CommandLine(
                 file.isEmpty() && queried == null ? pod : file, pod, queried, ClientOptions.of(call), action);
     }
 
+    boolean asksForListing() {
+        return action == Action.NODES || action == Action.TOPOLOGY_REPLY;
+    }
+
     /** The part of a command that can remove lines from its output, as a problem. */
     static Optional<Problem> filter(String command, int line) {
         Matcher filter = FILTER.matcher(command);
@@ -146,7 +151,7 @@ record CommandLine(
     private static Action action(List<String> words, boolean run) {
         String text =
                 " " + String.join(" ", words).toLowerCase(Locale.ROOT).replace("/redis-trib", " redis-trib") + " ";
-        return (run ? Stream.of(Action.values()) : Stream.of(Action.NODES, Action.DBSIZE))
+        return (run ? Stream.of(Action.values()) : Stream.of(Action.NODES, Action.DBSIZE, Action.TOPOLOGY_REPLY))
                 .filter(action -> action.words.matcher(text).find())
                 .findFirst()
                 .orElse(Action.OTHER);

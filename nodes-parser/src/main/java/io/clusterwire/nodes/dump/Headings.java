@@ -31,6 +31,9 @@ final class Headings {
     private static final Pattern ERROR = Pattern.compile("(?:Error|error)(?:: \\S| from | response )|AUTH failed"
             + "|command terminated with |(?:ssh|sh|bash|zsh): (?!warning: )\\S");
 
+    /** What a shell prints after the output of a program that a signal has ended. */
+    private static final Pattern SIGNAL = Pattern.compile("(?:Killed|Terminated)\\b");
+
     /** The first lines, which can be quoted. */
     private final List<Line> lines = new ArrayList<>();
 
@@ -38,6 +41,8 @@ final class Headings {
     private int count;
     /** Whether the first of them follows a line of a listing directly. */
     private boolean inside;
+    /** Whether the last of them is harmless even if it does not become a name. */
+    private boolean isTitle;
 
     /** Counts the unrecognised lines that were dropped before a line. */
     void addDropped(Line line) {
@@ -57,6 +62,19 @@ final class Headings {
             lines.add(line);
         }
         last = line;
+        isTitle = line.number == 1; // It follows no command that could have failed.
+    }
+
+    /**
+     * A command follows. A single line before it is a title, unless it stands in the place of a listing.
+     *
+     * @param isUnanswered whether no listing has followed the previous command
+     */
+    void beforeCommand(boolean isUnanswered) {
+        if (count == 1 && last != null) {
+            boolean replacesListing = isUnanswered && last.invocation.command().asksForListing();
+            isTitle |= !replacesListing && !SIGNAL.matcher(last.text).lookingAt();
+        }
     }
 
     /**
@@ -76,7 +94,6 @@ final class Headings {
             end(notes, raw);
             return;
         }
-        boolean isTitle = last.number == 1; // It follows no command that could have failed.
         if (name(text, notes) || !raw || isTitle) {
             notes.heading = problem(last, 1, raw);
             count--;

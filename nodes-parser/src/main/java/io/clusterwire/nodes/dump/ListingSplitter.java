@@ -324,6 +324,7 @@ final class ListingSplitter {
 
     private void command(CommandLine command) {
         repeating = false;
+        headings.beforeCommand(commanded);
         commanded = true;
         if (open != null) {
             pending.moveTroublesTo(open.notes);

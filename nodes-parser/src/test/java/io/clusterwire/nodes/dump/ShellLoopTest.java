@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The output of a loop such as {@code echo $pod; redis-cli cluster shards}, with one element on each line. */
 class ShellLoopTest {
     private static final String HEALTHY = shards("online");
+    private static final String COMMAND = "$ redis-cli -p 7000 cluster shards\n";
 
     @ParameterizedTest
     @ValueSource(
@@ -91,6 +92,30 @@ class ShellLoopTest {
             })
     void shouldAcceptAHarmlessFirstLineAs0a4da03Does(String start) {
         assertThat(Dumps.read(start + HEALTHY).problems()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\nAfter the reshard\n",
+                "# after\n",
+                "$ date\nWed Dec 30 06:14:49 UTC 2026\n",
+                "$ redis-cli -p 7000 ping\nPONG\n"
+            })
+    void shouldAcceptALineBeforeEachCommandAs0a4da03Does(String line) {
+        List<Dump> dumps = read((line + COMMAND + HEALTHY).repeat(2));
+
+        assertThat(dumps).hasSize(2).flatExtracting(Dump::problems).isEmpty();
+    }
+
+    @Test
+    void shouldReportTheErrorOfACommandBeforeTheNextCommand() {
+        for (String failed : List.of(COMMAND + "timeout\n", COMMAND + HEALTHY + "Killed\n")) {
+            assertThat(read(failed + COMMAND + HEALTHY))
+                    .flatExtracting(Dump::problems)
+                    .singleElement()
+                    .matches(problem -> failed.endsWith("\n" + problem.detail() + "\n"));
+        }
     }
 
     /** Redis can list a shard of failed nodes without its slots. */
