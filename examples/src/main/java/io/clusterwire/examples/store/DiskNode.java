@@ -30,8 +30,8 @@ public final class DiskNode {
                 node.call(core -> free.isEmpty() || core.slotCommands().add(free, System.currentTimeMillis()) == null);
             } else if (isAlone && node.view().covered().equals(SlotSet.ALL)) {
                 throw new IOException(folder + " has all slots, and would lose keys in a cluster: use a new folder");
-            } else if (isAlone || (arguments.length == 4 && !arguments[3].isEmpty())) {
-                node.joinCluster("127.0.0.1", Integer.parseInt(arguments[3]));
+            } else if (arguments.length == 4) {
+                join(node, arguments[3], isAlone);
             }
             System.out.println(
                     "node " + node.id() + " at port " + node.address().getPort());
@@ -39,6 +39,18 @@ public final class DiskNode {
         } catch (IOException | IllegalArgumentException e) {
             System.err.println("DiskNode: " + e.getMessage());
             System.exit(1);
+        }
+    }
+
+    /** A member needs no seed, so a start script may pass it a placeholder. */
+    private static void join(NettyNode node, String port, boolean isAlone) {
+        try {
+            node.joinCluster("127.0.0.1", Integer.parseInt(port));
+        } catch (IllegalArgumentException e) {
+            if (isAlone) {
+                throw e;
+            }
+            System.err.println("DiskNode: PORT-TO-MEET is not used: " + e.getMessage());
         }
     }
 }
