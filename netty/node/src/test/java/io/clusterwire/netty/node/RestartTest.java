@@ -22,6 +22,16 @@ class RestartTest extends NodeFixture {
                 "a".repeat(40) + " 127.0.0.1:1@2 myself,master - 0 0 1 connected " + slots + "\n");
     }
 
+    @Test
+    void aReplicaLogsThatItsPrimaryHasNoAddress() throws Exception {
+        String primary = "b".repeat(40);
+        String saved = "a".repeat(40) + " 127.0.0.1:1@2 myself,slave " + primary + " 0 0 1 connected\n" + primary
+                + " :0@0 master,noaddr - 0 0 1 disconnected 0-16383\n";
+        closing(builder(new ScriptedStore()).bind()).start(NodesTextReader.NODES_CONF.parse(saved));
+
+        awaitLog("is a replica of " + primary + " at an unknown address");
+    }
+
     @ParameterizedTest
     @CsvSource({"folder, false", "folder and a new cluster, false", "saved view, false", "new cluster, true"})
     void onlyThePrimaryOfANewClusterServesFromItsFirstMoment(String origin, boolean expected) throws Exception {

@@ -1,5 +1,6 @@
 package io.clusterwire.netty.node.internal.io;
 
+import io.clusterwire.nodes.ClusterNode;
 import io.netty.util.NetUtil;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -51,6 +52,11 @@ public final class NodeLog {
     /** Replaces line ends by blanks. */
     public static String oneLine(String text) {
         return text.replace('\r', ' ').replace('\n', ' ');
+    }
+
+    /** Returns {@code host:port}, or words that say that the node has none. */
+    public static String address(ClusterNode node) {
+        return node.host() == null ? "an unknown address" : node.host() + ":" + node.port();
     }
 
     /** Returns {@code ip:port}. */

@@ -93,7 +93,7 @@ final class EmptyReplicas {
             if (!warned.contains(replica.id())) {
                 log.line(
                         Level.WARNING,
-                        "node " + replica.id() + " at " + replica.host() + ":" + replica.port()
+                        "node " + replica.id() + " at " + NodeLog.address(replica)
                                 + " is now a replica of this node, whose store does not "
                                 + (replicates ? "serve PSYNC" : "replicate")
                                 + ". The replica gets no keys, but it can be elected."

@@ -49,8 +49,7 @@ final class Role {
     boolean follow() {
         NodeId id = core.state().primary();
         ClusterNode primary = id == null ? null : core.state().view().node(id).orElseThrow();
-        String current =
-                primary == null ? "a primary" : "a replica of " + id + " at " + primary.host() + ":" + primary.port();
+        String current = primary == null ? "a primary" : "a replica of " + id + " at " + NodeLog.address(primary);
         if (current.equals(told)) {
             return false;
         }
