@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 class EventDuringCollectIT {
-    private static final int SAMPLES_OF_AN_EVENT = 1;
+    private static final int SAMPLES_OF_AN_EVENT = 2;
     private static final int CLUSTERS_AT_ONCE = Integer.getInteger("collect.clusters", 6);
 
     private enum Verdict {
