@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,12 +32,21 @@ public final class TestData {
     public static byte[] bytes(Class<?> owner, String name) {
         try (InputStream in = owner.getResourceAsStream(name)) {
             if (in == null) {
-                throw new IllegalArgumentException("no resource " + name + " beside " + owner.getName());
+                return fromClosedPackage(owner, name);
             }
             return in.readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** On the module path, Surefire opens only the packages of the tests that it runs. */
+    private static byte[] fromClosedPackage(Class<?> owner, String name) throws IOException {
+        Path file = Path.of("target/test-classes", owner.getPackageName().replace('.', '/'), name);
+        if (!Files.exists(file)) {
+            throw new IllegalArgumentException("no resource " + name + " beside " + owner.getName());
+        }
+        return Files.readAllBytes(file);
     }
 
     /**
