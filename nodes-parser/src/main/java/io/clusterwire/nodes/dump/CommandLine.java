@@ -44,7 +44,7 @@ record CommandLine(
                         + "|(?<!(?:client|script|function) )p?kill|(?:docker|docker-compose|compose|systemctl) (?:stop|start|restart|pause)|delete pods?"),
         NODES("cluster nodes"),
         DBSIZE("dbsize"),
-        TOPOLOGY_REPLY("cluster (?:slots|shards|links)"),
+        LISTING("cluster (?:slots|shards|links)|(?:--cluster|redis-trib.rb) (?:check|info)"),
         OTHER("");
 
         private final Pattern words;
@@ -123,7 +123,7 @@ record CommandLine(
     }
 
     boolean asksForListing() {
-        return action == Action.NODES || action == Action.TOPOLOGY_REPLY;
+        return action == Action.NODES || action == Action.LISTING || action == Action.LIST_THEN_CHANGE;
     }
 
     /** The part of a command that can remove lines from its output, as a problem. */
@@ -151,7 +151,7 @@ record CommandLine(
     private static Action action(List<String> words, boolean run) {
         String text =
                 " " + String.join(" ", words).toLowerCase(Locale.ROOT).replace("/redis-trib", " redis-trib") + " ";
-        return (run ? Stream.of(Action.values()) : Stream.of(Action.NODES, Action.DBSIZE, Action.TOPOLOGY_REPLY))
+        return (run ? Stream.of(Action.values()) : Stream.of(Action.NODES, Action.DBSIZE, Action.LISTING))
                 .filter(action -> action.words.matcher(text).find())
                 .findFirst()
                 .orElse(Action.OTHER);

@@ -31,8 +31,10 @@ final class Headings {
     private static final Pattern ERROR = Pattern.compile("(?:Error|error)(?:: \\S| from | response )|AUTH failed"
             + "|command terminated with |(?:ssh|sh|bash|zsh): (?!warning: )\\S");
 
-    /** What a shell prints after the output of a program that a signal has ended. */
-    private static final Pattern SIGNAL = Pattern.compile("(?:Killed|Terminated)\\b");
+    /** What a shell prints after a program that a signal has ended, and the errors of kubectl and cat. */
+    private static final Pattern NO_TITLE =
+            Pattern.compile("(?:Killed|Terminated|Aborted|Segmentation fault)(?:: [0-9]+| [(]core dumped[)])?\\s*$"
+                    + "|Unable to connect to |The connection to the server |cat: ");
 
     /** The first lines, which can be quoted. */
     private final List<Line> lines = new ArrayList<>();
@@ -73,7 +75,7 @@ final class Headings {
     void beforeCommand(boolean isUnanswered) {
         if (count == 1 && last != null) {
             boolean replacesListing = isUnanswered && last.invocation.command().asksForListing();
-            isTitle |= !replacesListing && !SIGNAL.matcher(last.text).lookingAt();
+            isTitle |= !replacesListing && !NO_TITLE.matcher(last.text).lookingAt();
         }
     }
 

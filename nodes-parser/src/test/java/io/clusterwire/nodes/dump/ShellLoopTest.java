@@ -99,6 +99,7 @@ class ShellLoopTest {
             strings = {
                 "\nAfter the reshard\n",
                 "# after\n",
+                "Killed node 3, then:\n",
                 "$ date\nWed Dec 30 06:14:49 UTC 2026\n",
                 "$ redis-cli -p 7000 ping\nPONG\n"
             })
@@ -108,14 +109,23 @@ class ShellLoopTest {
         assertThat(dumps).hasSize(2).flatExtracting(Dump::problems).isEmpty();
     }
 
-    @Test
-    void shouldReportTheErrorOfACommandBeforeTheNextCommand() {
-        for (String failed : List.of(COMMAND + "timeout\n", COMMAND + HEALTHY + "Killed\n")) {
-            assertThat(read(failed + COMMAND + HEALTHY))
-                    .flatExtracting(Dump::problems)
-                    .singleElement()
-                    .matches(problem -> failed.endsWith("\n" + problem.detail() + "\n"));
-        }
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                COMMAND + "timeout\n",
+                COMMAND + "LISTING" + "Killed\n",
+                COMMAND + "LISTING" + "Segmentation fault (core dumped)\n",
+                COMMAND + "LISTING" + "Unable to connect to the server: EOF\n",
+                "$ ./shards.sh redis-0\nUnable to connect to the server: EOF\n",
+                "$ cat a.txt\ncat: a.txt: No such file or directory\n",
+                "$ redis-cli --cluster check 127.0.0.1:7000\ntimeout\n",
+                "$ redis-cli --cluster fix 127.0.0.1:7000\ntimeout\n"
+            })
+    void shouldReportTheErrorOfACommandBeforeTheNextCommand(String failed) {
+        assertThat(read(failed.replace("LISTING", HEALTHY) + COMMAND + HEALTHY))
+                .flatExtracting(Dump::problems)
+                .singleElement()
+                .matches(problem -> failed.endsWith(problem.detail() + "\n"));
     }
 
     /** Redis can list a shard of failed nodes without its slots. */
