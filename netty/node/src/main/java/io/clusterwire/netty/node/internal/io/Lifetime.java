@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.util.Deque;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,8 @@ public final class Lifetime {
     public interface Resource {
         void end(boolean save) throws IOException;
     }
+
+    private static final long RETRY_MILLIS = 10;
 
     private final Network network;
     private final NodeLog log;
@@ -95,10 +99,18 @@ public final class Lifetime {
             return task.get();
         }
         try {
-            return network.loop().submit(() -> call(task)).syncUninterruptibly().getNow();
+            return submitAndWait(() -> call(task));
         } catch (RejectedExecutionException e) {
             throw new IllegalStateException("the node has ended", e);
         }
+    }
+
+    private <T extends @Nullable Object> T submitAndWait(Callable<T> task) {
+        Future<T> result = network.loop().submit(task);
+        if (!network.await(result)) {
+            throw new RejectedExecutionException("the event loop has ended");
+        }
+        return result.syncUninterruptibly().getNow();
     }
 
     public void run(Runnable task) {
@@ -138,19 +150,24 @@ public final class Lifetime {
 
     /** Ends the node. Returns what went wrong during the end, if this call has caused it. */
     public @Nullable Throwable endAndWait(boolean save) {
-        boolean isFirst;
         if (network.loop().inEventLoop()) {
             return end(save) ? failure : null;
         }
-        try {
-            isFirst =
-                    network.loop().submit(() -> end(save)).syncUninterruptibly().getNow();
-        } catch (RejectedExecutionException e) {
-            network.loop().terminationFuture().awaitUninterruptibly();
-            isFirst = end(save);
-        }
+        boolean isFirst = endFromOutside(save);
         ended.handle((result, cause) -> true).join();
         return isFirst ? failure : null;
+    }
+
+    private boolean endFromOutside(boolean save) {
+        while (isRunning()) {
+            try {
+                return network.isDead() ? end(save) : submitAndWait(() -> end(save));
+            } catch (RejectedExecutionException e) {
+                // The loop is terminating, or its queue is full.
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS));
+            }
+        }
+        return false;
     }
 
     private boolean end(boolean save) {

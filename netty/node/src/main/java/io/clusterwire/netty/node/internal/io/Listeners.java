@@ -57,10 +57,10 @@ public final class Listeners {
                 }
                 return port;
             } catch (IOException e) {
-                if (setup.ports().client() != 0 || tries == TRIES) {
+                if (setup.ports().client() != 0 || tries == TRIES || network.isDead()) {
                     throw e;
                 }
-                channels.forEach(channel -> channel.close().awaitUninterruptibly());
+                channels.forEach(channel -> network.await(channel.close()));
                 channels.clear();
             }
         }
@@ -80,8 +80,11 @@ public final class Listeners {
                         accepted(channel, tls, isBus);
                     }
                 })
-                .bind(local)
-                .awaitUninterruptibly();
+                .bind(local);
+        if (!network.await(binding)) {
+            binding.channel().unsafe().closeForcibly();
+            throw new IOException("cannot listen on " + NodeLog.text(local) + ": the event loop has ended");
+        }
         if (!binding.isSuccess()) {
             throw new IOException(
                     "cannot listen on " + NodeLog.text(local) + ": "

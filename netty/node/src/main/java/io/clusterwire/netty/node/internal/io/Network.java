@@ -14,6 +14,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.Future;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.HashSet;
@@ -29,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 /** The event loop of a node, and all its channels. */
 @SuppressWarnings("FutureReturnValueIgnored") // A connection that fails is closed.
 public final class Network {
+    private static final long POLL_MILLIS = 100;
+
     private final EventLoop loop;
     private final boolean ownsLoop;
     private final InetAddress host;
@@ -134,11 +137,26 @@ public final class Network {
         isAbandoned = true;
     }
 
+    /** Whether the loop will run no more tasks. */
+    boolean isDead() {
+        return isAbandoned || loop.isTerminated();
+    }
+
+    /**
+     * Waits for work of the loop, and returns false if it will never be done: a loop that is terminating can accept a
+     * task and not run it. This polls, because the caller may be Netty's global executor, which reports terminations.
+     */
+    boolean await(Future<?> work) {
+        while (!work.isDone() && !isDead()) {
+            work.awaitUninterruptibly(POLL_MILLIS);
+        }
+        return work.isDone();
+    }
+
     void closeChannels() {
         isClosed = true;
         // A loop that has died closes nothing any more.
-        boolean isDead = isAbandoned || loop.isTerminated();
-        channels.forEach(isDead ? channel -> channel.unsafe().closeForcibly() : Network::abort);
+        channels.forEach(isDead() ? channel -> channel.unsafe().closeForcibly() : Network::abort);
     }
 
     /** Ends the loop if it belongs to the node, and runs a task when the ports are free. */

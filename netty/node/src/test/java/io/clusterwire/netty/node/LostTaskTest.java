@@ -1,0 +1,108 @@
+package io.clusterwire.netty.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.clusterwire.testing.TaskQueues;
+import io.netty.channel.DefaultSelectStrategyFactory;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.concurrent.DefaultEventExecutorChooserFactory;
+import io.netty.util.concurrent.RejectedExecutionHandlers;
+import java.io.IOException;
+import java.nio.channels.spi.SelectorProvider;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An event loop that is terminating can accept a task and never run it. */
+class LostTaskTest extends NodeFixture {
+    private final TaskQueues queues = new TaskQueues();
+
+    @SuppressWarnings("deprecation") // The group that both Netty lines have.
+    private final EventLoopGroup group = new NioEventLoopGroup(
+            1,
+            null,
+            DefaultEventExecutorChooserFactory.INSTANCE,
+            SelectorProvider.provider(),
+            DefaultSelectStrategyFactory.INSTANCE,
+            RejectedExecutionHandlers.reject(),
+            capacity -> queues.create());
+
+    @AfterEach
+    void endLoop() {
+        group.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
+    }
+
+    private NodeBuilder onLoop() {
+        return builder().eventLoops(group, NioServerSocketChannel.class, NioSocketChannel.class);
+    }
+
+    @Test
+    void shouldReturnFromKill() throws IOException {
+        NettyNode node = onLoop().start();
+        queues.beforeNextTask(this::endLoop);
+        node.kill();
+        assertThat(node.ended()).isDone();
+        assertThat(store.stops).hasSize(1);
+    }
+
+    @Test
+    void shouldReturnFromClose() throws IOException {
+        NettyNode node = onLoop().start();
+        queues.beforeNextTask(this::endLoop);
+        node.close();
+        assertThat(node.ended()).isDone();
+        assertThat(store.stops).containsExactly(true);
+    }
+
+    @Test
+    void shouldSubmitNoTaskToEndASecondTime() throws IOException {
+        NettyNode node = onLoop().start();
+        node.kill();
+        AtomicBoolean hasSubmitted = new AtomicBoolean();
+        queues.beforeNextTask(() -> hasSubmitted.set(true));
+        node.kill();
+        node.close();
+        assertThat(hasSubmitted).isFalse();
+    }
+
+    @Test
+    void shouldFailACall() throws IOException {
+        NettyNode node = closing(onLoop().start());
+        queues.beforeNextTask(this::endLoop);
+        assertThatThrownBy(node::view).isInstanceOf(IllegalStateException.class).hasMessage("the node has ended");
+    }
+
+    @Test
+    void shouldKeepTheInterruptOfACaller() throws IOException {
+        NettyNode node = onLoop().start();
+        queues.beforeNextTask(this::endLoop);
+        Thread.currentThread().interrupt();
+        node.kill();
+        assertThat(Thread.interrupted()).isTrue();
+    }
+
+    @Test
+    void shouldFailTheStartAndFreeTheFolder(@TempDir Path folder) throws IOException {
+        queues.beforeNextTask(this::endLoop);
+        assertThatThrownBy(onLoop().folder(folder)::start)
+                .isInstanceOf(IOException.class)
+                .hasMessageContainingAll("cannot listen", "the event loop has ended");
+        assertThat(closing(builder().folder(folder).start()).isRunning()).isTrue();
+    }
+
+    @Test
+    void shouldRetryTheEndIfTheQueueIsFull() throws IOException {
+        NettyNode node = onLoop().start();
+        queues.rejectNextTask();
+        node.kill();
+        assertThat(node.ended()).isCompleted();
+        assertThat(store.stops).containsExactly(false);
+    }
+}
