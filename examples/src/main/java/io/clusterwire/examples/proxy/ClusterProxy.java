@@ -103,7 +103,8 @@ public final class ClusterProxy implements Closeable {
 
     /** Stops accepting clients. Connected clients are served until they close their connections. */
     @Override
-    public void close() throws IOException {
+    public synchronized void close() throws IOException {
+        // The first call can end the loop, which could then lose the task of a second call.
         if (server.isOpen()) {
             server.close().syncUninterruptibly();
         }

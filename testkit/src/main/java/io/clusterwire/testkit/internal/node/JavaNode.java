@@ -86,7 +86,14 @@ public final class JavaNode implements AutoCloseable {
                 end.join().run();
             });
             thaw = end;
-            frozen.join();
+            // The loop of a node that ends can accept the task and never run it.
+            CompletableFuture.anyOf(frozen, host.ended())
+                    .handle((result, failure) -> true)
+                    .join();
+            if (!host.isRunning()) {
+                resume();
+                throw new IllegalStateException("the node has ended");
+            }
         }
     }
 

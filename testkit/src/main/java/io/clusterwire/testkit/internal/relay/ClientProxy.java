@@ -8,6 +8,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.InetSocketAddress;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 public final class ClientProxy {
     /** Servers connect from here, because a replica's first PING looks like that of a client. */
     public static final String SERVER_SOURCE = "127.0.0.2";
+
+    private static final long POLL_MILLIS = 100;
 
     final Map<String, String> refusals = new ConcurrentHashMap<>();
     final Set<ProxyLink> links = ConcurrentHashMap.newKeySet();
@@ -58,7 +62,11 @@ public final class ClientProxy {
                     }
                 })
                 .bind(address);
-        if (!bound.awaitUninterruptibly().isSuccess()) {
+        if (!await(bound)) {
+            bound.channel().unsafe().closeForcibly();
+            throw new IOException("the proxy for " + address + " is closed");
+        }
+        if (!bound.isSuccess()) {
             throw new IOException("the proxy cannot listen at " + address + ": " + bound.cause(), bound.cause());
         }
         listener = bound.channel();
@@ -72,7 +80,7 @@ public final class ClientProxy {
         Channel last = listener;
         listener = null;
         if (last != null) {
-            loop.submit(() -> stop(last)).syncUninterruptibly();
+            run(() -> stop(last));
         }
         return last != null;
     }
@@ -88,7 +96,7 @@ public final class ClientProxy {
     /** {@return an action that closes the connections which clients have now} */
     public Runnable clientCloser() {
         List<ProxyLink> now = List.copyOf(links);
-        return () -> loop.submit(() -> now.forEach(ProxyLink::closeIfClient)).syncUninterruptibly();
+        return () -> run(() -> now.forEach(ProxyLink::closeIfClient));
     }
 
     /** {@return the source port of the connection that reaches the node from this port; 0 if there is none} */
@@ -108,7 +116,7 @@ public final class ClientProxy {
     /** Also applies to the replies that are held now. */
     public void delay(long nanos) {
         delayNanos = nanos;
-        loop.submit(() -> links.forEach(ProxyLink::deliver)).syncUninterruptibly();
+        run(() -> links.forEach(ProxyLink::deliver));
     }
 
     /** Returns false if there was no fault. */
@@ -145,6 +153,22 @@ public final class ClientProxy {
             phrases.add("delays replies by " + millis.toPlainString() + " ms");
         }
         return phrases;
+    }
+
+    private void run(Runnable task) {
+        Future<?> result = loop.submit(task);
+        if (!await(result)) {
+            throw new RejectedExecutionException("the proxy is closed");
+        }
+        result.syncUninterruptibly();
+    }
+
+    /** Returns false if the work will never be done: a loop that is terminating can accept a task and not run it. */
+    private boolean await(Future<?> work) {
+        while (!work.isDone() && !loop.isTerminated()) {
+            work.awaitUninterruptibly(POLL_MILLIS);
+        }
+        return work.isDone();
     }
 
     public void close() {
