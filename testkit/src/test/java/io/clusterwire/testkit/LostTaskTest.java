@@ -18,8 +18,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.spi.SelectorProvider;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -42,10 +42,24 @@ class LostTaskTest {
         group.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
     }
 
+    private JavaNode bind() throws IOException {
+        return JavaNode.bind(
+                null, builder -> builder.eventLoops(group, NioServerSocketChannel.class, NioSocketChannel.class));
+    }
+
+    @Test
+    void shouldSubmitNoTaskToKillASecondTime() throws IOException {
+        JavaNode node = bind();
+        node.kill();
+        AtomicBoolean hasSubmitted = new AtomicBoolean();
+        queues.beforeNextTask(() -> hasSubmitted.set(true));
+        node.kill();
+        assertThat(hasSubmitted).isFalse();
+    }
+
     @Test
     void shouldNotFreezeANodeThatEnds() throws IOException {
-        try (JavaNode node = JavaNode.bind(
-                null, builder -> builder.eventLoops(group, NioServerSocketChannel.class, NioSocketChannel.class))) {
+        try (JavaNode node = bind()) {
             queues.beforeNextTask(() -> {
                 node.kill();
                 endLoop();
@@ -61,7 +75,9 @@ class LostTaskTest {
     void shouldRejectAFaultOfAProxyThatCloses() {
         ClientProxy proxy = new ClientProxy(group);
         queues.beforeNextTask(this::endLoop);
-        assertThatThrownBy(() -> proxy.delay(1)).isInstanceOf(RejectedExecutionException.class);
+        assertThatThrownBy(() -> proxy.delay(1))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContaining("is closed");
     }
 
     @Test

@@ -137,7 +137,9 @@ public final class JavaNode implements AutoCloseable {
     /** Ends the node without saving, as a crash does, and returns when its ports are free. A frozen node executes nothing more. */
     public void kill() {
         thaw.complete(host::kill);
-        host.kill();
+        if (!host.ended().isDone()) { // Netty warns of a task that arrives while the loop terminates.
+            host.kill();
+        }
     }
 
     /**

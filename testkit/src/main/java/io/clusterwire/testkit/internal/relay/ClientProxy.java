@@ -156,11 +156,15 @@ public final class ClientProxy {
     }
 
     private void run(Runnable task) {
-        Future<?> result = loop.submit(task);
-        if (!await(result)) {
-            throw new RejectedExecutionException("the proxy is closed");
+        try {
+            Future<?> result = loop.submit(task);
+            if (!await(result)) {
+                throw new RejectedExecutionException("the event loop has ended");
+            }
+            result.syncUninterruptibly();
+        } catch (RejectedExecutionException e) {
+            throw new IllegalStateException("the node was removed, or the cluster is closed", e);
         }
-        result.syncUninterruptibly();
     }
 
     /** Returns false if the work will never be done: a loop that is terminating can accept a task and not run it. */
