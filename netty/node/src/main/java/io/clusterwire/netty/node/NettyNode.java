@@ -352,6 +352,9 @@ public final class NettyNode implements AutoCloseable {
      * {@return a future that completes when the node has ended and its ports and folder are free} It fails with the cause if the node ended by itself, for
      * example because {@code nodes.conf} could not be written, its event loop was shut down or the heap is exhausted. It also fails if
      * {@link Store#stop} failed.
+     *
+     * <p>Callbacks can run on the event loop. If nodes share their loops, use an {@code Async} method for a callback
+     * that waits for another node.
      */
     public CompletableFuture<@Nullable Void> ended() {
         return lifetime.ended();

@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,14 +61,19 @@ class LostTaskTest extends NodeFixture {
     }
 
     @Test
-    void shouldSubmitNoTaskToEndASecondTime() throws IOException {
+    void shouldReturnFromASecondKill() throws IOException {
         NettyNode node = onLoop().start();
         node.kill();
-        AtomicBoolean hasSubmitted = new AtomicBoolean();
-        queues.beforeNextTask(() -> hasSubmitted.set(true));
+        queues.beforeNextTask(this::endLoop);
         node.kill();
-        node.close();
-        assertThat(hasSubmitted).isFalse();
+        assertThat(store.stops).containsExactly(false);
+    }
+
+    @Test
+    void shouldNotReportAFullQueueAsTheEnd() throws IOException {
+        NettyNode node = closing(onLoop().start());
+        queues.rejectNextTask();
+        assertThatThrownBy(node::view).isInstanceOf(IllegalStateException.class).hasMessageContaining("rejected");
     }
 
     @Test

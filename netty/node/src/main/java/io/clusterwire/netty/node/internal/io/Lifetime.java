@@ -9,10 +9,10 @@ import java.util.Deque;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,16 +24,22 @@ public final class Lifetime {
         void end(boolean save) throws IOException;
     }
 
-    private static final long RETRY_MILLIS = 10;
+    private enum State {
+        RUNNING,
+        /** A thread other than the loop is ending the resources. */
+        ENDING_OUTSIDE,
+        /** What is left to do, if anything, is work of the loop. */
+        STOPPED
+    }
+
+    private static final long POLL_MILLIS = 10;
 
     private final Network network;
     private final NodeLog log;
     private final Deque<Resource> resources = new ConcurrentLinkedDeque<>();
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
-    private final AtomicBoolean isRunning = new AtomicBoolean(true);
+    private final AtomicReference<State> state = new AtomicReference<>(State.RUNNING);
     private volatile @Nullable Throwable failure;
-    /** Whether a thread other than the loop is ending the resources. */
-    private volatile boolean isEnding;
 
     public Lifetime(Network network, NodeLog log) {
         this.network = network;
@@ -67,9 +73,7 @@ public final class Lifetime {
             guarded(() -> {
                 throw new IllegalStateException("the event loop has died" + (isFull ? ": the Java heap is full" : ""));
             });
-            if (!isEnding) {
-                complete();
-            }
+            completeIfLoopIsDead();
         } else if (isRunning() && HeapReserve.isExhausted()) {
             later(() -> {
                 throw new OutOfMemoryError("the Java heap is full, although writes of clients are refused: raise -Xmx");
@@ -83,7 +87,7 @@ public final class Lifetime {
     }
 
     public boolean isRunning() {
-        return isRunning.get();
+        return state.get() == State.RUNNING;
     }
 
     public CompletableFuture<@Nullable Void> ended() {
@@ -101,7 +105,8 @@ public final class Lifetime {
         try {
             return submitAndWait(() -> call(task));
         } catch (RejectedExecutionException e) {
-            throw new IllegalStateException("the node has ended", e);
+            boolean hasEnded = network.loop().isShuttingDown() || network.isDead();
+            throw new IllegalStateException(hasEnded ? "the node has ended" : "the event loop rejected a task", e);
         }
     }
 
@@ -154,27 +159,46 @@ public final class Lifetime {
             return end(save) ? failure : null;
         }
         boolean isFirst = endFromOutside(save);
-        ended.handle((result, cause) -> true).join();
+        CountDownLatch done = new CountDownLatch(1);
+        ended.whenComplete((result, cause) -> done.countDown());
+        while (!ended.isDone()) {
+            pause(done);
+            completeIfLoopIsDead(); // The threads that report a termination can be in user code that waits here.
+        }
         return isFirst ? failure : null;
     }
 
     private boolean endFromOutside(boolean save) {
-        while (isRunning()) {
+        // After the end, the task only waits for the callbacks that the loop is running.
+        while (isRunning() || !network.loop().isShuttingDown()) {
             try {
                 return network.isDead() ? end(save) : submitAndWait(() -> end(save));
             } catch (RejectedExecutionException e) {
                 // The loop is terminating, or its queue is full.
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS));
+                pause(new CountDownLatch(1));
             }
         }
         return false;
     }
 
+    /** Waits briefly for a latch, also in an interrupted thread. Keeps the interrupt. */
+    private static void pause(CountDownLatch latch) {
+        boolean isInterrupted = Thread.interrupted();
+        try {
+            latch.await(POLL_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            isInterrupted = true;
+        } finally {
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
     private boolean end(boolean save) {
-        if (!isRunning.getAndSet(false)) {
+        if (!state.compareAndSet(State.RUNNING, network.loop().inEventLoop() ? State.STOPPED : State.ENDING_OUTSIDE)) {
             return false;
         }
-        isEnding = !network.loop().inEventLoop();
         try {
             resources.push(unused -> network.closeChannels());
             for (Resource resource : resources) {
@@ -185,10 +209,16 @@ public final class Lifetime {
                 }
             }
         } finally {
-            isEnding = false;
+            state.set(State.STOPPED);
             network.end(this::complete);
         }
         return true;
+    }
+
+    private void completeIfLoopIsDead() {
+        if (network.isDead() && state.get() == State.STOPPED) {
+            complete();
+        }
     }
 
     private void complete() {

@@ -169,7 +169,13 @@ public final class Network {
         } else {
             try {
                 // NIO frees the port of a closed channel at its next selection.
-                loop.schedule(() -> {}, 1, TimeUnit.MILLISECONDS).addListener(done -> then.run());
+                loop.schedule(() -> {}, 1, TimeUnit.MILLISECONDS).addListener(timer -> {
+                    if (timer.isSuccess()) {
+                        then.run();
+                    } else {
+                        loop.terminationFuture().addListener(done -> then.run());
+                    }
+                });
             } catch (RejectedExecutionException e) {
                 loop.terminationFuture().addListener(done -> then.run());
             }
