@@ -56,6 +56,18 @@ class EndCallbacksTest extends NodeFixture {
     }
 
     @Test
+    void shouldRunNoCallbackInsideClose() throws Exception {
+        NettyNode node = builder().start();
+        CompletableFuture<Thread> callback = node.ended().thenApply(unused -> Thread.currentThread());
+        GlobalEventExecutor.INSTANCE
+                .submit(() -> {
+                    node.close();
+                    assertThat(callback.join()).isNotEqualTo(Thread.currentThread());
+                })
+                .sync();
+    }
+
+    @Test
     void shouldHaveFreedThePortIfTheLoopIsShutDownToo() throws Exception {
         NettyNode node = startOnSharedLoop();
         CompletableFuture<Throwable> refusal =

@@ -73,7 +73,9 @@ public final class Lifetime {
             guarded(() -> {
                 throw new IllegalStateException("the event loop has died" + (isFull ? ": the Java heap is full" : ""));
             });
-            completeIfLoopIsDead();
+            if (hasEndedWithLoop()) {
+                complete();
+            }
         } else if (isRunning() && HeapReserve.isExhausted()) {
             later(() -> {
                 throw new OutOfMemoryError("the Java heap is full, although writes of clients are refused: raise -Xmx");
@@ -159,13 +161,26 @@ public final class Lifetime {
             return end(save) ? failure : null;
         }
         boolean isFirst = endFromOutside(save);
+        awaitEnd();
+        return isFirst ? failure : null;
+    }
+
+    /**
+     * The threads that report the termination of a loop can be in user code that waits here. A new thread then reports
+     * the end, because a callback may wait for the caller, as System.exit does for a shutdown hook.
+     */
+    private void awaitEnd() {
         CountDownLatch done = new CountDownLatch(1);
         ended.whenComplete((result, cause) -> done.countDown());
+        boolean hasReporter = false;
         while (!ended.isDone()) {
+            boolean isDue = hasEndedWithLoop();
             pause(done);
-            completeIfLoopIsDead(); // The threads that report a termination can be in user code that waits here.
+            if (isDue && !hasReporter && !ended.isDone()) {
+                new Thread(this::complete, "clusterwire-node-end").start();
+                hasReporter = true;
+            }
         }
-        return isFirst ? failure : null;
     }
 
     private boolean endFromOutside(boolean save) {
@@ -215,10 +230,8 @@ public final class Lifetime {
         return true;
     }
 
-    private void completeIfLoopIsDead() {
-        if (network.isDead() && state.get() == State.STOPPED) {
-            complete();
-        }
+    private boolean hasEndedWithLoop() {
+        return network.isDead() && state.get() == State.STOPPED;
     }
 
     private void complete() {
