@@ -103,6 +103,9 @@ final class UniquenessCheck {
             }
         }
         addresses.get().forEach((address, sharing) -> {
+            if (isRepeatedMeet(sharing)) {
+                return;
+            }
             String message = sharing.size() + " nodes have the address " + address + ": " + shortIds(sharing) + ".";
             Map<String, @Nullable Object> details =
                     Map.of(Finding.DETAIL_ADDRESS, Map.of("host", address.host, "port", address.port));
@@ -110,6 +113,19 @@ final class UniquenessCheck {
             Severity severity = !proxied && misleadsClients(sharing) ? Severity.ERROR : Severity.WARNING;
             findings.add(severity, Finding.DUPLICATE_ADDRESS, sharing, SlotSet.EMPTY, message, details);
         });
+    }
+
+    /** Whether the ids are of one connected member and of handshakes with it, which have temporary ids. */
+    private boolean isRepeatedMeet(Set<NodeId> sharing) {
+        List<ClusterNode> members = sharing.stream()
+                .flatMap(id -> facts.view.node(id).stream())
+                .filter(node -> !node.hasFlag(ClusterNode.HANDSHAKE))
+                .toList();
+        return members.size() == 1 && isConnected(members.get(0));
+    }
+
+    private static boolean isConnected(ClusterNode node) {
+        return ViewFacts.isHealthy(node) && node.linkState().equals(ClusterNode.CONNECTED);
     }
 
     /** Whether no other healthy node has another address. A managed service lists that of its proxy for all nodes. */
@@ -146,7 +162,7 @@ final class UniquenessCheck {
     private boolean misleadsClients(Collection<NodeId> sharing) {
         List<ClusterNode> wanted = sharing.stream()
                 .flatMap(id -> facts.view.node(id).stream())
-                .filter(node -> ViewFacts.isHealthy(node) && node.linkState().equals(ClusterNode.CONNECTED))
+                .filter(UniquenessCheck::isConnected)
                 .filter(node -> node.slotRangeCount() > 0 || facts.hasAnsweredAtItsAddress(node))
                 .toList();
         return wanted.stream().map(ClusterNode::busPort).distinct().count() > 1
