@@ -90,7 +90,7 @@ final class SmallCluster implements AutoCloseable {
             members.forEach(other -> node(member).text("CLUSTER", "MEET", other.host(), "" + other.port()));
             members.add(node(member));
         }
-        servers.await("the members", () -> LiveServers.agree(members));
+        servers.await("the members", this::haveMet);
         node(Member.PRIMARY).text("SET", key(0), "v");
         Map<TestNode, TestNode> primaries = Map.of(
                 node(Member.REPLICA), node(Member.PRIMARY),
@@ -103,6 +103,13 @@ final class SmallCluster implements AutoCloseable {
                     "a replica of " + primary, () -> primary.info("slave0").contains("state=online"));
             awaitLine(replica, line -> primary.id().equals(line.primaryId()));
         });
+        servers.await("the links", this::haveMet);
+    }
+
+    /** Gossip can introduce a node before its handshake ends. Servers then close their first link, and reconnect. */
+    private boolean haveMet() {
+        return members.stream().allMatch(member -> member.view().nodes().size() == members.size())
+                && LiveServers.agree(members);
     }
 
     /** The replies of all members that decide the state. This takes far less time than the collect script. */
