@@ -14,6 +14,7 @@ import io.clusterwire.testkit.TestCluster;
 import io.clusterwire.testkit.TestNode;
 import io.clusterwire.testkit.internal.node.JavaNode;
 import java.io.IOException;
+import java.net.BindException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -41,7 +42,16 @@ final class Members {
     }
 
     static NodeHost start(NodeOptions options, @Nullable Path folder) throws IOException {
-        return NodeHost.start(NodeHost.freeAddress(), options, null, folder);
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return NodeHost.start(NodeHost.freeAddress(), options, null, folder);
+            } catch (IOException e) {
+                // Another process can take a port that was free.
+                if (attempt == 3 || !(e.getCause() instanceof BindException)) {
+                    throw e;
+                }
+            }
+        }
     }
 
     /** Starts a node and has a server meet it. */
