@@ -3,7 +3,8 @@ package io.clusterwire.examples.node;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** The two ports of a node: for clients, and 10000 above it for the cluster bus. */
@@ -40,7 +41,10 @@ final class Ports {
     /** The test kit reserves the port of a node that is down by holding the UDP port of the same number. */
     static boolean isFree(InetAddress host, int port) {
         try (DatagramSocket reservation = new DatagramSocket(port, host);
-                ServerSocket socket = new ServerSocket(port, 1, host)) {
+                Socket socket = new Socket()) {
+            // Must not listen: a process that another thread starts holds a copy of the socket for a moment.
+            socket.setReuseAddress(true);
+            socket.bind(new InetSocketAddress(host, port));
             return reservation.isBound() && socket.isBound();
         } catch (IOException e) {
             return false;
