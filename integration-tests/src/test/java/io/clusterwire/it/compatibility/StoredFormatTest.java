@@ -9,6 +9,7 @@ import io.clusterwire.examples.EmbeddedCluster;
 import io.clusterwire.examples.node.NodeHost;
 import io.clusterwire.examples.store.MapStore;
 import io.clusterwire.examples.store.ReplicatedStore;
+import io.clusterwire.it.support.NodeAddresses;
 import io.clusterwire.netty.node.NettyNode;
 import io.clusterwire.netty.node.StoredValue;
 import io.clusterwire.node.NodeOptions;
@@ -42,13 +43,13 @@ class StoredFormatTest {
         Path released = Path.of("src/test/resources/released");
         Files.copy(released.resolve("dump.rdb"), folder.resolve("dump.rdb"));
         // The node connects to the other member, whose recorded port may belong to any program here.
-        int port = NodeHost.freeAddress().getPort();
+        int port = NodeAddresses.reserve().getPort();
         String ports = port + "@" + (port + EmbeddedCluster.BUS_PORT_OFFSET);
         Files.writeString(
                 folder.resolve("nodes.conf"),
                 Files.readString(released.resolve("nodes.conf")).replace("7002@17002", ports));
         for (int start = 0; start < 2; start++) {
-            try (NodeHost node = NodeHost.start(NodeHost.freeAddress(), OPTIONS, null, folder);
+            try (NodeHost node = NodeHost.start(NodeAddresses.reserve(), OPTIONS, null, folder);
                     Connection client = new Connection(
                             new Address("127.0.0.1", node.address().getPort()), Duration.ofMinutes(1))) {
                 Await.until("the node to serve", Duration.ofMinutes(1), node::isServing);
@@ -66,7 +67,7 @@ class StoredFormatTest {
     void keepsTheKeysOfTheKeptSlotsAndDropsTheOthers(@TempDir Path folder) throws IOException {
         Path released = Path.of("src/test/resources/released/kept");
         Files.copy(released.resolve("kept-slots"), folder.resolve("kept-slots"));
-        int port = NodeHost.freeAddress().getPort();
+        int port = NodeAddresses.reserve().getPort();
         String ports = ":" + port + "@" + (port + EmbeddedCluster.BUS_PORT_OFFSET);
         Files.writeString(
                 folder.resolve("nodes.conf"),

@@ -7,6 +7,7 @@ import io.clusterwire.examples.Address;
 import io.clusterwire.examples.Connection;
 import io.clusterwire.examples.node.LocalCluster;
 import io.clusterwire.examples.node.NodeHost;
+import io.clusterwire.it.support.NodeAddresses;
 import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespScalar;
 import io.clusterwire.resp.RespText;
@@ -199,7 +200,7 @@ class ClientPortTest {
 
     @Test
     void shouldReportThatNobodyOwnsTheSlotsOfANewNode() throws IOException {
-        InetSocketAddress address = NodeHost.freeAddress();
+        InetSocketAddress address = NodeAddresses.reserve();
         try (NodeHost alone = NodeHost.start(address, LocalCluster.DEFAULTS, null, null);
                 Connection connection = new Connection(new Address("127.0.0.1", address.getPort()), LIMIT)) {
             assertThat(connection.call("GET", "x")).isEqualTo(RespText.error("CLUSTERDOWN Hash slot not served"));

@@ -3,9 +3,9 @@ package io.clusterwire.it.node;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.examples.node.NodeHost;
 import io.clusterwire.examples.store.DiskNode;
 import io.clusterwire.it.support.LiveServers;
+import io.clusterwire.it.support.NodeAddresses;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.testing.PlainClient;
 import io.clusterwire.testing.Programs;
@@ -62,7 +62,7 @@ class DiskNodeIT {
 
     @BeforeEach
     void choosePort() throws IOException {
-        node = NodeHost.freeAddress();
+        node = NodeAddresses.reserve();
     }
 
     @AfterEach

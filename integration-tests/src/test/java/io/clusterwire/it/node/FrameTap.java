@@ -9,7 +9,7 @@ import io.clusterwire.bus.BusVerdict;
 import io.clusterwire.bus.ExtensionType;
 import io.clusterwire.bus.GossipEntry;
 import io.clusterwire.bus.PingExtension;
-import io.clusterwire.examples.node.NodeHost;
+import io.clusterwire.it.support.NodeAddresses;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
@@ -69,7 +69,7 @@ final class FrameTap implements AutoCloseable {
     /** Relays connections to a bus port. */
     FrameTap(int busPort) throws IOException {
         InetAddress host = InetAddress.getLoopbackAddress();
-        port = NodeHost.freeAddress().getPort();
+        port = NodeAddresses.reserve().getPort();
         new ServerBootstrap()
                 .group(loop)
                 .channel(NioServerSocketChannel.class)

@@ -3,10 +3,10 @@ package io.clusterwire.it.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.examples.node.NodeHost;
 import io.clusterwire.examples.store.MapNode;
 import io.clusterwire.examples.store.MapStore;
 import io.clusterwire.it.support.LiveServers;
+import io.clusterwire.it.support.NodeAddresses;
 import io.clusterwire.netty.node.NettyNode;
 import io.clusterwire.netty.node.NodeBuilder;
 import io.clusterwire.node.NodeOptions;
@@ -109,7 +109,7 @@ class MapNodeIT {
     @Test
     void shouldCloseTheNodeAtSigterm() throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        String port = "" + NodeHost.freeAddress().getPort();
+        String port = "" + NodeAddresses.reserve().getPort();
         Path log = folder.resolve("log");
         List<String> command = new ArrayList<>(List.of(java, "-cp", System.getProperty("java.class.path")));
         command.addAll(List.of(Terminated.class.getName(), port, port, "valkey-9.1.0", folder.toString()));

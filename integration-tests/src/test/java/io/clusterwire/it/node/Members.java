@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.clusterwire.examples.node.NodeHost;
 import io.clusterwire.it.support.LiveServers;
+import io.clusterwire.it.support.NodeAddresses;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
@@ -44,9 +45,9 @@ final class Members {
     static NodeHost start(NodeOptions options, @Nullable Path folder) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try {
-                return NodeHost.start(NodeHost.freeAddress(), options, null, folder);
+                return NodeHost.start(NodeAddresses.reserve(), options, null, folder);
             } catch (IOException e) {
-                // Another process can take a port that was free.
+                // A Netty node without a fixed port ignores reservations.
                 if (attempt == 3 || !(e.getCause() instanceof BindException)) {
                     throw e;
                 }

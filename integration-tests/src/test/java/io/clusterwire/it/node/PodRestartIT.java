@@ -3,11 +3,11 @@ package io.clusterwire.it.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.examples.Main;
-import io.clusterwire.examples.node.NodeHost;
 import io.clusterwire.examples.store.DiskNode;
 import io.clusterwire.examples.store.MapNode;
 import io.clusterwire.examples.store.MapStore;
 import io.clusterwire.examples.store.ReplicatedStore;
+import io.clusterwire.it.support.NodeAddresses;
 import io.clusterwire.netty.node.NettyNode;
 import io.clusterwire.netty.node.NodeBuilder;
 import io.clusterwire.nodes.ClusterNode;
@@ -128,7 +128,7 @@ class PodRestartIT {
 
         int port = primary.address().getPort();
         int busPort =
-                hasSameBusPort ? primary.busPort() : NodeHost.freeAddress().getPort();
+                hasSameBusPort ? primary.busPort() : NodeAddresses.reserve().getPort();
         primary.kill();
         start(store, builder -> builder.port(port).busPort(busPort));
 
@@ -171,7 +171,7 @@ class PodRestartIT {
 
     /** Starts a program at a new port, with the folder of its last run. */
     private InetSocketAddress launch(Class<?> program, int seed) throws IOException {
-        InetSocketAddress address = NodeHost.freeAddress();
+        InetSocketAddress address = NodeAddresses.reserve();
         int port = address.getPort();
         String release = cluster.node(0).version().toString().replace(' ', '-');
         Path data = folder.resolve("data");

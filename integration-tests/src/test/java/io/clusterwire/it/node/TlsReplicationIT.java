@@ -3,8 +3,8 @@ package io.clusterwire.it.node;
 import static io.clusterwire.testing.PlainClient.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.examples.node.NodeHost;
 import io.clusterwire.it.support.LiveServers;
+import io.clusterwire.it.support.NodeAddresses;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.testing.PlainClient;
 import io.clusterwire.testkit.TestCluster;
@@ -35,10 +35,10 @@ class TlsReplicationIT {
                     .trustManager(certificate)
                     .build();
             TestNode server = cluster.node(0);
-            InetSocketAddress serverPlain = NodeHost.freeAddress();
+            InetSocketAddress serverPlain = NodeAddresses.reserve();
             server.text("CONFIG", "SET", "port", "" + serverPlain.getPort());
             NodeOptions options = NodeOptions.of(server.version());
-            InetSocketAddress plain = NodeHost.freeAddress();
+            InetSocketAddress plain = NodeAddresses.reserve();
             try (JavaNode node = JavaNode.bind(
                             null,
                             builder -> builder.options(options)
