@@ -398,7 +398,7 @@ public final class NettyNode implements AutoCloseable {
     public void close() {
         try {
             if (backend.replicates() && !network.loop().inEventLoop()) {
-                lifetime.call(() -> startDrain(new CompletableFuture<>(), lastDrain))
+                lifetime.callWithRetry(() -> startDrain(new CompletableFuture<>(), lastDrain))
                         .join();
             }
         } catch (IllegalStateException e) {

@@ -14,7 +14,9 @@ import io.netty.util.concurrent.RejectedExecutionHandlers;
 import java.io.IOException;
 import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,6 +101,29 @@ class LostTaskTest extends NodeFixture {
                 .isInstanceOf(IOException.class)
                 .hasMessageContainingAll("cannot listen", "the event loop has ended");
         assertThat(closing(builder().folder(folder).start()).isRunning()).isTrue();
+    }
+
+    @Test
+    void shouldWaitForReplicasIfTheQueueIsFull() throws Exception {
+        AtomicInteger waits = new AtomicInteger();
+        ScriptedStore data = new ScriptedStore() {
+            @Override
+            public CompletableFuture<?> whenReplicasCaughtUp() {
+                return CompletableFuture.completedFuture(waits.incrementAndGet());
+            }
+        };
+        NettyNode node = serving(builder(data).eventLoops(group, NioServerSocketChannel.class, NioSocketChannel.class));
+        queues.rejectNextTask();
+        node.close();
+        assertThat(waits).hasValue(1);
+    }
+
+    @Test
+    void shouldNameAFailureOfTheStartThatHasNoMessage() {
+        queues.rejectNextTask();
+        assertThatThrownBy(onLoop().port(10_499)::start)
+                .isInstanceOf(IOException.class)
+                .hasMessageContainingAll("cannot listen", "RejectedExecutionException");
     }
 
     @Test

@@ -112,6 +112,18 @@ public final class Lifetime {
         }
     }
 
+    /** As {@link #call}, but retries while the queue of the loop is full. Not on the loop. */
+    public <T> T callWithRetry(Supplier<T> task) {
+        while (isRunning() && !network.loop().isShuttingDown() && !network.isDead()) {
+            try {
+                return submitAndWait(() -> call(task));
+            } catch (RejectedExecutionException e) {
+                pause(new CountDownLatch(1));
+            }
+        }
+        return call(task);
+    }
+
     private <T extends @Nullable Object> T submitAndWait(Callable<T> task) {
         Future<T> result = network.loop().submit(task);
         if (!network.await(result)) {

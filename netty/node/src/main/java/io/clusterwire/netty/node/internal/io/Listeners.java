@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -86,10 +87,9 @@ public final class Listeners {
             throw new IOException("cannot listen on " + NodeLog.text(local) + ": the event loop has ended");
         }
         if (!binding.isSuccess()) {
-            throw new IOException(
-                    "cannot listen on " + NodeLog.text(local) + ": "
-                            + binding.cause().getMessage(),
-                    binding.cause());
+            Throwable cause = binding.cause();
+            String reason = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+            throw new IOException("cannot listen on " + NodeLog.text(local) + ": " + reason, cause);
         }
         channels.add(binding.channel());
         network.add(binding.channel());
