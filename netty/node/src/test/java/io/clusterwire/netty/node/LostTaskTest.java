@@ -119,6 +119,16 @@ class LostTaskTest extends NodeFixture {
     }
 
     @Test
+    void shouldEndAPauseIfTheQueueIsFull() throws Exception {
+        NettyNode node = serving(onLoop());
+        CompletableFuture<Boolean> pause = new CompletableFuture<>();
+        node.pauseWrites(pause);
+        queues.rejectNextTask();
+        pause.complete(true);
+        assertThat(connect(node).call("SET k v")).isEqualTo("+OK");
+    }
+
+    @Test
     void shouldNameAFailureOfTheStartThatHasNoMessage() {
         queues.rejectNextTask();
         assertThatThrownBy(onLoop().port(10_499)::start)

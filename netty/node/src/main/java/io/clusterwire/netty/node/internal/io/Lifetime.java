@@ -4,7 +4,6 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.System.Logger.Level;
 import java.util.Deque;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +35,7 @@ public final class Lifetime {
 
     private final Network network;
     private final NodeLog log;
+    private final TaskBacklog backlog;
     private final Deque<Resource> resources = new ConcurrentLinkedDeque<>();
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
     private final AtomicReference<State> state = new AtomicReference<>(State.RUNNING);
@@ -44,6 +44,7 @@ public final class Lifetime {
     public Lifetime(Network network, NodeLog log) {
         this.network = network;
         this.log = log;
+        backlog = new TaskBacklog(network.loop());
     }
 
     /** Ends the node when its loop ends, or when the heap is exhausted. */
@@ -62,7 +63,7 @@ public final class Lifetime {
         ended.whenComplete((result, cause) -> Watchdog.remove(check));
     }
 
-    /** Runs in the thread of the watchdog. Allocates nothing unless the node has to end. */
+    /** Runs in the thread of the watchdog. Allocates nothing unless the node has to end or retry a task. */
     private void check(Thread loopThread) {
         if (network.loop().isTerminated() || !loopThread.isAlive()) {
             boolean isFull = HeapReserve.isLost();
@@ -80,6 +81,9 @@ public final class Lifetime {
             later(() -> {
                 throw new OutOfMemoryError("the Java heap is full, although writes of clients are refused: raise -Xmx");
             });
+        }
+        if (isRunning()) {
+            backlog.retry();
         }
     }
 
@@ -141,10 +145,8 @@ public final class Lifetime {
 
     /** Runs a task later on the loop, unless the node has ended by then. */
     public void later(Runnable task) {
-        try {
-            network.loop().execute(() -> guarded(task));
-        } catch (RejectedExecutionException e) {
-            log.line(Level.DEBUG, "task dropped: the event loop has ended");
+        if (isRunning()) {
+            backlog.submit(() -> guarded(task));
         }
     }
 
