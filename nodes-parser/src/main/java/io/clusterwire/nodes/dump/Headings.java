@@ -27,14 +27,11 @@ final class Headings {
     private static final Pattern MARKUP = Pattern.compile(
             "</?[a-z]+(?: [^>]{0,80})?/?>|[*`]|\\p{Cntrl}|^[\\s>#_=<+$\"-]+|[\\s:#_=><\\[{\"-]{1,100}+$");
 
-    /** The start of an error of a server, of redis-cli, or of a program that runs it. */
+    /** The start of an error of a server, of redis-cli, or of a program that runs it, such as a shell or kubectl. */
     private static final Pattern ERROR = Pattern.compile("(?:Error|error)(?:: \\S| from | response )|AUTH failed"
-            + "|command terminated with |(?:ssh|sh|bash|zsh): (?!warning: )\\S");
-
-    /** What a shell prints after a program that a signal has ended, and the errors of kubectl and cat. */
-    private static final Pattern NO_TITLE =
-            Pattern.compile("(?:Killed|Terminated|Aborted|Segmentation fault)(?:: [0-9]+| [(]core dumped[)])?\\s*$"
-                    + "|Unable to connect to |The connection to the server |cat: ");
+            + "|command terminated with |(?:ssh|sh|bash|zsh): (?!warning: )\\S"
+            + "|(?:Killed|Terminated|Aborted|Segmentation fault)(?:: [0-9]+| [(]core dumped[)])?\\s*$"
+            + "|Unable to connect to |The connection to the server |cat: ");
 
     /** The first lines, which can be quoted. */
     private final List<Line> lines = new ArrayList<>();
@@ -75,7 +72,7 @@ final class Headings {
     void beforeCommand(boolean isUnanswered) {
         if (count == 1 && last != null) {
             boolean replacesListing = isUnanswered && last.invocation.command().asksForListing();
-            isTitle |= !replacesListing && !NO_TITLE.matcher(last.text).lookingAt();
+            isTitle |= !replacesListing;
         }
     }
 

@@ -73,7 +73,11 @@ class ShellLoopTest {
                 "Error: Connection reset by peer",
                 "command terminated with exit code 137",
                 "ssh: connect to host redis-1 port 22: No route to host",
-                "bash: line 1: redis-cli: command not found"
+                "bash: line 1: redis-cli: command not found",
+                "Killed",
+                "Unable to connect to the server: EOF",
+                "The connection to the server localhost:8080 was refused",
+                "cat: a.txt: No such file or directory"
             })
     void shouldNotNameAListingByAnError(String error) {
         for (String listing : List.of(HEALTHY, "a".repeat(40) + " h:1@2 master - 0 0 1 connected 0-16383\n")) {
