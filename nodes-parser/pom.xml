@@ -14,6 +14,8 @@
 
   <properties>
     <library.rules.skip>false</library.rules.skip>
+    <!-- The rest of a parallel build waits for these tests. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>
