@@ -3,6 +3,8 @@ package io.clusterwire.netty.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterwire.resp.RespScalar;
+import io.clusterwire.testing.PlainClient;
 import io.clusterwire.testing.TaskQueues;
 import io.netty.channel.DefaultSelectStrategyFactory;
 import io.netty.channel.EventLoopGroup;
@@ -126,6 +128,19 @@ class LostTaskTest extends NodeFixture {
         queues.rejectNextTask();
         pause.complete(true);
         assertThat(connect(node).call("SET k v")).isEqualTo("+OK");
+    }
+
+    @Test
+    void shouldSendALateReplyBeforeTheEndIfTheQueueWasFull() throws Exception {
+        ScriptedStore data = new ScriptedStore();
+        NettyNode node = serving(builder(data).eventLoops(group, NioServerSocketChannel.class, NioSocketChannel.class));
+        PlainClient client = connect(node);
+        client.write("SLOWGET k\r\n");
+        var result = data.nextReply();
+        queues.rejectNextTask();
+        result.complete(RespScalar.of(1));
+        node.kill();
+        assertThat(client.read()).isEqualTo(":1");
     }
 
     @Test

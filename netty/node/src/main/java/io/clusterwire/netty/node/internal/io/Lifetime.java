@@ -129,7 +129,10 @@ public final class Lifetime {
     }
 
     private <T extends @Nullable Object> T submitAndWait(Callable<T> task) {
-        Future<T> result = network.loop().submit(task);
+        Future<T> result = network.loop().submit(() -> {
+            backlog.runRejected();
+            return task.call();
+        });
         if (!network.await(result)) {
             throw new RejectedExecutionException("the event loop has ended");
         }

@@ -1,18 +1,20 @@
 package io.clusterwire.netty.node.internal.io;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
-/** Submits tasks to an event loop in order, and keeps them while its bounded queue is full. Thread-safe. */
+/**
+ * Runs tasks on an event loop in order, even if its bounded queue rejects some. Those run with the next task that the
+ * loop has accepted. Thread-safe.
+ */
 final class TaskBacklog {
     private final Executor loop;
-    private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
-    /** Whether the loop's queue has a retry. A second one could overtake tasks that the loop accepts after it. */
-    private volatile boolean isRetrying;
+    /** All tasks that have not run, accepted or not. Only the loop removes them. */
+    private final Queue<Entry> waiting = new ConcurrentLinkedQueue<>();
+
+    private volatile boolean hasRejected;
 
     TaskBacklog(Executor loop) {
         this.loop = loop;
@@ -20,43 +22,58 @@ final class TaskBacklog {
 
     /** The task must not throw. */
     void submit(Runnable task) {
-        if (!waiting.isEmpty() || !offer(task)) {
-            waiting.add(task);
-        }
+        offer(add(task));
     }
 
-    /** One thread calls this periodically. Allocates nothing unless tasks wait. */
+    /** Call this periodically, in case no further task comes. Allocates nothing unless a task was rejected. */
     void retry() {
-        if (isRetrying || waiting.isEmpty()) {
-            return;
-        }
-        isRetrying = true;
-        boolean isAccepted = false;
-        try {
-            isAccepted = offer(this::runWaiting);
-        } finally {
-            if (!isAccepted) {
-                isRetrying = false;
-            }
+        if (hasRejected) {
+            offer(this::runRejected);
         }
     }
 
-    private boolean offer(Runnable task) {
+    /** Runs the rejected tasks and those before them. On the loop only. */
+    void runRejected() {
+        if (hasRejected) {
+            hasRejected = false;
+            runThrough(add(() -> {}));
+        }
+    }
+
+    private Entry add(Runnable task) {
+        Entry entry = new Entry(task);
+        waiting.add(entry);
+        return entry;
+    }
+
+    private void offer(Runnable task) {
         try {
             loop.execute(task);
-            return true;
         } catch (RejectedExecutionException e) {
-            return false;
+            hasRejected = true;
         }
     }
 
-    /** Empties the backlog first, so that what these tasks submit goes to the loop. */
-    private void runWaiting() {
-        List<Runnable> tasks = new ArrayList<>();
-        for (Runnable task = waiting.poll(); task != null; task = waiting.poll()) {
-            tasks.add(task);
+    private void runThrough(Entry last) {
+        while (!last.hasRun) {
+            Entry first = waiting.remove();
+            first.hasRun = true;
+            first.task.run();
         }
-        isRetrying = false;
-        tasks.forEach(Runnable::run);
+    }
+
+    private final class Entry implements Runnable {
+        private final Runnable task;
+        private boolean hasRun;
+
+        Entry(Runnable task) {
+            this.task = task;
+        }
+
+        @Override
+        public void run() {
+            runThrough(this);
+            runRejected();
+        }
     }
 }

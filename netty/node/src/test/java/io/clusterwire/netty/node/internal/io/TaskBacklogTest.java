@@ -15,15 +15,36 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TaskBacklogTest {
     private static final int TASKS = 2000;
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2, 4})
-    void shouldRunEachTaskOnceAndInOrder(int capacity) {
-        Queue<Runnable> loop = new ArrayBlockingQueue<>(capacity);
-        TaskBacklog backlog = new TaskBacklog(task -> {
+    private static TaskBacklog backlogOf(Queue<Runnable> loop) {
+        return new TaskBacklog(task -> {
             if (!loop.offer(task)) {
                 throw new RejectedExecutionException();
             }
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldNeedNoRetryIfTheLoopAcceptsAnotherTask(boolean acceptsFirst) {
+        Queue<Runnable> loop = new ArrayBlockingQueue<>(1);
+        TaskBacklog backlog = backlogOf(loop);
+        List<Integer> ran = new ArrayList<>();
+        Runnable other = () -> {};
+        if (!acceptsFirst) {
+            loop.add(other);
+        }
+        backlog.submit(() -> ran.add(1));
+        loop.remove(other);
+        backlog.submit(() -> ran.add(2));
+        loop.remove().run();
+        assertThat(ran).containsExactly(1, 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 4})
+    void shouldRunEachTaskOnceAndInOrder(int capacity) {
+        Queue<Runnable> loop = new ArrayBlockingQueue<>(capacity);
+        TaskBacklog backlog = backlogOf(loop);
         List<Integer> ran = new ArrayList<>();
         Random random = new Random(capacity);
         int submitted = 0;
