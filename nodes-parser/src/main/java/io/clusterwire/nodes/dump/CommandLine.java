@@ -68,6 +68,8 @@ record CommandLine(
     /** Shells and container runtimes name the program that they could not start. */
     private static final List<String> NOT_FOUND =
             List.of(": not found", "command not found", "file not found", ": No such file");
+    /** Bash quotes the command of a script that a signal has ended, after its process id. */
+    private static final Pattern SIGNALLED = Pattern.compile("\\S{1,255}: line [0-9]++: ++[0-9]++ [A-Z]");
 
     /** Has a group for the value of an option in quotes. Other quotes enclose whole commands, and separate words. */
     private static final Pattern WORD =
@@ -81,9 +83,13 @@ record CommandLine(
 
     /** Whether a line without blanks around it has a command. */
     static boolean isCommand(SearchedText line) {
-        return (line.containsAny(ClientOptions.PROGRAMS) && !line.containsAny(NOT_FOUND))
+        return (line.containsAny(ClientOptions.PROGRAMS) && !isErrorOfShell(line))
                 || line.contains("redis-trib")
                 || (line.containsAny(PROMPT_ENDS) && hasPrompt(line.text));
+    }
+
+    private static boolean isErrorOfShell(SearchedText line) {
+        return line.containsAny(NOT_FOUND) || SIGNALLED.matcher(line.text).lookingAt();
     }
 
     private static boolean hasPrompt(String line) {

@@ -29,9 +29,10 @@ final class Headings {
 
     /** The start of an error of a server, of redis-cli, or of a program that runs it, such as a shell or kubectl. */
     private static final Pattern ERROR = Pattern.compile("(?:Error|error)(?:: \\S| from | response )|AUTH failed"
-            + "|command terminated with |(?:ssh|sh|bash|zsh): (?!warning: )\\S"
+            + "|command terminated with |(?:/\\S*/)?(?:(?:ssh|sh|bash|zsh): (?!(?:line [0-9]+: )?warning: )\\S|cat: .*: )"
+            + "|\\S+: (?:line [0-9]+: (?!warning: )|[0-9]+: \\S+: (?:not found|Permission denied))"
             + "|(?:Killed|Terminated|Aborted|Segmentation fault)(?:: [0-9]+| [(]core dumped[)])?\\s*$"
-            + "|Unable to connect to |The connection to the server |cat: ");
+            + "|Unable to connect to |The connection to the server ");
 
     /** The first lines, which can be quoted. */
     private final List<Line> lines = new ArrayList<>();
@@ -89,7 +90,7 @@ final class Headings {
         String text = line.length() > LONGEST_READ
                 ? ""
                 : new String(Passwords.cut(line).getBytes(ISO_8859_1), UTF_8);
-        if (LinePrefix.isError(text) || ERROR.matcher(text).lookingAt()) {
+        if (LinePrefix.isError(text) || ERROR.matcher(text.stripLeading()).lookingAt()) {
             end(notes, raw);
             return;
         }

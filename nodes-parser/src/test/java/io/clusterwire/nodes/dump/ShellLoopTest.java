@@ -77,14 +77,20 @@ class ShellLoopTest {
                 "Killed",
                 "Unable to connect to the server: EOF",
                 "The connection to the server localhost:8080 was refused",
-                "cat: a.txt: No such file or directory"
+                "cat: a.txt: No such file or directory",
+                "/bin/cat: a.txt: No such file or directory",
+                "/bin/sh: 1: redis-cli: not found",
+                "./collect.sh: 1: redis-cli: not found",
+                "collect.sh: line 1: redis-cli: command not found",
+                "collect.sh: line 2:  4242 Killed                  redis-cli",
+                "  Killed"
             })
     void shouldNotNameAListingByAnError(String error) {
         for (String listing : List.of(HEALTHY, "a".repeat(40) + " h:1@2 master - 0 0 1 connected 0-16383\n")) {
             Dump dump = Dumps.read(error + "\n" + listing);
 
             assertThat(dump.context().name()).isEmpty();
-            assertThat(dump.problems()).extracting(Problem::detail).containsExactly(error);
+            assertThat(dump.problems()).extracting(Problem::detail).containsExactly(error.strip());
         }
     }
 
@@ -92,6 +98,9 @@ class ShellLoopTest {
     @ValueSource(
             strings = {
                 "bash: warning: setlocale: LC_ALL: cannot change locale (en_US.UTF-8)\n",
+                "collect.sh: line 1: warning: setlocale: LC_ALL: cannot change locale (en_US.UTF-8)\n",
+                "cat: nodes-b.txt\n",
+                "node: 1: before the reshard\n",
                 "Before the reshard\n$ redis-cli -h 192.0.2.1 -p 6379 cluster shards\n"
             })
     void shouldAcceptAHarmlessFirstLineAs0a4da03Does(String start) {
@@ -130,6 +139,19 @@ class ShellLoopTest {
                 .flatExtracting(Dump::problems)
                 .singleElement()
                 .matches(problem -> failed.endsWith(problem.detail() + "\n"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"redis-cli -a hunter2", "REDISCLI_AUTH=hunter2 redis-cli", "redis-cli -u redis://:hunter2@h"})
+    void shouldNotQuoteThePasswordOfAKilledCommand(String command) {
+        Dump dump = Dumps.read("a: line 2: 4242 Killed  " + command + "\n" + HEALTHY);
+
+        assertThat(dump.problems())
+                .extracting(Problem::detail)
+                .singleElement()
+                .asString()
+                .doesNotContain("hunter");
     }
 
     /** Redis can list a shard of failed nodes without its slots. */
