@@ -25,6 +25,21 @@ public final class TaskQueues {
         accepts.set(() -> false);
     }
 
+    /** Runs an action, and rejects all tasks that it offers in this thread. */
+    public void rejectTasksOf(Runnable action) {
+        accepts.set(this::keepRejecting);
+        try {
+            action.run();
+        } finally {
+            accepts.remove();
+        }
+    }
+
+    private boolean keepRejecting() {
+        accepts.set(this::keepRejecting);
+        return false;
+    }
+
     /** {@return a queue that cannot take a task back, like Netty's own} */
     public Queue<Runnable> create() {
         return new ConcurrentLinkedQueue<>() {

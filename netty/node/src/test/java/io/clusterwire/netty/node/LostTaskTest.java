@@ -137,8 +137,8 @@ class LostTaskTest extends NodeFixture {
         PlainClient client = connect(node);
         client.write("SLOWGET k\r\n");
         var result = data.nextReply();
-        queues.rejectNextTask();
-        result.complete(RespScalar.of(1));
+        ShardFixture.settle(node); // Another task of the node would also run the rejected one.
+        queues.rejectTasksOf(() -> result.complete(RespScalar.of(1)));
         node.kill();
         assertThat(client.read()).isEqualTo(":1");
     }
