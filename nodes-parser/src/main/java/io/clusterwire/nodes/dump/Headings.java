@@ -29,7 +29,8 @@ final class Headings {
 
     /** The start of an error of a server, of redis-cli, or of a program that runs it, such as a shell or kubectl. */
     private static final Pattern ERROR = Pattern.compile("(?:Error|error)(?:: \\S| from | response )|AUTH failed"
-            + "|command terminated with |(?:/\\S*/)?(?:(?:ssh|sh|bash|zsh): (?!(?:line [0-9]+: )?warning: )\\S|cat: .*: )"
+            + "|command terminated with "
+            + "|(?:/\\S*/)?(?:(?:ssh|sh|bash|zsh): (?!(?:line [0-9]+: )?warning: )\\S|cat: .*: )"
             + "|\\S+: (?:line [0-9]+: (?!warning: )|[0-9]+: \\S+: (?:not found|Permission denied))"
             + "|(?:Killed|Terminated|Aborted|Segmentation fault)(?:: [0-9]+| [(]core dumped[)])?\\s*$"
             + "|Unable to connect to |The connection to the server ");

@@ -271,8 +271,9 @@ public final class NettyNode implements AutoCloseable {
      * Uses the core on the event loop. Before that, the core gets the store's progress; afterwards its events are executed, which can call the store.
      *
      * @param <T> type of the result
-     * @param use reads the state or gives commands, with {@link System#currentTimeMillis} as the time; its exceptions reach the caller. Outside the loop, a
-     *     {@link java.util.concurrent.RejectedExecutionException} arrives as the cause of an {@link IllegalStateException}
+     * @param use reads the state or gives commands, with {@link System#currentTimeMillis} as the time; its exceptions
+     *     reach the caller. Outside the loop, a {@link java.util.concurrent.RejectedExecutionException} arrives
+     *     as the cause of an {@link IllegalStateException}
      * @return what it returns
      */
     public <T extends @Nullable Object> T call(Function<NodeCore, T> use) {
