@@ -66,8 +66,8 @@ record CommandLine(
             "(?:(?:[^\\s@]{1,100}+@[^$#]{1,100}+|\\[[^\\]]{1,100}+\\])[$#]|\\S{0,40}\\$)(?: |$)|(?:PS )?[A-Z]:\\\\[^>]{0,200}+>");
     private static final List<String> PROMPT_ENDS = List.of("$", "#", ">");
     /** Shells and container runtimes name the program that they could not start. */
-    private static final List<String> NOT_FOUND =
-            List.of(": not found", "command not found", "file not found", ": No such file");
+    private static final List<String> NOT_STARTED =
+            List.of(": not found", "command not found", "file not found", ": No such file", ": Permission denied");
     /** Bash quotes the command of a script that a signal has ended, after its process id. */
     private static final Pattern SIGNALLED = Pattern.compile("\\S{1,255}: line [0-9]++: ++[0-9]++ [A-Z]");
 
@@ -88,8 +88,13 @@ record CommandLine(
                 || (line.containsAny(PROMPT_ENDS) && hasPrompt(line.text));
     }
 
+    /** Whether a line says that a client program could not be started, or that a signal has ended it. */
+    static boolean isFailure(SearchedText line) {
+        return line.containsAny(ClientOptions.PROGRAMS) && isErrorOfShell(line);
+    }
+
     private static boolean isErrorOfShell(SearchedText line) {
-        return line.containsAny(NOT_FOUND) || SIGNALLED.matcher(line.text).lookingAt();
+        return line.containsAny(NOT_STARTED) || SIGNALLED.matcher(line.text).lookingAt();
     }
 
     private static boolean hasPrompt(String line) {

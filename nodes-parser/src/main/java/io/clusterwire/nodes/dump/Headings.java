@@ -28,12 +28,13 @@ final class Headings {
             "</?[a-z]+(?: [^>]{0,80})?/?>|[*`]|\\p{Cntrl}|^[\\s>#_=<+$\"-]+|[\\s:#_=><\\[{\"-]{1,100}+$");
 
     /** The start of an error of a server, of redis-cli, or of a program that runs it, such as a shell or kubectl. */
-    private static final Pattern ERROR = Pattern.compile("(?:Error|error)(?:: \\S| from | response )|AUTH failed"
-            + "|command terminated with "
-            + "|(?:/\\S*/)?(?:(?:ssh|sh|bash|zsh): (?!(?:line [0-9]+: )?warning: )\\S|cat: .*: )"
+    private static final Pattern ERROR = Pattern.compile("(?:Error|error)(?:: \\S| from server| response )"
+            + "|AUTH failed|I/O error|command terminated with "
+            + "|Host key verification failed|\\S+: Permission denied [(]|zsh:[0-9]+: "
+            + "|(?:-|/\\S*/)?(?:(?:ssh|sh|ash|bash|dash|zsh): (?!(?:line [0-9]+: )?warning: )\\S|cat: .*: )"
             + "|\\S+: (?:line [0-9]+: (?!warning: )|[0-9]+: \\S+: (?:not found|Permission denied))"
             + "|(?:Killed|Terminated|Aborted|Segmentation fault)(?:: [0-9]+| [(]core dumped[)])?\\s*$"
-            + "|Unable to connect to |The connection to the server ");
+            + "|Unable to connect to the server|The connection to the server ");
 
     /** The first lines, which can be quoted. */
     private final List<Line> lines = new ArrayList<>();
@@ -91,7 +92,7 @@ final class Headings {
         String text = line.length() > LONGEST_READ
                 ? ""
                 : new String(Passwords.cut(line).getBytes(ISO_8859_1), UTF_8);
-        if (LinePrefix.isError(text) || ERROR.matcher(text.stripLeading()).lookingAt()) {
+        if (isError(text)) {
             end(notes, raw);
             return;
         }
@@ -100,6 +101,12 @@ final class Headings {
             count--;
         }
         end(notes, raw);
+    }
+
+    private static boolean isError(String text) {
+        return LinePrefix.isError(text)
+                || ERROR.matcher(text.stripLeading()).lookingAt()
+                || CommandLine.isFailure(new SearchedText(text));
     }
 
     /** Takes an address or a name from a heading, if the listing has neither. Returns whether it did. */

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The output of a loop such as {@code echo $pod; redis-cli cluster shards}, with one element on each line. */
 class ShellLoopTest {
     private static final String HEALTHY = shards("online");
+    private static final String NODES = "a".repeat(40) + " h:1@2 master - 0 0 1 connected 0-16383\n";
     private static final String COMMAND = "$ redis-cli -p 7000 cluster shards\n";
 
     @ParameterizedTest
@@ -83,15 +84,34 @@ class ShellLoopTest {
                 "./collect.sh: 1: redis-cli: not found",
                 "collect.sh: line 1: redis-cli: command not found",
                 "collect.sh: line 2:  4242 Killed                  redis-cli",
-                "  Killed"
+                "  Killed",
+                "-bash: redis-cli: command not found",
+                "-bash: a.txt: No such file or directory",
+                "dash: 1: cannot open a.txt: No such file",
+                "zsh:1: no such file or directory: a.txt",
+                "./collect.sh: line 1: ./valkey-cli: Permission denied",
+                "sudo: redis-cli: command not found",
+                "xargs: redis-cli: No such file or directory",
+                "root@192.0.2.2: Permission denied (publickey).",
+                "Host key verification failed.",
+                "I/O error"
             })
     void shouldNotNameAListingByAnError(String error) {
-        for (String listing : List.of(HEALTHY, "a".repeat(40) + " h:1@2 master - 0 0 1 connected 0-16383\n")) {
+        for (String listing : List.of(HEALTHY, NODES)) {
             Dump dump = Dumps.read(error + "\n" + listing);
 
             assertThat(dump.context().name()).isEmpty();
             assertThat(dump.problems()).extracting(Problem::detail).containsExactly(error.strip());
         }
+    }
+
+    @Test
+    void shouldNotNameAListingByTheErrorOfAContainerRuntime() {
+        Dump dump = Dumps.read("OCI runtime exec failed: exec failed: unable to start container process: "
+                + "exec: \"redis-cli\": executable file not found in $PATH: unknown\n" + NODES);
+
+        assertThat(dump.context().name()).isEmpty();
+        assertThat(dump.problems()).extracting(Problem::code).containsExactly(Problem.IGNORED_TEXT);
     }
 
     @ParameterizedTest
@@ -101,10 +121,30 @@ class ShellLoopTest {
                 "collect.sh: line 1: warning: setlocale: LC_ALL: cannot change locale (en_US.UTF-8)\n",
                 "cat: nodes-b.txt\n",
                 "node: 1: before the reshard\n",
+                "Error from node 2:\n",
+                "Unable to connect to node 3, so this is node 2:\n",
                 "Before the reshard\n$ redis-cli -h 192.0.2.1 -p 6379 cluster shards\n"
             })
     void shouldAcceptAHarmlessFirstLineAs0a4da03Does(String start) {
         assertThat(Dumps.read(start + HEALTHY).problems()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Unable to use a TTY - input is not a terminal or the right kind of file\n",
+                "bash: warning: setlocale: LC_ALL: cannot change locale (en_US.UTF-8)\n",
+                "/bin/bash: warning: setlocale: LC_ALL: cannot change locale (en_US.UTF-8)\n",
+                "bash: no job control in this shell\n",
+                "bash: cannot set terminal process group (-1): Inappropriate ioctl for device\n"
+                        + "bash: no job control in this shell\n"
+            })
+    void shouldIgnoreAWarningOfTheProgramThatRunsTheCommand(String warning) {
+        for (String listing : List.of(HEALTHY, NODES)) {
+            List<Dump> dumps = read((COMMAND + warning + listing).repeat(2));
+
+            assertThat(dumps).hasSize(2).flatExtracting(Dump::problems).isEmpty();
+        }
     }
 
     @ParameterizedTest
