@@ -40,15 +40,18 @@ final class Operator implements AutoCloseable {
 
     /** Wraps the command line: records changes, and hangs after each new one, so that the script can be killed there. */
     private static final String WRAPPER = """
-        input=$(cat)
-        printf %s "$input" | "$@" || exit
+        input=
+        [ -c /dev/stdin ] || input=$(cat)
+        # Most calls only read, and have no input. They need no further process.
+        pass() { [ -n "$input" ] || exec "$@"; printf %s "$input" | "$@"; exit; }
         words="$*$input"
         case $words in
-            *EVAL_RO* | *' SELECT '* | *' TIME' | *rehearsal* | *' COPY '* | *' MULTI' | *' EXEC' | *' ASKING' | *MULTI?CLUSTER*) exit ;;
-            *GETKEYSINSLOT* | *'MEMORY USAGE'* | *x20sizes* | *PING | *'FUNCTION LIST') exit ;;
-            *SHARDS | *SLOT-STATS* | *'DUMP "'* | *'COUNTKEYSINSLOT '[0-9]*) exit ;;
-            *'CLUSTER NODES' | *' INFO'* | *DBSIZE | *'CONFIG GET'* | *MYID | *' COUNTKEYS'* | *GETSLOTMIG* | *' STATUS '* | *'local filled'*) exit ;;
+            *EVAL_RO* | *' SELECT '* | *' TIME' | *rehearsal* | *' COPY '* | *' MULTI' | *' EXEC' | *' ASKING' | *MULTI?CLUSTER*) pass "$@" ;;
+            *GETKEYSINSLOT* | *'MEMORY USAGE'* | *x20sizes* | *PING | *'FUNCTION LIST') pass "$@" ;;
+            *SHARDS | *SLOT-STATS* | *'DUMP "'* | *'COUNTKEYSINSLOT '[0-9]*) pass "$@" ;;
+            *'CLUSTER NODES' | *' INFO'* | *DBSIZE | *'CONFIG GET'* | *MYID | *' COUNTKEYS'* | *GETSLOTMIG* | *' STATUS '* | *'local filled'*) pass "$@" ;;
         esac
+        printf %s "$input" | "$@" || exit
         change=$(printf %s "${words#* -p * }" | cksum)
         grep -qsxF "$change" changes && exit
         echo "$change" >> changes

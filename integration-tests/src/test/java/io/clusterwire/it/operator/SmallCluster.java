@@ -90,6 +90,8 @@ final class SmallCluster implements AutoCloseable {
             members.forEach(other -> node(member).text("CLUSTER", "MEET", other.host(), "" + other.port()));
             members.add(node(member));
         }
+        // A new primary waits two seconds before it serves. Polling one node meanwhile costs less than polling all.
+        members.forEach(member -> servers.await(member + " to serve", member::isServing));
         servers.await("the members", this::haveMet);
         node(Member.PRIMARY).text("SET", key(0), "v");
         Map<TestNode, TestNode> primaries = Map.of(
