@@ -71,6 +71,10 @@
       </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <!-- One test of ServerRepairIT waits for about a minute, so that class must start early. -->
+          <runOrder>reversealphabetical</runOrder>
+        </configuration>
       </plugin>
     </plugins>
   </build>
