@@ -66,8 +66,15 @@ record CommandLine(
             "(?:(?:[^\\s@]{1,100}+@[^$#]{1,100}+|\\[[^\\]]{1,100}+\\])[$#]|\\S{0,40}\\$)(?: |$)|(?:PS )?[A-Z]:\\\\[^>]{0,200}+>");
     private static final List<String> PROMPT_ENDS = List.of("$", "#", ">");
     /** Shells and container runtimes name the program that they could not start. */
-    private static final List<String> NOT_STARTED =
-            List.of(": not found", "command not found", "file not found", ": No such file", ": Permission denied");
+    private static final List<String> NOT_STARTED = List.of(
+            ": not found",
+            "command not found",
+            "file not found",
+            ": No such file",
+            ": Permission denied",
+            ": permission denied",
+            ": cannot execute",
+            ": Unknown command");
     /** Bash quotes the command of a script that a signal has ended, after its process id. */
     private static final Pattern SIGNALLED = Pattern.compile("\\S{1,255}: line [0-9]++: ++[0-9]++ [A-Z]");
 

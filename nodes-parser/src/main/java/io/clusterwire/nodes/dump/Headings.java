@@ -27,14 +27,26 @@ final class Headings {
     private static final Pattern MARKUP = Pattern.compile(
             "</?[a-z]+(?: [^>]{0,80})?/?>|[*`]|\\p{Cntrl}|^[\\s>#_=<+$\"-]+|[\\s:#_=><\\[{\"-]{1,100}+$");
 
-    /** The start of an error of a server, of redis-cli, or of a program that runs it, such as a shell or kubectl. */
-    private static final Pattern ERROR = Pattern.compile("(?:Error|error)(?:: \\S| from server| response )"
-            + "|AUTH failed|I/O error|command terminated with "
-            + "|Host key verification failed|\\S+: Permission denied [(]|zsh:[0-9]+: "
-            + "|(?:-|/\\S*/)?(?:(?:ssh|sh|ash|bash|dash|zsh): (?!(?:line [0-9]+: )?warning: )\\S|cat: .*: )"
-            + "|\\S+: (?:line [0-9]+: (?!warning: )|[0-9]+: \\S+: (?:not found|Permission denied))"
-            + "|(?:Killed|Terminated|Aborted|Segmentation fault)(?:: [0-9]+| [(]core dumped[)])?\\s*$"
-            + "|Unable to connect to the server|The connection to the server ");
+    /** The start of an error of a server, of redis-cli, or of a program that runs it. */
+    private static final Pattern ERROR = Pattern.compile(String.join(
+            "|",
+            // servers and redis-cli
+            "(?:Error|error): \\S|AUTH failed|I/O error\\s*$",
+            // shells, except for warnings and for errors in the hidden files that they read at their start
+            "(?:-|/\\S*/)?(?:sh|ash|bash|dash|zsh): (?!(?:line [0-9]+: )?warning: |/\\S*/[.])\\S|zsh:[0-9]+: ",
+            "\\S+: (?:line [0-9]+: (?!warning: )|[0-9]+: \\S+: (?:not found|Permission denied))",
+            "(?:Killed|Terminated|Aborted|Segmentation fault)(?:: [0-9]+| [(]core dumped[)])?\\s*$",
+            "(?:/\\S*/)?cat: .*: |sudo: a password is required",
+            // ssh
+            "(?:/\\S*/)?ssh: (?!warning: )\\S|(?:\\S+: )?Permission denied [(]|Host key verification failed",
+            "Connection (?:(?:closed|reset) by \\S+ port |timed out during )",
+            "kex_exchange_identification: |client_loop: ",
+            // kubectl
+            "(?:Error|error) from server|command terminated with ",
+            "Unable to connect to the server|The connection to the server ",
+            // Docker
+            "(?:Error|error) response |OCI runtime |the input device is not a TTY",
+            "Cannot connect to the Docker daemon|permission denied while trying to connect"));
 
     /** The first lines, which can be quoted. */
     private final List<Line> lines = new ArrayList<>();

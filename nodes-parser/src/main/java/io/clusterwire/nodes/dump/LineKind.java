@@ -126,7 +126,9 @@ enum LineKind {
                     " ",
                     "(?:>>>|->|\\[OK\\]|\\*\\*\\*|Warning:|Connecting to node|Check for open|Check slots|Defaulted container|Defaulting container"
                             + "|Use 'kubectl|Moving|Set \\S+ as|All 16384 slots|Can I set|Adding replica|Master\\[|Primary\\[|Using"
-                            + "|Unable to use a TTY|\\S*sh: (?:warning: setlocale|no job control|cannot set terminal)"
+                            + "|Unable to use a TTY|Pseudo-terminal will not|mesg: ttyname|Could not chdir to home"
+                            + "|\\S*sh: (?:(?:line )?[0-9]+: )?"
+                            + "(?:warning: setlocale|no job control|cannot set terminal|can't access tty)"
                             + "|[0-9.]+ keys per slot|[0-9]+:[A-Z] [0-9]{2} [A-Z][a-z]{2}) ?.*"));
 
     private static final Pattern FENCES = Pattern.compile(

@@ -94,7 +94,21 @@ class ShellLoopTest {
                 "xargs: redis-cli: No such file or directory",
                 "root@192.0.2.2: Permission denied (publickey).",
                 "Host key verification failed.",
-                "I/O error"
+                "I/O error",
+                "-bash: ./redis-cli: cannot execute binary file",
+                "-bash: /home/ops/.local/bin/redis-cli: Permission denied",
+                "zsh: permission denied: ./redis-cli",
+                "fish: Unknown command: redis-cli",
+                "Permission denied (publickey).",
+                "Connection closed by 192.0.2.2 port 22",
+                "Connection timed out during banner exchange",
+                "kex_exchange_identification: read: Connection reset by peer",
+                "client_loop: send disconnect: Broken pipe",
+                "sudo: a password is required",
+                "Cannot connect to the Docker daemon at unix:///run/docker.sock.",
+                "permission denied while trying to connect to the Docker daemon",
+                "the input device is not a TTY",
+                "OCI runtime exec failed: exec failed: unable to start container"
             })
     void shouldNotNameAListingByAnError(String error) {
         for (String listing : List.of(HEALTHY, NODES)) {
@@ -122,6 +136,8 @@ class ShellLoopTest {
                 "cat: nodes-b.txt\n",
                 "node: 1: before the reshard\n",
                 "Error from node 2:\n",
+                "I/O errors on this one:\n",
+                "-bash: /home/ops/.cargo/env: No such file or directory\n",
                 "Unable to connect to node 3, so this is node 2:\n",
                 "Before the reshard\n$ redis-cli -h 192.0.2.1 -p 6379 cluster shards\n"
             })
@@ -135,6 +151,11 @@ class ShellLoopTest {
                 "Unable to use a TTY - input is not a terminal or the right kind of file\n",
                 "bash: warning: setlocale: LC_ALL: cannot change locale (en_US.UTF-8)\n",
                 "/bin/bash: warning: setlocale: LC_ALL: cannot change locale (en_US.UTF-8)\n",
+                "/etc/profile.d/lang.sh: line 19: warning: setlocale: LC_CTYPE: cannot change locale (UTF-8)\n",
+                "sh: 0: can't access tty; job control turned off\n",
+                "Pseudo-terminal will not be allocated because stdin is not a terminal.\n",
+                "mesg: ttyname failed: Inappropriate ioctl for device\n",
+                "Could not chdir to home directory /home/ops: No such file or directory\n",
                 "bash: no job control in this shell\n",
                 "bash: cannot set terminal process group (-1): Inappropriate ioctl for device\n"
                         + "bash: no job control in this shell\n"
