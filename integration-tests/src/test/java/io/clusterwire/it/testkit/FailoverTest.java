@@ -2,9 +2,12 @@ package io.clusterwire.it.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.examples.Await;
 import io.clusterwire.examples.node.LocalCluster;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,12 +49,16 @@ class FailoverTest {
 
     /** Jedis gives up after a few attempts, before the replica is elected. */
     private static String read(RedisClusterClient client, String key) {
-        while (true) {
+        AtomicReference<String> value = new AtomicReference<>();
+        Await.until("a reply for " + key, Duration.ofSeconds(60), () -> {
             try {
-                return client.get(key);
+                value.set(client.get(key));
+                return true;
             } catch (JedisException e) {
                 assertThat(e).hasMessageMatching("(?s).*(attempts|CLUSTERDOWN|connect|Connection).*");
+                throw e;
             }
-        }
+        });
+        return value.get();
     }
 }
