@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Scenarios of the servers' own tests with three primaries and six replicas. */
 @Tag("long")
+@Tag("release-only")
 @Tag("valkey-only")
 class ReplicaScenariosIT {
     /** The better replica starts its election a fifteenth of this earlier: enough on a busy machine. */

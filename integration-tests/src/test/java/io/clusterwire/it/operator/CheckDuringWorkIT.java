@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>{@code -Dwork.dumps=50} repeats the work until so many dumps have been collected during it.
  */
 @Tag("long")
+@Tag("release-only")
 class CheckDuringWorkIT {
     private static final int DUMPS = Integer.getInteger("work.dumps", 1);
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The scripts in clusters that restrict them. They finish, or they stop before their first change and say why. */
 @Tag("long")
+@Tag("release-only")
 class LockedDownIT {
     private static final String OUTAGE = "--allow=outage";
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Scripts that move keys look at the data of both nodes first. The source is the primary of slot 0. */
+@Tag("release-only")
 class MovePreflightIT {
     private static final String OUTAGE = "--allow=outage";
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Breaks clusters and repairs them as the handbook says. Scripts are killed after each change and run again; then every key must be there. */
 @Tag("long")
+@Tag("release-only")
 class RepairIT {
     private static final String OUTAGE = "--allow=outage";
     private static final String DATA_LOSS = "--allow=data-loss";

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which copy of a shard survives a repair, shards without any copy, and primaries that run without serving. The trouble is in shard 0. */
 @Tag("long")
+@Tag("release-only")
 class ShardRecoveryIT {
     private static final String DATA_LOSS = "--allow=data-loss";
 
