@@ -38,6 +38,13 @@ class RepeatedMeetTest {
     }
 
     @Test
+    void shouldListTheFieldsOfAnAddressInAFixedOrder() {
+        Finding finding = only(check(view(self.host("192.0.2.2"), member)), Finding.DUPLICATE_ADDRESS);
+
+        assertThat(finding.details().get(Finding.DETAIL_ADDRESS)).hasToString("{host=192.0.2.2, port=6379}");
+    }
+
+    @Test
     void shouldStillReportTwoMembersAtTheAddress() {
         assertThat(check(view(self.host("192.0.2.2"), member, handshake)))
                 .extracting(Finding::code)
