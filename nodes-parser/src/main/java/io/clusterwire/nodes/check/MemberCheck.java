@@ -56,6 +56,12 @@ final class MemberCheck {
 
     private void reportExtract() {
         SlotSet missing = facts.format() == TopologyFormat.CLUSTER_SUMMARY ? SlotSet.EMPTY : facts.missingSlots();
+        if (!facts.lacksLines && !facts.hidden.slots.isEmpty()) {
+            String message = "CLUSTER SHARDS does not show the owner of " + Findings.slots(facts.hidden.slots)
+                    + ", because a shard has several primaries or none, as after a failover. CLUSTER NODES shows it.";
+            findings.add(INFO, Finding.EXTRACT, List.of(), facts.hidden.slots, message);
+            return;
+        }
         StringBuilder message = new StringBuilder("The text is incomplete");
         if (!facts.unlisted.isEmpty()) {
             message.append(": it mentions ")

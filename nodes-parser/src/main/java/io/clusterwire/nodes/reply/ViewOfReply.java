@@ -98,7 +98,20 @@ final class ViewOfReply {
                 }
             }
         }
-        return view.build(TopologyFormat.SHARDS);
+        return view.build(TopologyFormat.SHARDS)
+                .withAmbiguousShards(
+                        shards.stream().filter(ViewOfReply::isAmbiguous).toList());
+    }
+
+    /** Redis prints the slots of a shard's first primary, which after a failover can be the former one. */
+    private static boolean isAmbiguous(Shard shard) {
+        if (!shard.slots().isEmpty()) {
+            return shard.primary().isEmpty();
+        }
+        long primaries = shard.nodes().stream()
+                .filter(node -> node.role() == NodeRole.PRIMARY)
+                .count();
+        return primaries > 1;
     }
 
     private static Map<String, String> aux(Shard shard, Shard.Node reported) {
