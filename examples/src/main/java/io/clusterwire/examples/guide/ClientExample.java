@@ -3,7 +3,7 @@ package io.clusterwire.examples.guide;
 import io.clusterwire.netty.client.ClusterClient;
 import io.clusterwire.resp.RespValue;
 
-/** The client in the README. */
+/** The ready-made client in <em>Getting started</em>. */
 final class ClientExample {
     private ClientExample() {}
 
