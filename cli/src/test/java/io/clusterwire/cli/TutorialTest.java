@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The reports in the fourth tutorial of <em>Getting started</em> are those of the command line. */
+/** The report in the fourth tutorial of <em>Getting started</em> is that of the command line. */
 class TutorialTest {
     @Test
     void shouldReportTheDumpAsThePageShows() throws IOException {
@@ -19,14 +19,6 @@ class TutorialTest {
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.out()).containsSubsequence(excerptAfter("nodes check ../tutorial/nodes.txt"));
         assertThat(run.lines()).as("repair commands").noneMatch(line -> line.matches(" +redis-cli .*"));
-    }
-
-    @Test
-    void shouldPrintTheRepairThatThePageShows() throws IOException {
-        List<String> excerpt = excerptAfter("nodes check --sample");
-
-        assertThat(excerpt).anyMatch(line -> line.startsWith("redis-cli "));
-        assertThat(CliRun.of("nodes", "check", "--sample").out()).containsSubsequence(excerpt);
     }
 
     /** Returns the parts of a block between its line ends and ellipses. */

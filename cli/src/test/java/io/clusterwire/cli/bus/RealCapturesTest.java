@@ -81,7 +81,7 @@ class RealCapturesTest {
     @Test
     void shouldPrintTheTimelineOfTheManual() throws IOException {
         CliRun run = CliRun.with(Recording.REAL.get("valkey-crash/bus.pcap"), "bus", "--timeline");
-        assertThat(Files.readString(Path.of("../docs/codecs/cluster-bus.md")))
+        assertThat(Files.readString(Path.of("../docs/operations/packet-captures.md")))
                 .contains("failover.pcap: " + run.out() + "```");
     }
 
