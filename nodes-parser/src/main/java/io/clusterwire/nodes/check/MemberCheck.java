@@ -12,9 +12,11 @@ import io.clusterwire.nodes.TopologyFormat;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Checks whether a view is complete, and the primaries of its replicas. */
 final class MemberCheck {
@@ -58,8 +60,10 @@ final class MemberCheck {
         SlotSet missing = facts.format() == TopologyFormat.CLUSTER_SUMMARY ? SlotSet.EMPTY : facts.missingSlots();
         if (!facts.lacksLines && !facts.hidden.slots.isEmpty()) {
             String message = "CLUSTER SHARDS does not show the owner of " + Findings.slots(facts.hidden.slots)
-                    + ", because a shard has several primaries or none, as after a failover. CLUSTER NODES shows it.";
-            findings.add(INFO, Finding.EXTRACT, List.of(), facts.hidden.slots, message);
+                    + ", because a shard has several primaries or none, as after a failover.";
+            int shards = facts.view.ambiguousShards().size();
+            Map<String, @Nullable Object> details = Map.of(HiddenOwners.AMBIGUOUS_SHARDS, shards);
+            findings.add(INFO, Finding.EXTRACT, List.of(), facts.hidden.slots, message, details);
             return;
         }
         StringBuilder message = new StringBuilder("The text is incomplete");
