@@ -81,6 +81,7 @@ final class NodesDiffCommand implements Callable<Integer> {
         }
         terminal.out().flush();
         dumps.complain(terminal);
+        views.forEach(view -> ViewChoice.hiddenOwners(view).ifPresent(terminal::complain));
         return diff.isEmpty() && !dumps.isFlawed() ? ExitStatus.OK : ExitStatus.FINDINGS;
     }
 

@@ -9,6 +9,7 @@ import io.clusterwire.cli.console.Input;
 import io.clusterwire.cli.console.Terminal;
 import io.clusterwire.cli.console.Version;
 import io.clusterwire.cli.nodes.DumpViews;
+import io.clusterwire.cli.nodes.ViewChoice;
 import io.clusterwire.nodes.dump.Dump;
 import io.clusterwire.slot.HashTag;
 import io.clusterwire.slot.SlotHash;
@@ -132,6 +133,7 @@ public final class SlotCommand implements Callable<Integer> {
         read.problems()
                 .forEach(problem ->
                         complain(EscapedText.show(name) + ": " + EscapedText.readable(problem.message()), gravity));
+        read.view().flatMap(ViewChoice::hiddenOwners).ifPresent(terminal::complain);
         return new SlotOwners(name, read);
     }
 
