@@ -18,7 +18,7 @@ final class ReadingCell {
     /** Bytes that arrive at a time, unless the replies are whole. */
     private static final int PIECE = 16 << 10;
 
-    /** How the bytes reach our reader. Jedis always reads the same buffer through a stream. */
+    /** How the bytes reach our reader. Jedis always reads the same bytes through a stream. */
     enum Arrival {
         HEAP_WHOLE,
         DIRECT_WHOLE,
@@ -33,12 +33,13 @@ final class ReadingCell {
     private final int count;
     private final int length;
     private final ByteBuf in;
+    private final @Nullable LoopbackSender sender;
 
     private final RespReader reader = new RespReader();
-    private final ReplyStream stream = new ReplyStream(new Source());
-    private final RedisInputStream jedis = new RedisInputStream(new Source());
+    private final ReplyStream stream;
+    private final RedisInputStream jedis;
 
-    ReadingCell(ReplyKind kind, ReplyKind.Replies replies, Arrival arrival) {
+    ReadingCell(ReplyKind kind, ReplyKind.Replies replies, Arrival arrival) throws IOException {
         this.kind = kind;
         this.arrival = arrival;
         decoder = kind.decoder();
@@ -47,10 +48,14 @@ final class ReadingCell {
         in = arrival == Arrival.DIRECT_WHOLE || arrival == Arrival.DIRECT_PIECES
                 ? ByteBufAllocator.DEFAULT.directBuffer(length).writeBytes(replies.bytes())
                 : Unpooled.wrappedBuffer(replies.bytes());
+        sender = arrival == Arrival.STREAM && kind.usesSocket() ? new LoopbackSender(replies.bytes()) : null;
+        InputStream source = sender == null ? new Source() : sender.input();
+        stream = new ReplyStream(source);
+        jedis = new RedisInputStream(source);
     }
 
     void ours(Consumer<@Nullable Object> results) throws IOException {
-        in.setIndex(0, length);
+        startReplies();
         if (arrival == Arrival.STREAM) {
             for (int i = 0; i < count; i++) {
                 results.accept(stream.read(decoder));
@@ -69,15 +74,25 @@ final class ReadingCell {
     }
 
     @SuppressWarnings("deprecation") // The other overload adds the handling of pushes.
-    void jedis(Consumer<@Nullable Object> results) {
-        in.setIndex(0, length);
+    void jedis(Consumer<@Nullable Object> results) throws IOException {
+        startReplies();
         for (int i = 0; i < count; i++) {
             results.accept(kind.convert(Protocol.read(jedis)));
         }
     }
 
-    void release() {
+    private void startReplies() throws IOException {
+        in.setIndex(0, length);
+        if (sender != null) {
+            sender.request();
+        }
+    }
+
+    void release() throws IOException {
         in.release();
+        if (sender != null) {
+            sender.close();
+        }
     }
 
     /** Returns at most the rest of the current piece, as a socket does. */
