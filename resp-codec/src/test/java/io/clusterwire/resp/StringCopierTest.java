@@ -1,20 +1,26 @@
 package io.clusterwire.resp;
 
 import static io.clusterwire.resp.ReplyDecoder.BYTES;
+import static io.clusterwire.resp.ReplyDecoder.DOUBLE;
+import static io.clusterwire.resp.ReplyDecoder.LONG;
 import static io.clusterwire.resp.ReplyDecoder.STRING;
 import static io.clusterwire.resp.ReplyDecoder.VALUE;
 import static io.clusterwire.resp.ReplyDecoder.listOf;
+import static io.clusterwire.resp.ReplyDecoder.mapOf;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.testing.BufferShape;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One reader copies all short strings through one array, and no result depends on what that array held before. */
 class StringCopierTest {
@@ -36,6 +42,43 @@ class StringCopierTest {
                 in.release();
             }
         }
+    }
+
+    /** The copy of a short string includes later bytes of the array, which may belong to another buffer. */
+    @ParameterizedTest
+    @ValueSource(strings = {"7", "\u00ff", "\r\n"})
+    void shouldIgnoreTheBytesAfterAString(String filler) {
+        for (int length = 0; length <= 66; length++) {
+            // The last byte starts a character of UTF-8, which no later byte may complete.
+            for (String payload : List.of("0".repeat(length), "0".repeat(length) + "1", "a".repeat(length) + "\u00c3")) {
+                for (int after : new int[] {0, 1, 60 - length, 61 - length, 62 - length, 63 - length, 70}) {
+                    assertOnlyPayloadIsRead(payload, filler.repeat(70).substring(0, Math.max(0, after)));
+                }
+            }
+        }
+    }
+
+    /** The reply is a slice of an array that ends with {@code rest}. */
+    private void assertOnlyPayloadIsRead(String payload, String rest) {
+        byte[] bytes = payload.getBytes(ISO_8859_1);
+        String text = new String(bytes, UTF_8);
+        String one = bulk(payload);
+        assertThat(reader.read(slice(one, rest), STRING)).isEqualTo(text);
+        assertThat(reader.read(slice(one, rest), BYTES)).isEqualTo(bytes);
+        assertThat(reader.read(slice("*1\r\n" + one, rest), listOf(STRING))).containsExactly(text);
+        assertThat(reader.read(slice("*1\r\n" + one, rest), listOf(BYTES))).containsExactly(bytes);
+        assertThat(reader.read(slice("%1\r\n" + one + one, rest), mapOf(STRING, STRING)))
+                .isEqualTo(Map.of(text, text));
+        List<RespValue> nested = children(reader.read(slice("*2\r\n*1\r\n" + one + one, rest), VALUE));
+        assertThat(List.of(children(nested.get(0)).get(0), nested.get(1))).containsOnly(RespText.bulk(bytes));
+        if (payload.endsWith("1")) {
+            assertThat(reader.read(slice(one, rest), LONG)).isEqualTo(1);
+            assertThat(reader.read(slice(one, rest), DOUBLE)).isEqualTo(1);
+        }
+    }
+
+    private static ByteBuf slice(String reply, String rest) {
+        return Unpooled.wrappedBuffer(("###" + reply + rest).getBytes(ISO_8859_1)).slice(3, reply.length());
     }
 
     @Test
