@@ -9,9 +9,11 @@ import io.clusterwire.nodes.ClusterLink;
 import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.Shard;
 import io.clusterwire.slot.NodeId;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replies without their nesting, as redis-cli prints them with {@code --raw} and {@code --csv}. */
 class RawDumpTest {
@@ -46,6 +48,28 @@ class RawDumpTest {
         assertThat(entries(dump).get(0).nodes())
                 .extracting(node -> node.endpoint() + " " + node.id())
                 .containsExactly("a:1 " + A, ":2 " + B);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "007", "6379", "123456789012345678"})
+    void shouldKeepTextThatLooksLikeANumber(String number) {
+        String shard = "slots 0 16383 nodes id A port 1 ip a endpoint N hostname N role master health online"
+                + " availability-zone N id B";
+        String slots = "0 5 N 1 A ip a availability-zone N N 2 B ip b availability-zone N 6 16383 N 3 A ip c";
+        for (String elements : List.of(shard, slots)) {
+            String lines = elements.replace("N", number).replace("A", A).replace("B", B).replace(' ', '\n') + "\n";
+            String resp3 = lines.replaceAll("(?m)^([a-z-]{2,})\n(?<!master\n|online\n)", "$1 ");
+            String csv = lines.strip().replaceAll("(?m)^(?![0-9]{1,5}$).+", "\"$0\"").replace('\n', ',');
+            Dump named = raw(elements.replace("N", "name.example"));
+            for (String text : List.of(lines, resp3, csv)) {
+                Dump dump = read(text);
+
+                assertThat(dump.problems()).as(text).isEmpty();
+                assertThat(dump.content())
+                        .as(text)
+                        .hasToString(named.content().toString().replace("name.example", number));
+            }
+        }
     }
 
     @Test
