@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -91,6 +92,24 @@ class NodesMapTest {
             }
             assertThat(owners.get(s)).isEqualTo("owner-" + owner);
         }
+    }
+
+    @Test
+    void shouldListAFindingOnceInWhateverOrderTheViewsListItsNodes() throws IOException {
+        List<String> lines = dump(3, false)
+                .replace("myself,", "")
+                .replaceAll("10.0.0.(.):7000@17000", "127.0.0.1:700$1@1700$1")
+                .lines()
+                .toList();
+        StringBuilder views = new StringBuilder();
+        for (int self = 0; self < 3; self++) {
+            for (int i = 0; i < 3; i++) {
+                views.append(lines.get((self + i) % 3).replace("master", i == 0 ? "myself,master" : "master"));
+                views.append(i == 2 ? "\n\n" : "\n");
+            }
+        }
+
+        assertThat(map(views.toString(), "map.html")).containsOnlyOnce(" loopback-address</td>");
     }
 
     @Test
