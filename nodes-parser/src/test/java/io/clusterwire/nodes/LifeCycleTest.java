@@ -132,7 +132,7 @@ class LifeCycleTest {
     void shouldShowEveryCodeByACaptureOrVector() throws IOException {
         Set<String> shown = new TreeSet<>();
         for (String name : Vectors.names("format")) {
-            if (Vectors.expected(name).has("checks")) {
+            if (Vectors.expected(name).hasNonNull("checks")) {
                 ClusterView view =
                         DumpReader.read(Vectors.input(name + ".txt")).view().orElseThrow();
                 ClusterCheck.standard().check(view).findings().forEach(finding -> shown.add(finding.code()));
@@ -144,6 +144,13 @@ class LifeCycleTest {
             }
         }
         ClusterCheck.standard().check(orphan()).findings().forEach(finding -> shown.add(finding.code()));
+        // Only a reader of one reply takes two replies for one view.
+        ClusterCheck.standard()
+                .check(NodesTextReader.NODES
+                        .parseLenient(Vectors.input("nodes-two-dumps-in-one.txt"))
+                        .value())
+                .findings()
+                .forEach(finding -> shown.add(finding.code()));
         Corpus.nodesTexts()
                 .values()
                 .forEach(text -> ClusterCheck.standard()

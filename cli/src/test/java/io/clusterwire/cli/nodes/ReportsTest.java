@@ -37,7 +37,7 @@ class ReportsTest {
 
     @Test
     void shouldFindTheReports() throws IOException {
-        assertThat(reports()).hasSize(61);
+        assertThat(reports()).hasSize(62);
     }
 
     @ParameterizedTest

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.Vectors;
+import io.clusterwire.nodes.dump.Dump;
+import io.clusterwire.nodes.dump.DumpReader;
 import io.clusterwire.nodes.text.NodesTextReader;
 import io.clusterwire.slot.NodeId;
 import java.util.ArrayList;
@@ -30,7 +32,7 @@ class ClusterCheckVectorsTest {
     @Test
     void shouldHaveVectors() {
         assertThat(withChecks()).hasSize(26);
-        assertThat(withViewChecks()).hasSize(3);
+        assertThat(withViewChecks()).hasSize(4);
     }
 
     @ParameterizedTest
@@ -55,10 +57,15 @@ class ClusterCheckVectorsTest {
         Map<String, ClusterView> views = new LinkedHashMap<>();
         for (JsonNode input : expected.get("inputs")) {
             String file = input.asText();
-            String view = file.substring(name.length() + 1, file.length() - ".txt".length());
-            views.put(view, NodesTextReader.NODES.parse(Vectors.input(file)));
+            String suffix = file.substring(name.length(), file.length() - ".txt".length());
+            for (Dump dump : DumpReader.readAll(Vectors.input(file), null)) {
+                assertThat(dump.problems()).isEmpty();
+                String view = suffix.isEmpty() ? "#" + views.size() : suffix.substring(1);
+                views.put(view, dump.view().orElseThrow());
+            }
         }
 
+        assertThat(views).hasSizeGreaterThan(1);
         assertFound(ClusterCheck.standard().check(views).viewChecks(), expected.get("viewChecks"));
     }
 
