@@ -3,6 +3,7 @@ package io.clusterwire.nodes.dump;
 import static io.clusterwire.nodes.dump.Dumps.entries;
 import static io.clusterwire.nodes.dump.Dumps.problems;
 import static io.clusterwire.nodes.dump.Dumps.read;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.nodes.ClusterLink;
@@ -69,6 +70,24 @@ class RawDumpTest {
                         .as(text)
                         .hasToString(named.content().toString().replace("name.example", number));
             }
+        }
+    }
+
+    /** Older releases of Garnet send this field in place of {@code ip} and {@code endpoint}. */
+    @Test
+    void shouldReadTheAddressOfANodeInBothProtocols() {
+        String node = "id %s\nport 1\naddress h\nrole %s\nhealth online\n";
+        String resp3 = "slots 0\n16383\nnodes " + node.formatted(A, "master") + node.formatted(B, "replica");
+        String loops = ("redis-1\n" + resp3).repeat(2) + ("redis-2\n" + resp3.replace(' ', '\n')).repeat(2);
+
+        List<Dump> dumps = DumpReader.readAll(loops.getBytes(UTF_8), null);
+
+        assertThat(dumps).hasSize(4);
+        for (Dump dump : dumps) {
+            assertThat(dump.problems()).isEmpty();
+            assertThat(((Dump.Shards) dump.content()).shards())
+                    .extracting(RawDumpTest::describe)
+                    .containsExactly("[0-16383] null [" + A + " h:1, " + B + " h:1]");
         }
     }
 
