@@ -30,10 +30,6 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class ClientLog {
-    /** The beginning of an entry of CLUSTER SLOTS as Go prints it. */
-    static final String GO_RANGE =
-            "\\{(?:Start:)?([0-9]{1,5}),? (?:End:)?([0-9]{1,5}),? (?:Nodes:)?(?:\\[\\]redis\\.ClusterNode\\{|\\[)";
-
     private static final Pattern NODE =
             Pattern.compile("RedisClusterNode\\w* ?\\[uri=(.{0,300}?), ?nodeId='([^']{1,64})'(.{0,600}?)"
                     + "(?:slot count=([0-9]{1,5})|(?=RedisClusterNode|$))");
@@ -42,7 +38,8 @@ final class ClientLog {
     private static final Pattern PRIMARY = Pattern.compile("slaveOf='([0-9a-zA-Z]{2,64})'");
     private static final Pattern EPOCH = Pattern.compile("configEpoch=([0-9]{1,18})");
     private static final Pattern FLAGS = Pattern.compile("flags=\\[([A-Z_, ]*)\\]");
-    private static final Pattern RANGE = Pattern.compile("slots ([0-9]{1,5})~([0-9]{1,5}) served by |" + GO_RANGE);
+    private static final Pattern RANGE =
+            Pattern.compile("slots ([0-9]{1,5})~([0-9]{1,5}) served by |" + LineKind.GO_RANGE);
     private static final Pattern GO_END = Pattern.compile("^[\\]}]|\\}\\]?\\}");
     private static final Pattern SERVED_BY = Pattern.compile(
             "(?:([0-9a-z]{40})\"?,? )?(?:Addr:\"?|(?<![^\\s,'\"\\[\\]{}]))([^\\s,'\"\\[\\]{}]{1,255}:[0-9]{1,5})(?![\\w.])");

@@ -65,19 +65,6 @@ record CommandLine(
     private static final Pattern SHELL_PROMPT = Pattern.compile(
             "(?:(?:[^\\s@]{1,100}+@[^$#]{1,100}+|\\[[^\\]]{1,100}+\\])[$#]|\\S{0,40}\\$)(?: |$)|(?:PS )?[A-Z]:\\\\[^>]{0,200}+>");
     private static final List<String> PROMPT_ENDS = List.of("$", "#", ">");
-    /** Shells and container runtimes name the program that they could not start. */
-    private static final List<String> NOT_STARTED = List.of(
-            ": not found",
-            "command not found",
-            "file not found",
-            ": No such file",
-            ": Permission denied",
-            ": permission denied",
-            ": cannot execute",
-            ": Unknown command");
-    /** Bash quotes the command of a script that a signal has ended, after its process id. */
-    private static final Pattern SIGNALLED = Pattern.compile("\\S{1,255}: line [0-9]++: ++[0-9]++ [A-Z]");
-
     /** Has a group for the value of an option in quotes. Other quotes enclose whole commands, and separate words. */
     private static final Pattern WORD =
             Pattern.compile("(?<=(?:-a|-pass|cert|certdir|-key) )[\"']([^\"']*+)[\"']|[^\\s\"'`|;&]++");
@@ -90,18 +77,9 @@ record CommandLine(
 
     /** Whether a line without blanks around it has a command. */
     static boolean isCommand(SearchedText line) {
-        return (line.containsAny(ClientOptions.PROGRAMS) && !isErrorOfShell(line))
+        return (line.containsAny(ClientOptions.PROGRAMS) && !ForeignText.isFailedStart(line))
                 || line.contains("redis-trib")
                 || (line.containsAny(PROMPT_ENDS) && hasPrompt(line.text));
-    }
-
-    /** Whether a line says that a client program could not be started, or that a signal has ended it. */
-    static boolean isFailure(SearchedText line) {
-        return line.containsAny(ClientOptions.PROGRAMS) && isErrorOfShell(line);
-    }
-
-    private static boolean isErrorOfShell(SearchedText line) {
-        return line.containsAny(NOT_STARTED) || SIGNALLED.matcher(line.text).lookingAt();
     }
 
     private static boolean hasPrompt(String line) {

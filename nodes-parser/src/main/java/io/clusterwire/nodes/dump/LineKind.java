@@ -14,7 +14,7 @@ enum LineKind {
     COMMAND,
     /** A node of CLUSTER NODES or nodes.conf: see {@link NodeLine}. */
     NODE,
-    /** The rest of the node on the line before. Only {@link LineEnds} and {@link ListingSplitter} can see this. */
+    /** The rest of the node on the line before. Only {@link LineEnds} and {@code ListingSplitter} can see this. */
     NODE_REST,
     /** Some fields of a node, too few to be read. */
     NODE_PART,
@@ -38,7 +38,7 @@ enum LineKind {
     PLAN_BEGIN,
     /** The entries after it repeat some of those before, as {@code --cluster reshard} does. */
     REPEAT_BEGIN,
-    /** A node or slot range in the log of a client library: see {@link ClientLog}. */
+    /** A node or slot range in the log of a client library: see {@code ClientLog}. */
     CLIENT,
     /** A line that reports trouble: see {@link TroubleLine}. */
     TROUBLE,
@@ -72,11 +72,20 @@ enum LineKind {
         }
     }
 
+    /** The beginning of a line that only INFO replication has. */
+    static final String REPLICATION_FIELD =
+            "(?:role:(?=master|slave)|(?:master_(?:host|port|link_[a-z_]++|last_io_[a-z_]++|sync_[a-z_]++|repl[a-z_2]++|failover_state)"
+                    + "|slave_(?:repl_offset|read_[a-z_]++|priority)|slave[0-9]++(?=:ip=)|connected_slaves):(?=\\S))";
+
+    /** The beginning of an entry of CLUSTER SLOTS as Go prints it. */
+    static final String GO_RANGE =
+            "\\{(?:Start:)?([0-9]{1,5}),? (?:End:)?([0-9]{1,5}),? (?:Nodes:)?(?:\\[\\]redis\\.ClusterNode\\{|\\[)";
+
     /** The kind of a line is seen from its beginning, which bounds the work of the patterns. */
     private static final int MAX_HEAD = 2048;
 
     private static final String REPLICATION_LINE =
-            "(?>(?:.{0,200}?[\":] ?)??" + NodeReply.FIELD + ")\\S*+(?: ++(?:<[-=]|#|//).*)?";
+            "(?>(?:.{0,200}?[\":] ?)??" + REPLICATION_FIELD + ")\\S*+(?: ++(?:<[-=]|#|//).*)?";
     private static final String PYTHON_NODE = "\\{ ?['\"][^'\"]{0,255}:[0-9@]+['\"] ?: ?\\{";
 
     /** In the order in which they are tried. */
@@ -96,7 +105,7 @@ enum LineKind {
             new Rule(MEMBER_SUMMARY, " keys | "),
             new Rule(CLIENT, "RedisClusterNode"),
             new Rule(CLIENT, "cluster slots result ["),
-            new Rule(CLIENT, "{", ".*" + ClientLog.GO_RANGE + ".*"),
+            new Rule(CLIENT, "{", ".*" + GO_RANGE + ".*"),
             new Rule(
                     INFO,
                     "cluster_",
@@ -121,15 +130,7 @@ enum LineKind {
             new Rule(JSON, "{", "\\{ *(?:['\"(}].*|[a-z]+ ?:.*|)|.{0,200}?" + PYTHON_NODE + ".*"),
             new Rule(JSON, "error:\"", "error:\".*"),
             new Rule(TTY, "\"", "\".*"),
-            new Rule(
-                    NOISE,
-                    " ",
-                    "(?:>>>|->|\\[OK\\]|\\*\\*\\*|Warning:|Connecting to node|Check for open|Check slots|Defaulted container|Defaulting container"
-                            + "|Use 'kubectl|Moving|Set \\S+ as|All 16384 slots|Can I set|Adding replica|Master\\[|Primary\\[|Using"
-                            + "|Unable to use a TTY|Pseudo-terminal will not|mesg: ttyname|Could not chdir to home"
-                            + "|\\S*sh: (?:(?:line )?[0-9]+: )?"
-                            + "(?:warning: setlocale|no job control|cannot set terminal|can't access tty)"
-                            + "|[0-9.]+ keys per slot|[0-9]+:[A-Z] [0-9]{2} [A-Z][a-z]{2}) ?.*"));
+            new Rule(NOISE, " ", ForeignText.HARMLESS));
 
     private static final Pattern FENCES = Pattern.compile(
             "`{1,9}[a-zA-Z]{0,12}|~{3,}.*|[-=_*#.|+: ]{3,}|\\{(?:code|noformat).*\\}|(?:</?[a-z]+/?>)++|[\"'`,.;|\\]})]{1,4}|[#%]");

@@ -38,13 +38,12 @@ final class LinePrefix {
     /** Has a group for the host or file, and one that is only present before a line of CLUSTER NODES, nodes.conf or CLUSTER INFO. */
     private static final Pattern SOURCE = Pattern.compile(
             "(?!cluster_|total_)([^\\s\"'(\\[{]{1,255}?):(?:( ?)(?=[0-9a-z]{40} |vars |cluster_[a-z_]+:|"
-                    + NodeReply.FIELD + ")| (?=\\d{1,5}$| *\\d+\\) |[\"\\[(]))");
-
-    private static final Pattern ERROR = Pattern.compile("(?:ERR|NOAUTH|NOPERM|LOADING|BUSY|DENIED) |Failed!");
+                    + LineKind.REPLICATION_FIELD + ")| (?=\\d{1,5}$| *\\d+\\) |[\"\\[(]))");
 
     /** The address before another reply that {@code --cluster call} prints. */
-    private static final Pattern CALLED = Pattern.compile("([\\w.:%-]{1,255}:\\d{1,5}): (?=# [A-Z]|" + ERROR
-            + "|(?:\\d{1,19}|master|slave|slots|direction|availability-zone|[0-9a-f]{8,40})$)");
+    private static final Pattern CALLED =
+            Pattern.compile("([\\w.:%-]{1,255}:\\d{1,5}): (?=# [A-Z]|" + ForeignText.ERROR_REPLY
+                    + "|(?:\\d{1,19}|master|slave|slots|direction|availability-zone|[0-9a-f]{8,40})$)");
 
     private static final Pattern ADDRESS = Pattern.compile(".*[.:\\w]:\\d{1,5}");
 
@@ -91,11 +90,6 @@ final class LinePrefix {
         if (inReply) {
             end = from; // The indentation shows the nesting.
         }
-    }
-
-    /** Whether a text is an error as {@code --cluster call} prints it. */
-    static boolean isError(String text) {
-        return ERROR.matcher(text).lookingAt();
     }
 
     /** {@code > } of Markdown, but not {@code >>> } of redis-cli or the rest of an open slot; a fence in front of a line. */

@@ -32,6 +32,9 @@ final class NodeLine {
             Pattern.compile("(?:master|slave|^),(?:fail|noaddr)(?!\\??[.,]? [A-Za-z]{1,20}+[ .,])"
                     + "|:[0-9]++@[0-9]|[0-9]-[<>]-|\\[[0-9]{1,5}+-?[<>]?$|^[0-9a-f]{40}[^:].*(?:fail|connected)");
 
+    /** The beginning of the line of a node, with too few fields for a server. */
+    private static final Pattern NODE_START = Pattern.compile("[0-9a-f]{1,40}+|[0-9a-f]{40}(?: \\S++){1,6}+");
+
     /** The bytes in the fields of a regular line. */
     private static final boolean[] IN_FIELD = new boolean[256];
 
@@ -72,6 +75,15 @@ final class NodeLine {
         }
         return isLinkState(new String(line, start, at - start, ISO_8859_1))
                 && (at == to || SlotText.isSlots(new String(line, at, to - at, ISO_8859_1)));
+    }
+
+    /** Whether this is the beginning of the last line of a nodes.conf. */
+    static boolean isTruncatedVars(String line) {
+        return line.matches("va?r?s?\\s*");
+    }
+
+    static boolean isTruncatedNode(String line) {
+        return NODE_START.matcher(line).matches() && !line.contains(ClusterNode.CONNECTED);
     }
 
     static boolean isLinkState(String word) {

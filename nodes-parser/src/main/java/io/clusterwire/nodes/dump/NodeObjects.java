@@ -62,7 +62,7 @@ final class NodeObjects {
                 nodes.add(node);
             }
         }
-        return Dump.ofReadable(new Dump.Nodes(ClusterView.of(TopologyFormat.NODES, nodes)), FORM, problems);
+        return ReadableDump.of(new Dump.Nodes(ClusterView.of(TopologyFormat.NODES, nodes)), FORM, problems);
     }
 
     /** The member with the first of these names that the object has; null if it has none. */

@@ -40,13 +40,8 @@ record NodeReply(Subject subject, Map<String, String> values, int lines) {
     static final String PRIMARY_HOST = "master_host";
     static final String PRIMARY_PORT = "master_port";
 
-    /** The beginning of a line that only INFO replication has. */
-    static final String FIELD =
-            "(?:role:(?=master|slave)|(?:master_(?:host|port|link_[a-z_]++|last_io_[a-z_]++|sync_[a-z_]++|repl[a-z_2]++|failover_state)"
-                    + "|slave_(?:repl_offset|read_[a-z_]++|priority)|slave[0-9]++(?=:ip=)|connected_slaves):(?=\\S))";
-
     private static final String LINK = "master_link_status";
-    private static final Pattern KNOWN = Pattern.compile(FIELD);
+    private static final Pattern KNOWN = Pattern.compile(LineKind.REPLICATION_FIELD);
     private static final Pattern PAIR = Pattern.compile("([a-z][a-z0-9_]{2,60}+):(\\S*+)");
     private static final Pattern NOTATION =
             Pattern.compile("[0-9]{1,5}[)#] |\\(integer\\)|\\(empty [a-z ]++\\)|=>|\":|[\\[\\]{}\",]");

@@ -27,8 +27,6 @@ final class NodesListing {
     private static final int FIELDS = 8;
     private static final int LONGEST_WORD = 64;
     private static final Pattern BLANKS = Pattern.compile("[ \\t]++");
-    /** The beginning of the line of a node, with too few fields for a server. */
-    private static final Pattern NODE_START = Pattern.compile("[0-9a-f]{1,40}+|[0-9a-f]{40}(?: \\S++){1,6}+");
 
     private final Listing listing;
     private final Problems problems = Problems.collected();
@@ -78,7 +76,7 @@ final class NodesListing {
             addTable();
         } else {
             addLines();
-            if (!conf && (asConf == null ? hasAuxFields(listing) : asConf) && endsInsideNode()) {
+            if (!conf && (asConf == null ? listing.hasAuxFields() : asConf) && endsInsideNode()) {
                 conf = true;
                 reportTruncated(listing.line(listing.size() - 1).number);
             }
@@ -164,7 +162,7 @@ final class NodesListing {
             } else if (line.kind == LineKind.VARS) {
                 conf = true;
                 add(line.text.substring(line.text.indexOf("vars")), line);
-            } else if (isTruncatedVars(line.text.strip())) {
+            } else if (NodeLine.isTruncatedVars(line.text.strip())) {
                 conf = true;
                 reportTruncated(line.number);
             } else {
@@ -178,25 +176,11 @@ final class NodesListing {
         }
     }
 
-    /** Whether this is the beginning of the last line of a nodes.conf. */
-    static boolean isTruncatedVars(String line) {
-        return line.matches("va?r?s?\\s*");
-    }
-
-    static boolean isTruncatedNode(String line) {
-        return NODE_START.matcher(line).matches() && !line.contains(ClusterNode.CONNECTED);
-    }
-
-    /** Servers write these fields, from 7.2 on, to nodes.conf but not to clients. */
-    static boolean hasAuxFields(Listing listing) {
-        return listing.size() > 0 && listing.line(0).text.contains(",shard-id=");
-    }
-
     /** If the line before the last is incomplete too, the copy is at fault and not the file. */
     private boolean endsInsideNode() {
         int last = listing.size() - 1;
         return listing.line(last).kind != LineKind.NODE_REST
-                && isTruncatedNode(listing.line(last).text.strip())
+                && NodeLine.isTruncatedNode(listing.line(last).text.strip())
                 && last > 0
                 && listing.line(last - 1).text.contains(ClusterNode.CONNECTED);
     }

@@ -39,7 +39,7 @@ final class ReplyContent {
             // CLUSTER REPLICAS may be empty, but that is no dump of a cluster.
             new ReplyFields(problems).report(Problem.BAD_REPLY, "type", reply, "a string");
         }
-        return Dump.ofReadable(content(reply, found, problems), form, problems);
+        return ReadableDump.of(content(reply, found, problems), form, problems);
     }
 
     private static Dump.Content content(RespValue reply, String command, Problems problems) {

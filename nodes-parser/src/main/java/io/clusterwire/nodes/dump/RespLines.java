@@ -5,7 +5,6 @@ import io.clusterwire.nodes.TopologyException;
 import io.clusterwire.nodes.internal.notation.TextBlock;
 import io.clusterwire.resp.RespException;
 import java.io.ByteArrayOutputStream;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,35 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class RespLines {
     private RespLines() {}
-
-    /** The index after the last line of the reply that begins at {@code first}, or of the first line that cannot be part of it. */
-    static int end(IntFunction<String> lines, int first, int size) {
-        long missing = 1;
-        int i = first;
-        for (; i < size && missing > 0; i++) {
-            String line = lines.apply(i).strip();
-            if (!line.matches("[*%~|>$=](?:-1|[0-9]{1,9})|[:+,#(_-].*")) {
-                return i;
-            }
-            missing--;
-            switch (line.charAt(0)) {
-                case '*', '~', '>' -> missing += count(line);
-                case '%' -> missing += 2L * count(line);
-                case '|' -> missing += 2L * count(line) + 1;
-                default -> i += isString(line) ? 1 : 0;
-            }
-        }
-        return Math.min(i, size);
-    }
-
-    private static int count(String line) {
-        return Math.max(0, Integer.parseInt(line.substring(1)));
-    }
-
-    /** Whether the next line is the content of a string. */
-    private static boolean isString(String line) {
-        return (line.startsWith("$") || line.startsWith("=")) && !line.endsWith("-1");
-    }
 
     static Dump read(TextBlock text, @Nullable String command) {
         byte[] reply = reply(text);
@@ -67,7 +37,7 @@ final class RespLines {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         for (int i = 0; i < text.size(); i++) {
             String line = text.line(i).strip();
-            if (isString(line) && (i + 1 < text.size() || line.equals("$0"))) {
+            if (ListingEnds.isRespString(line) && (i + 1 < text.size() || line.equals("$0"))) {
                 i++;
                 String content = text.line(i).strip();
                 line = line.charAt(0) + "" + content.length() + "\r\n" + content;

@@ -38,7 +38,6 @@ final class ToolListing {
     private static final Pattern SLOTS = Pattern.compile("slots: ?+([^\\s(]*+)( ?\\((?:([0-9]{1,5}) slots)?)?");
     private static final Pattern REPLICATES = Pattern.compile("replicates (\\S{1,64})");
     private static final Pattern REPLICAS = Pattern.compile("([0-9]{1,5}) additional replica");
-    private static final Pattern PRIMARIES = Pattern.compile("keys in ([0-9]{1,5}) (?:masters|primaries)");
     private static final int MAX_PORT = 65535;
     private static final int SHORT_ID = 8;
 
@@ -73,18 +72,6 @@ final class ToolListing {
         }
         tool.endEntry();
         return tool.view(listing.plan, counts);
-    }
-
-    /** Notes the totals that the tool prints after its entries. */
-    static void noteResult(String line, Listing listing) {
-        // After its check, "fix" can cover the slots that the entries lack.
-        listing.allCovered |= line.contains("All 16384 slots covered")
-                && listing.notes.troubles().stream()
-                        .noneMatch(trouble -> trouble.kind() == Trouble.Kind.UNCOVERED_SLOTS);
-        Matcher primaries = PRIMARIES.matcher(line);
-        if (primaries.find()) {
-            listing.primaries = Integer.parseInt(primaries.group(1));
-        }
     }
 
     private void line(LineKind kind, String text, int number) {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Joins lines that were wrapped inside the first eight fields of a node. Such a line end replaces a blank or nothing; both are tried, and lines are
- * joined only if the result has the fields as servers print them. For wrapped slots see {@link SlotText}.
+ * joined only if the result has the fields as servers print them. For wrapped slots see {@code SlotText}.
  */
 final class WrappedFields {
     private static final Pattern FIELDS =

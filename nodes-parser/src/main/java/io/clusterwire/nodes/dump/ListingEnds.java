@@ -1,31 +1,35 @@
 package io.clusterwire.nodes.dump;
 
+import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.dump.Listing.Form;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds the end of a reply that has several lines. */
-final class ReplyLines {
+/** Decides where a listing ends: whether a line continues it, or at which line its reply is complete. */
+final class ListingEnds {
     /** The greatest number of other lines between two lines of a reply. */
     private static final int MAX_GAP = 3;
 
     private static final int MAX_LOG_GAP = 8;
     private static final Pattern FIRST_ITEM = Pattern.compile("( *+)1[)] ");
 
+    static final Pattern KEY_OF_INFO = Pattern.compile("[a-z][a-z0-9_()]{2,60}:.*");
+    private static final Pattern SLOTS_OF_TOOL = Pattern.compile("[0-9\\[\\],-]*+ ?(?:\\(.*)?|[0-9a-z ]{0,12}\\).*");
+
     private final List<Line> section;
 
-    private ReplyLines(List<Line> section) {
+    private ListingEnds(List<Line> section) {
         this.section = section;
     }
 
-    /** The index in the section after the last line of the reply that begins at {@code first}; greater than {@code first}. */
+    /** The index after the last line of the reply that begins at {@code first}. A reply has at least one line. */
     static int end(List<Line> section, int first, Form form) {
-        ReplyLines reply = new ReplyLines(section);
+        ListingEnds reply = new ListingEnds(section);
         return switch (form) {
             case TTY -> reply.endOfTty(first + 1);
             case JSON -> reply.endOfJson(first);
-            case RESP -> RespLines.end(reply::text, first, section.size());
+            case RESP -> reply.endOfResp(first);
             case RAW -> RawLines.end(section, first);
             case TABLE -> reply.endOfTable(first + 1);
             case CLIENT -> reply.endOfLog(first + 1);
@@ -137,5 +141,71 @@ final class ReplyLines {
             end++;
         }
         return end;
+    }
+
+    /** Up to the last element that the headers announce, or to the first line that is not RESP. */
+    private int endOfResp(int first) {
+        long missing = 1;
+        int i = first;
+        for (; i < section.size() && missing > 0; i++) {
+            String line = text(i).strip();
+            if (!line.matches("[*%~|>$=](?:-1|[0-9]{1,9})|[:+,#(_-].*")) {
+                return i;
+            }
+            missing--;
+            switch (line.charAt(0)) {
+                case '*', '~', '>' -> missing += count(line);
+                case '%' -> missing += 2L * count(line);
+                case '|' -> missing += 2L * count(line) + 1;
+                default -> i += isRespString(line) ? 1 : 0;
+            }
+        }
+        return Math.min(i, section.size());
+    }
+
+    private static int count(String line) {
+        return Math.max(0, Integer.parseInt(line.substring(1)));
+    }
+
+    /** Whether the next line is the content of a string. */
+    static boolean isRespString(String line) {
+        return (line.startsWith("$") || line.startsWith("=")) && !line.endsWith("-1");
+    }
+
+    /** Whether the unrecognised line at an index belongs to the listing directly before it. */
+    static boolean continuesWithText(Listing listing, List<Line> section, int index) {
+        String text = section.get(index).text.strip();
+        String next = index + 1 < section.size() ? section.get(index + 1).text.strip() : "";
+        return (listing.form == Form.NODES && endsNodesConf(listing, text, next))
+                || (listing.form == Form.INFO && KEY_OF_INFO.matcher(text).matches());
+    }
+
+    /** Whether a text is the incomplete last line of a nodes.conf. */
+    private static boolean endsNodesConf(Listing listing, String text, String next) {
+        return NodeLine.isTruncatedVars(text)
+                || (next.isEmpty()
+                        && NodeLine.isTruncatedNode(text)
+                        && listing.hasAuxFields()
+                        && listing.line(listing.size() - 1).kind == LineKind.NODE);
+    }
+
+    /** Whether a line is the rest of the last line of a listing: of a malformed node, or of the slots of a tool. */
+    static boolean continuesLastLine(Listing listing, Line line) {
+        if (listing.size() == 0
+                || (line.kind != LineKind.TEXT && line.kind != LineKind.NODE_PART && line.kind != LineKind.CSV)) {
+            return false;
+        }
+        Line last = listing.line(listing.size() - 1);
+        if (listing.form == Form.TOOL) {
+            boolean slots = last.kind == LineKind.NODE_REST || last.text.contains("slots:");
+            return slots
+                    && !last.text.contains(")")
+                    && SLOTS_OF_TOOL.matcher(line.text.strip()).matches();
+        }
+        if (listing.form != Form.NODES || last.kind != LineKind.NODE || last.text.contains(ClusterNode.CONNECTED)) {
+            return false;
+        }
+        String[] fields = last.text.split(" +", 9);
+        return fields.length < 8 || (fields.length == 8 && ClusterNode.DISCONNECTED.contains(fields[7]));
     }
 }
