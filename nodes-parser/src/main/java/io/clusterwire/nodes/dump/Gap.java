@@ -3,6 +3,8 @@ package io.clusterwire.nodes.dump;
 import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.dump.Listing.Form;
 import io.clusterwire.nodes.dump.Listing.Notes;
+import io.clusterwire.nodes.internal.dump.syntax.CommandLine;
+import io.clusterwire.nodes.internal.dump.syntax.ForeignText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,8 @@
 package io.clusterwire.nodes.dump;
 
 import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.internal.dump.syntax.NodeLine;
+import io.clusterwire.nodes.internal.dump.syntax.SlotText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

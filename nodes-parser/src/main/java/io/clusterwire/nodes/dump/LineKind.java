@@ -1,5 +1,11 @@
 package io.clusterwire.nodes.dump;
 
+import io.clusterwire.nodes.internal.dump.syntax.CommandLine;
+import io.clusterwire.nodes.internal.dump.syntax.ForeignText;
+import io.clusterwire.nodes.internal.dump.syntax.NodeLine;
+import io.clusterwire.nodes.internal.dump.syntax.NodeTable;
+import io.clusterwire.nodes.internal.dump.syntax.SearchedText;
+import io.clusterwire.nodes.internal.dump.syntax.TroubleLine;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,7 @@ package io.clusterwire.nodes.dump;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.clusterwire.nodes.internal.dump.syntax.ForeignText;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

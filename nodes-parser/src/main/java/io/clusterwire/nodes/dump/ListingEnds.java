@@ -2,6 +2,7 @@ package io.clusterwire.nodes.dump;
 
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.dump.Listing.Form;
+import io.clusterwire.nodes.internal.dump.syntax.NodeLine;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -8,6 +8,7 @@ import io.clusterwire.nodes.Endpoint;
 import io.clusterwire.nodes.TopologyFormat;
 import io.clusterwire.nodes.internal.Problems;
 import io.clusterwire.nodes.internal.ReplyFields;
+import io.clusterwire.nodes.internal.dump.syntax.Addresses;
 import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;

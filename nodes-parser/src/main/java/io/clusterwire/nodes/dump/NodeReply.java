@@ -1,6 +1,7 @@
 package io.clusterwire.nodes.dump;
 
 import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.internal.dump.syntax.CommandLine;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,7 @@
 package io.clusterwire.nodes.dump;
 
 import io.clusterwire.nodes.Problem;
+import io.clusterwire.nodes.internal.dump.syntax.Passwords;
 import java.util.Locale;
 import java.util.regex.Pattern;
 

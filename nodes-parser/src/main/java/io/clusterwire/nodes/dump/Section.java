@@ -1,5 +1,7 @@
 package io.clusterwire.nodes.dump;
 
+import io.clusterwire.nodes.internal.dump.syntax.NodeLine;
+import io.clusterwire.nodes.internal.dump.syntax.SlotText;
 import io.clusterwire.nodes.internal.notation.FlatTokens;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
