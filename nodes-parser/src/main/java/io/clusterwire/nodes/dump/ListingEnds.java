@@ -2,6 +2,8 @@ package io.clusterwire.nodes.dump;
 
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.dump.Listing.Form;
+import io.clusterwire.nodes.internal.dump.lines.Line;
+import io.clusterwire.nodes.internal.dump.lines.LineKind;
 import io.clusterwire.nodes.internal.dump.syntax.NodeLine;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -1,6 +1,8 @@
 package io.clusterwire.nodes.dump;
 
 import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.internal.dump.lines.Line;
+import io.clusterwire.nodes.internal.dump.lines.LineKind;
 import io.clusterwire.nodes.internal.dump.syntax.CommandLine;
 import java.util.LinkedHashMap;
 import java.util.List;

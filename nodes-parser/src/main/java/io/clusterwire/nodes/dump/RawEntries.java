@@ -1,5 +1,8 @@
 package io.clusterwire.nodes.dump;
 
+import io.clusterwire.nodes.internal.dump.lines.Line;
+import io.clusterwire.nodes.internal.dump.lines.LineKind;
+import io.clusterwire.nodes.internal.dump.lines.Omissions;
 import io.clusterwire.nodes.internal.notation.FlatTokens;
 import io.clusterwire.slot.SlotHash;
 import java.util.BitSet;

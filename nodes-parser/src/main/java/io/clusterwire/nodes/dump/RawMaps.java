@@ -1,5 +1,6 @@
 package io.clusterwire.nodes.dump;
 
+import io.clusterwire.nodes.internal.dump.lines.Line;
 import io.clusterwire.nodes.internal.notation.FlatFields;
 import io.clusterwire.nodes.internal.notation.FlatTokens;
 import java.util.HashSet;

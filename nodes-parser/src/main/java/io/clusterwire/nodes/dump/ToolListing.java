@@ -6,6 +6,8 @@ import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.TopologyFormat;
 import io.clusterwire.nodes.internal.Problems;
+import io.clusterwire.nodes.internal.dump.lines.Line;
+import io.clusterwire.nodes.internal.dump.lines.LineKind;
 import io.clusterwire.nodes.internal.notation.TextBlock;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;

@@ -1,6 +1,8 @@
 package io.clusterwire.nodes.dump;
 
 import io.clusterwire.nodes.dump.NodeReply.Subject;
+import io.clusterwire.nodes.internal.dump.lines.Line;
+import io.clusterwire.nodes.internal.dump.lines.LineKind;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
