@@ -4,6 +4,7 @@ import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.TopologyException;
 import io.clusterwire.nodes.internal.Problems;
+import io.clusterwire.nodes.internal.dump.split.Listing;
 import io.clusterwire.nodes.internal.notation.TextBlock;
 import io.clusterwire.slot.NodeId;
 import java.util.Map;

@@ -10,6 +10,7 @@ import io.clusterwire.nodes.internal.Problems;
 import io.clusterwire.nodes.internal.dump.lines.Line;
 import io.clusterwire.nodes.internal.dump.lines.LineKind;
 import io.clusterwire.nodes.internal.dump.lines.Omissions;
+import io.clusterwire.nodes.internal.dump.split.Listing;
 import io.clusterwire.nodes.internal.dump.syntax.NodeLine;
 import io.clusterwire.nodes.internal.dump.syntax.NodeTable;
 import io.clusterwire.nodes.internal.dump.syntax.Passwords;

@@ -1,6 +1,7 @@
 package io.clusterwire.nodes.dump;
 
 import io.clusterwire.nodes.internal.Problems;
+import io.clusterwire.nodes.internal.dump.split.Listing;
 import io.clusterwire.nodes.internal.notation.FlatReply;
 import io.clusterwire.nodes.internal.notation.FlatTokens;
 import io.clusterwire.nodes.internal.notation.JsonReply;

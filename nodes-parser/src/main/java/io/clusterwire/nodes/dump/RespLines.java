@@ -2,6 +2,7 @@ package io.clusterwire.nodes.dump;
 
 import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.TopologyException;
+import io.clusterwire.nodes.internal.dump.split.ListingEnds;
 import io.clusterwire.nodes.internal.notation.TextBlock;
 import io.clusterwire.resp.RespException;
 import java.io.ByteArrayOutputStream;

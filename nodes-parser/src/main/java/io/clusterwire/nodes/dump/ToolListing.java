@@ -8,6 +8,7 @@ import io.clusterwire.nodes.TopologyFormat;
 import io.clusterwire.nodes.internal.Problems;
 import io.clusterwire.nodes.internal.dump.lines.Line;
 import io.clusterwire.nodes.internal.dump.lines.LineKind;
+import io.clusterwire.nodes.internal.dump.split.Listing;
 import io.clusterwire.nodes.internal.notation.TextBlock;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
