@@ -32,9 +32,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class JoinedRepliesProperties {
     private static final int SEEDS = Integer.getInteger("joined.seeds", Repetitions.of(400));
-    private static final Pattern CAPTURE =
-            Pattern.compile("(.*/states/.*)/n[0-9]+"
-                    + "(?:-(nodes|slots|shards|links|info)[.](cli-.*|resp2.bin)|.nodes.conf)");
+    private static final Pattern CAPTURE = Pattern.compile(
+            "(.*/states/.*)/n[0-9]+" + "(?:-(nodes|slots|shards|links|info)[.](cli-.*|resp2.bin)|.nodes.conf)");
     private static final List<Loop> LOOPS = loops();
     private static final List<Loop> OF_NODES = LOOPS.stream()
             .filter(loop -> loop.name.matches(".* (?:nodes (?:raw|resp2.bin)|conf file)"))
@@ -74,8 +73,10 @@ class JoinedRepliesProperties {
 
     private static List<Loop> loops() {
         Map<String, List<String>> replies = new TreeMap<>();
-        byte[] packed = TestData.unzip(Corpus.class, "loops.zip", 1).firstEntry().getValue();
-        for (String capture : new String(packed, UTF_8).substring("@@ ".length()).split("(?m)^@@ ")) {
+        byte[] packed =
+                TestData.unzip(Corpus.class, "loops.zip", 1).firstEntry().getValue();
+        for (String capture :
+                new String(packed, UTF_8).substring("@@ ".length()).split("(?m)^@@ ", -1)) {
             int end = capture.indexOf('\n');
             add(replies, capture.substring(0, capture.lastIndexOf(' ', end)), capture.substring(end + 1));
         }
@@ -116,7 +117,7 @@ class JoinedRepliesProperties {
     @EnumSource
     void shouldGiveTheVerdictOfSeparateFiles(Separator separator) {
         for (int seed = 0; seed < SEEDS; seed++) {
-            Random random = new Random(seed * 7919L + separator.ordinal());
+            Random random = new Random(seed * 7919L + separator.name().hashCode());
             Loop loop = any(seed % 2 == 0 ? LOOPS : OF_NODES, random);
             List<String> replies = loop.draw(random);
             String text = separator.join(replies, loop.command);
@@ -144,7 +145,7 @@ class JoinedRepliesProperties {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "PROMPT")
     void shouldApplyTheFilterOfALoopToEachReply(Separator separator) {
         for (int seed = 0; seed < SEEDS / 2; seed++) {
-            Random random = new Random(seed * 7919L + separator.ordinal());
+            Random random = new Random(seed * 7919L + separator.name().hashCode());
             Loop loop = any(OF_NODES, random);
             String word = any(List.of("master", "slave", "myself", "connected"), random);
             List<String> replies = loop.draw(random).stream()
@@ -185,8 +186,8 @@ class JoinedRepliesProperties {
                 .toList();
         for (int seed = 0; seed < SEEDS; seed++) {
             Random random = new Random(seed * 7919L);
-            List<String> lines =
-                    new ArrayList<>(any(any(stable, random).replies, random).lines().toList());
+            List<String> lines = new ArrayList<>(
+                    any(any(stable, random).replies, random).lines().toList());
             int at = random.nextInt(lines.size());
             switch (seed % 3) {
                 case 0 -> lines.add(random.nextInt(lines.size() + 1), lines.get(at));

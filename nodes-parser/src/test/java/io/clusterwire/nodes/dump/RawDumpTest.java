@@ -58,9 +58,13 @@ class RawDumpTest {
                 + " availability-zone N id B";
         String slots = "0 5 N 1 A ip a availability-zone N N 2 B ip b availability-zone N 6 16383 N 3 A ip c";
         for (String elements : List.of(shard, slots)) {
-            String lines = elements.replace("N", number).replace("A", A).replace("B", B).replace(' ', '\n') + "\n";
+            String lines = elements.replace("N", number)
+                            .replace("A", A)
+                            .replace("B", B)
+                            .replace(' ', '\n') + "\n";
             String resp3 = lines.replaceAll("(?m)^([a-z-]{2,})\n(?<!master\n|online\n)", "$1 ");
-            String csv = lines.strip().replaceAll("(?m)^(?![0-9]{1,5}$).+", "\"$0\"").replace('\n', ',');
+            String csv =
+                    lines.strip().replaceAll("(?m)^(?![0-9]{1,5}$).+", "\"$0\"").replace('\n', ',');
             Dump named = raw(elements.replace("N", "name.example"));
             for (String text : List.of(lines, resp3, csv)) {
                 Dump dump = read(text);

@@ -72,12 +72,13 @@ final class JoinedViews {
 
     /** The index of the first line of each view but the first. Adds a problem to the listing where that is a guess. */
     static List<Integer> starts(Listing listing) {
-        boolean isFiltered = listing.form == Form.NODES && listing.line(0).invocation.filter() != null;
+        boolean isFiltered =
+                listing.form == Form.NODES && listing.line(0).invocation.filter() != null;
         if (!isFiltered && (listing.form != Form.NODES || !mentionsMyselfTwice(listing))) {
             return List.of();
         }
         JoinedViews views = new JoinedViews(listing);
-        List<Integer> starts = isFiltered ? views.ofExcerpts() : views.selves.length < 2 ? List.of() : views.ofReplies();
+        List<Integer> starts = isFiltered ? views.ofExcerpts() : views.ofReplies();
         return starts.stream().map(views.nodes::lineIndex).toList();
     }
 
@@ -112,6 +113,9 @@ final class JoinedViews {
     }
 
     private List<Integer> ofReplies() {
+        if (selves.length < 2) {
+            return List.of();
+        }
         Cut last = bestDivision();
         int odditiesAsOne = nodes.part(0, nodes.size()).oddities();
         if (last == null || last.oddities > odditiesAsOne) {
@@ -183,7 +187,8 @@ final class JoinedViews {
         for (int view = 0; view < selves.length; view++) {
             int firstEnd = earliest[view + 1];
             int lastEnd = view + 1 < selves.length ? selves[view + 1] : nodes.size();
-            List<Cut> ends = IntStream.rangeClosed(firstEnd, lastEnd).mapToObj(Cut::new).toList();
+            List<Cut> ends =
+                    IntStream.rangeClosed(firstEnd, lastEnd).mapToObj(Cut::new).toList();
             for (Cut start : starts) {
                 Part part = nodes.part(start.at, start.at);
                 for (int next = start.at; next < lastEnd && part.accepts(next); next++, steps--) {
