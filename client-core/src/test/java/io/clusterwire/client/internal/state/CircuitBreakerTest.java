@@ -32,6 +32,11 @@ class CircuitBreakerTest {
                     health.connectionFailed(TROUBLE, false, false, now, new SplittableRandom(1));
                     breaker.connectionFailed(TROUBLE, event.equals("lost-one"), now);
                 }
+                case "loading", "tryagain" -> {
+                    health.refused(TROUBLE, now);
+                    breaker.repliedWithError(event.equals("tryagain"));
+                }
+                case "given-up" -> breaker.stayedSilent(TROUBLE, false, now - 1_000, now);
                 case "reconnected" -> breaker.connectionOpened(true, false);
                 case "opened-second" -> breaker.connectionOpened(true, true);
                 case "opened-exclusive" -> breaker.connectionOpened(false, false);
@@ -60,6 +65,8 @@ class CircuitBreakerTest {
         error 1000 late,                    KEYS,     true
         write-error 1000 late,              KEYS,     false
         lost-one 1000 lost-one,             KEYS,     false
+        given-up,                           KEYS,     true
+        lost 1000 lost,                     KEYS,     true
         lost 1000 lost,                     MESSAGES, true
         lost 1000 lost published,           MESSAGES, false
         lost 1000 lost published,           OTHER,    true
@@ -91,6 +98,28 @@ class CircuitBreakerTest {
         assertThat(breaker.isCutOff(isConnected, now)).isEqualTo(isCutOff);
         assertThat(breaker.keepsFailing(isConnected, now)).isEqualTo(keepsFailing);
         assertThat(breaker.failsAllCalls(isConnected, now)).isEqualTo(failsAll);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        loading 1000 loading,                        true
+        loading 1000 loading opened-second,          false
+        loading 1000 loading opened-second loading,  true
+        tryagain 1000 tryagain,                      false
+        tryagain 1000 tryagain loading,              true
+        tryagain 1000 tryagain lost-one,             true
+        """)
+    void judgesAnOutageByItsLastEvent(String events, boolean keepsFailing) {
+        report(events);
+
+        assertThat(breaker.keepsFailing(true, now)).isEqualTo(keepsFailing);
+    }
+
+    @Test
+    void givesTheConnectionThatWasGivenUpAsTheCause() {
+        report("late given-up");
+
+        assertThat(breaker.cause()).isSameAs(TROUBLE);
     }
 
     @Test
