@@ -23,6 +23,7 @@ class FailFastRulesTest {
     private static final CallOptions USUAL = CallOptions.DEFAULT;
     private static final CallOptions LONG_WAIT = USUAL.withTimeout(Duration.ofMinutes(1));
     private static final CallOptions AT_A = USUAL.withNode(InetSocketAddress.createUnresolved("A", 1));
+    private static final CallOptions AT_B = USUAL.withNode(InetSocketAddress.createUnresolved("B", 1));
     private static final String DOWN = "-CLUSTERDOWN The cluster is down";
     private static final String LOADING = "-LOADING data";
 
@@ -93,6 +94,67 @@ class FailFastRulesTest {
 
         scenario.after(600);
         assertAccepted("DBSIZE", USUAL);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SET a1 x", "BLPOP a1 0", "FLUSHALL"})
+    void refusesAScanBehindAWriteAtASilentNodeUnlessItNamesAnotherNode(String write) {
+        answer("+OK", "B: FLUSHALL", "C: FLUSHALL");
+        answer("later", "PING");
+        scenario.call(write, LONG_WAIT).after(1_100);
+
+        assertRefused("SCAN 0", USUAL);
+        assertRefused("SCAN 0", AT_A);
+        assertAccepted("SCAN 0", AT_B);
+    }
+
+    @Test
+    void acceptsAScanThatWaitsForNoWriteAtTheFailingNode() {
+        keepRefusing("GET a1", LOADING);
+        scenario.call("SET b1 x", USUAL);
+
+        assertAccepted("SCAN 0", USUAL);
+        scenario.nodes.reply("B", "+OK");
+        scenario.expect(List.of("also B: SCAN 0"));
+    }
+
+    @Test
+    void acceptsTheNextPageOfAScan() {
+        answer("*2|$1|7|*0", "SCAN 0");
+        String page = scenario.call("SCAN 0", USUAL).takeDecisions().get(0);
+        keepRefusing("SET a1 x", LOADING);
+
+        assertRefused("SCAN 0", USUAL);
+        scenario.call("SCAN " + page.substring(page.indexOf('[') + 1, page.indexOf(", [")), USUAL);
+        scenario.expect(List.of("B: SCAN 7"));
+    }
+
+    @Test
+    void takesTheAwaitedWriteAsTheProbeForAScan() {
+        crash("A");
+        scenario.call("SET a1 x", LONG_WAIT).call("GET d1", USUAL).after(3_000);
+
+        assertRefused("SCAN 0", USUAL);
+    }
+
+    @Test
+    void refusesAScanBehindALateWriteOnlyWhileAProbeWaitsAndItsTimeIsTooShort() {
+        answerLate();
+        scenario.call("SET a1 x", USUAL).after(600);
+        assertAccepted("SCAN 0", USUAL);
+
+        scenario.call("GET d1", USUAL);
+        assertRefused("SCAN 0", USUAL);
+        assertAccepted("SCAN 0", LONG_WAIT);
+    }
+
+    @Test
+    void refusesAScanOfAFailingReplicaBehindAWriteAtItsPrimary() {
+        CallOptions atReplica = LONG_WAIT.withNode(InetSocketAddress.createUnresolved("A2", 1));
+        crash("A", "A2");
+        scenario.call("SET a1 x", LONG_WAIT).call("ECHO x", atReplica).after(3_000);
+
+        assertRefused("SCAN 0", atReplica);
     }
 
     @Test
@@ -355,6 +417,20 @@ class FailFastRulesTest {
         int pauses = 0;
         for (int i = 0; i < 50; i++) {
             pauses += scenario.after(410).takeDecisions().contains("A: GET a1") ? 0 : 1;
+        }
+
+        assertThat(pauses == 0).isEqualTo(isOn);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shortensTheBackoffOfConnectionsOnlyIfItIsTurnedOn(boolean isOn) {
+        scenario = new Scenario(OPTIONS.withFailFast(isOn)).run();
+        scenario.refusing.add("A");
+        scenario.call("BLPOP a1 0", LONG_WAIT);
+        int pauses = 0;
+        for (int i = 0; i < 30; i++) {
+            pauses += scenario.after(1_010).takeDecisions().contains("open A") ? 0 : 1;
         }
 
         assertThat(pauses == 0).isEqualTo(isOn);
