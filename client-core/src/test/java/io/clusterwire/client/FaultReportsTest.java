@@ -87,6 +87,25 @@ class FaultReportsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"A2 B C, 1", "A2 C, 0"})
+    void reportsOnceThatItAdoptsTheClusterOfASeed(String gone, int warnings) {
+        String id = "f".repeat(40);
+        List.of("A", "N").forEach(node -> scenario.nodes.see(node, "*1|*3|:0|:16383|*3|+N|:1|+" + id));
+        scenario.nodes.answerWith("A: CLUSTER MYID", "+" + "e".repeat(40));
+        scenario.nodes.answerWith("N: CLUSTER MYID", "+" + id);
+        scenario.nodes.answerWith("GET a1", "+new");
+        scenario.refusing.addAll(List.of(gone.split(" ", -1)));
+        scenario.disconnect("A").call("GET a1", CallOptions.DEFAULT);
+        await();
+        await();
+
+        assertThat(scenario.takeDecisions()).filteredOn("GET a1 = new"::equals).hasSize(warnings);
+        assertThat(failures)
+                .filteredOn(text -> text.startsWith("A:1 belongs to another cluster, which the client uses"))
+                .hasSize(warnings);
+    }
+
     @Test
     void reportsAFrozenPrimaryThatIsGivenUp() {
         scenario.call("SET a1 x", CallOptions.DEFAULT);
