@@ -55,6 +55,7 @@ class ToolGuideIT {
     void changesAllAddressesAndNothingElse(int protocol) throws IOException {
         assertRewrites(protocol, "SLOTS", (reply, out) -> ToolGuide.rewriteSlots(reply, node.version(), out));
         assertRewrites(protocol, "SHARDS", ToolGuide::rewriteShards);
+        assertRewrites(protocol, "NODES", (reply, out) -> ToolGuide.rewriteNodes(reply, node.version(), out));
     }
 
     private static void assertRewrites(int protocol, String subcommand, BiConsumer<RespValue, RespWriter> rewrite)
