@@ -16,7 +16,11 @@ final class Window {
     static final int MAX_BYTES = 2 << 20;
 
     private record Call(
-            List<Position> positions, int weight, long size, CompletableFuture<@Nullable List<ReplyError>> errors) {}
+            List<Position> positions,
+            int weight,
+            long size,
+            @Nullable String refusal,
+            CompletableFuture<@Nullable List<ReplyError>> errors) {}
 
     private final Queue<Call> calls = new ArrayDeque<>();
     private final Report report;
@@ -33,11 +37,13 @@ final class Window {
      * @param positions that of one command, or those from MULTI to EXEC
      * @param weight what the call counts toward {@link #MAX_COMMANDS}
      * @param size what it counts toward {@link #MAX_BYTES}
+     * @param refusal see {@link Report#failed}
      */
     void send(
             List<Position> positions,
             int weight,
             long size,
+            @Nullable String refusal,
             Supplier<CompletableFuture<@Nullable List<ReplyError>>> call) {
         if (commands + weight > MAX_COMMANDS || bytes + size > MAX_BYTES) {
             // Room for many calls at once lets the client write them together.
@@ -49,7 +55,7 @@ final class Window {
             awaitOldest();
         }
         if (!report.isStopped()) {
-            calls.add(new Call(positions, weight, size, call.get()));
+            calls.add(new Call(positions, weight, size, refusal, call.get()));
             commands += weight;
             bytes += size;
         }
@@ -72,7 +78,7 @@ final class Window {
             if (!(e.getCause() instanceof ClientException failure)) {
                 throw e;
             }
-            report.failed(call.positions(), failure);
+            report.failed(call.positions(), failure, call.refusal());
         }
     }
 }

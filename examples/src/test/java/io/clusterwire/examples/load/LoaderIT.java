@@ -61,7 +61,9 @@ class LoaderIT {
         assertThat(outcome.succeeded()).isFalse();
         assertThat(outcome.summary()).isEqualTo("errors: 7, replies: 21");
         assertThat(outcome.messages()).map(line -> number(line, "line")).containsExactly(2L, 3L, 4L, 5L, 8L, 10L, 14L);
-        assertThat(outcome.messages().get(1)).contains("NOSUCH").doesNotContain("CallOptions");
+        assertThat(outcome.messages().get(1))
+                .contains("NOSUCH: unknown command")
+                .doesNotContain("CallOptions");
         assertThat(cluster.primaryOf("a").text("GET", "a")).isEqualTo("text14");
     }
 
