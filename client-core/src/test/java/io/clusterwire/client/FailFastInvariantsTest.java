@@ -14,6 +14,17 @@ import org.junit.jupiter.api.Test;
 /**
  * Compares failing fast with the true state of the nodes, in both directions. The traffic varies from steady to rare
  * bursts. The system properties {@code conversations} and {@code firstSeed} choose other conversations.
+ *
+ * <p>Every refusal is judged. Refusals are demanded only of GET, SET, MSET, PUBLISH and scans that name no node, from
+ * 2.5 seconds after a fault, or later for a slow node and with replica reads. None is demanded in these cases:
+ *
+ * <ul>
+ *   <li>a read that a replica may serve;
+ *   <li>PUBLISH at a silent or slow node, or a scan, while another node fails too;
+ *   <li>any call while a DBSIZE is unfinished.
+ * </ul>
+ *
+ * <p>{@link FailFastMatrixTest} limits the share of the other calls that time out.
  */
 class FailFastInvariantsTest {
     private static final int RUNS = Integer.getInteger("conversations", Repetitions.of(200));
