@@ -70,6 +70,60 @@ class StaleAddressTest extends TestNode {
         assertThat(core.state().isServing()).isFalse();
     }
 
+    /** Before, around and after the suspicion, which starts at 4600 ms. */
+    @ParameterizedTest
+    @ValueSource(longs = {1000, 3300, 4500, 8000})
+    void shouldFailASilentPrimaryAtOnceIfAMajorityHasReplied(long reuse) {
+        connect(1);
+        connect(2);
+        talkTo(2, reuse);
+        replace(1);
+        assertThat(events()).containsOnlyOnce("FAIL");
+    }
+
+    @Test
+    void shouldWaitForANodeTimeoutAfterAShortPauseAndNotAfterTheReuse() {
+        connect(1);
+        connect(2);
+        advanceTo(2000);
+        talkTo(2, 4000);
+        replace(1);
+        assertThat(talkTo(2, 5000)).doesNotContain("FAIL");
+        assertThat(talkTo(2, 5400)).containsOnlyOnce("FAIL");
+    }
+
+    @Test
+    void shouldNotWaitAnewAfterGossipOfTheLostAddress() {
+        connect(1);
+        connect(2);
+        Address lost = at(1).address();
+        advanceTo(2000);
+        talkTo(2, 4000);
+        replace(1);
+        gossip(2, id(1), NodeFlags.MASTER, lost, 0);
+        talkTo(2, 4300);
+        replace(1);
+        assertThat(talkTo(2, 5400)).containsOnlyOnce("FAIL");
+    }
+
+    @Test
+    void shouldNotFailAPrimaryThatRepliesToOthers() {
+        connect(1);
+        connect(2);
+        talkTo(2, 3000);
+        gossip(2, id(1), NodeFlags.MASTER, at(1).address(), now);
+        replace(1);
+        assertThat(flags()).doesNotContain(ClusterNode.FAIL);
+    }
+
+    @Test
+    void shouldNotFailThePrimaryWhileItsReplicaCannotBeElected() {
+        connect(1);
+        core.closed(connect(2).number, now);
+        replace(1);
+        assertThat(flags()).doesNotContain(ClusterNode.FAIL);
+    }
+
     @Test
     void shouldNotTrustAnAddressFromBeforeAPause() {
         connect(1);

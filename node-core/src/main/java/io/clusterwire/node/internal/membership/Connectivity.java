@@ -1,0 +1,88 @@
+package io.clusterwire.node.internal.membership;
+
+import io.clusterwire.node.internal.host.Clock;
+import io.clusterwire.node.internal.state.CheckSchedule;
+import io.clusterwire.node.internal.state.KnownNode;
+import io.clusterwire.node.internal.state.NodeTable;
+import io.clusterwire.node.internal.state.ServingState;
+import io.clusterwire.node.internal.state.Settings;
+
+/**
+ * Notices that this core is paused or cut off, also for less than the node timeout. For a node timeout afterwards, it
+ * can have missed the move of a member: so long can that member's attempt to connect last.
+ */
+final class Connectivity {
+    private static final long RANDOM_PING_MILLIS = CheckSchedule.RANDOM_PING_TICKS * CheckSchedule.TICK_MILLIS;
+    private static final long MAX_REPLY_MILLIS = 1000;
+
+    private final Settings settings;
+    private final Clock clock;
+    private final NodeTable table;
+    private final ServingState serving;
+
+    /** When the last frame of any member arrived. */
+    private long lastFrame;
+    /** When a time without any frame last ended. */
+    private long silenceEnded;
+
+    Connectivity(Settings settings, Clock clock, NodeTable table, ServingState serving) {
+        this.settings = settings;
+        this.clock = clock;
+        this.table = table;
+        this.serving = serving;
+    }
+
+    void received() {
+        if (isSilent()) {
+            silenceEnded = clock.now();
+        }
+        lastFrame = clock.now();
+    }
+
+    /** Called before a reply is recorded. A member that replies on a new connection may have restarted. */
+    void answered(KnownNode member) {
+        if (isOverdue(member) || (member.isAddressConfirmed() && !member.isConnected())) {
+            member.lateFrame(clock.now());
+        }
+    }
+
+    /**
+     * Whether a PING from a new address of this member would have reached the core during the last node timeout. That
+     * takes a majority of voters that have replied in time. Without them, an early election would fail too.
+     */
+    boolean wouldHaveHeard(KnownNode member) {
+        if (isSilent() || isRecent(silenceEnded) || isRecent(member.lateFrame())) {
+            return false;
+        }
+        int others = 0;
+        int timely = 0;
+        for (int i = 0; i < table.end(); i++) {
+            KnownNode voter = table.at(i);
+            if (voter != null && voter != member && voter.isVoter()) {
+                others++;
+                timely += voter == table.self() || isTimely(voter) ? 1 : 0;
+            }
+        }
+        return timely >= Math.min(serving.majority(), others);
+    }
+
+    private boolean isTimely(KnownNode member) {
+        return member.isConnected() && !isOverdue(member) && !isRecent(member.lateFrame());
+    }
+
+    private boolean isSilent() {
+        return lastFrame != 0 && clock.now() - lastFrame > RANDOM_PING_MILLIS + replyMillis();
+    }
+
+    private boolean isOverdue(KnownNode member) {
+        return member.pingSent() != 0 && clock.now() - member.pingSent() > replyMillis();
+    }
+
+    private boolean isRecent(long time) {
+        return time != 0 && clock.now() - time <= settings.nodeTimeout;
+    }
+
+    private long replyMillis() {
+        return Math.min(settings.nodeTimeout / 4, MAX_REPLY_MILLIS);
+    }
+}

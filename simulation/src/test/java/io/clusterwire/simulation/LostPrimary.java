@@ -1,0 +1,146 @@
+package io.clusterwire.simulation;
+
+import io.clusterwire.node.NodeOptions;
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.ServerVersion;
+import io.clusterwire.nodes.TopologyFormat;
+import io.clusterwire.slot.SlotSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/** Primary 0 leaves its address, and a new node can take it. Two objects with the same arguments run alike. */
+final class LostPrimary {
+    /** The default. The fixed delays of pings and elections are small beside it. */
+    static final int TIMEOUT = 15_000;
+
+    /** How an observer misses the move of the primary. */
+    enum Absence {
+        DOWN,
+        PAUSED,
+        CUT_OFF,
+        /** Together with its replica, so it still receives frames. */
+        CUT_OFF_IN_A_GROUP,
+        CUT_OFF_FROM_THE_PRIMARY
+    }
+
+    /**
+     * Milliseconds from the crash until the replica has marked its primary as failed, until it is elected, and until
+     * another primary stops, if one does.
+     */
+    record Failover(long failed, long elected, long voterStopped) {}
+
+    private final Random random;
+    private final int shards;
+    private final Cluster cluster;
+    private final Cluster stranger;
+    private final SimulatedNode primary;
+
+    LostPrimary(long seed) {
+        random = new Random(Seeds.mix(seed, 1));
+        List<String> releases = ReusedAddressesTest.RELEASES;
+        ServerVersion release = ServerVersion.parse(releases.get(random.nextInt(releases.size())));
+        shards = 3 + 2 * random.nextInt(2);
+        cluster = Simulation.of(shards, 1)
+                .seed(seed)
+                .release(release)
+                .nodeTimeout(TIMEOUT)
+                .latency(1, 20)
+                .start();
+        primary = cluster.node(0);
+        ClusterNode line = Members.create(random.nextLong(), 1, 0, release).nodes().get(0).toBuilder()
+                .host("11.0.0.1")
+                .slots(SlotSet.EMPTY)
+                .build();
+        ClusterView alone = ClusterView.of(TopologyFormat.NODES_CONF, List.of(line), Map.of());
+        stranger = new Cluster(alone, UnaryOperator.identity(), NodeOptions.of(release), seed, cluster.network);
+        stranger.stop(0);
+        run(2 * TIMEOUT + random.nextInt(TIMEOUT));
+    }
+
+    /**
+     * Crashes the primary.
+     *
+     * @param reuse milliseconds from the crash until the new node starts
+     * @param restartsAVoter whether another primary restarts during the node timeout
+     */
+    Failover crash(long reuse, boolean restartsAVoter) {
+        long crash = cluster.elapsed();
+        leave();
+        cluster.timeline.add(cluster.now() + reuse, () -> stranger.start(0));
+        long voterStopped = restartsAVoter ? random.nextInt(TIMEOUT) : Long.MAX_VALUE;
+        if (restartsAVoter) {
+            long stop = cluster.now() + voterStopped;
+            cluster.timeline.add(stop, () -> cluster.stop(1));
+            cluster.timeline.add(stop + 1 + random.nextInt(3000), () -> cluster.start(1));
+        }
+        SimulatedNode replica = cluster.node(shards);
+        long failed = await(() -> replica.state().hasFailed(primary.id()));
+        return new Failover(failed - crash, await(replica::isPrimary) - crash, voterStopped);
+    }
+
+    /**
+     * Restarts the primary at a new address while an observer is absent, and starts the new node at the former one.
+     *
+     * @param absent milliseconds from the move until the observer returns
+     * @param reuse milliseconds from the move until the new node starts
+     * @return whether any node has marked the primary as failed
+     */
+    boolean failsAfterAMove(Absence absence, long absent, long reuse) {
+        int observer = 1 + random.nextInt(2 * shards - 1);
+        int[] away = absence == Absence.CUT_OFF_IN_A_GROUP ? new int[] {1, shards + 1} : new int[] {observer};
+        switch (absence) {
+            case DOWN -> cluster.node(observer).moveTo("11.0.0.3");
+            case PAUSED -> cluster.pause(observer);
+            case CUT_OFF, CUT_OFF_IN_A_GROUP -> cluster.isolate(away);
+            case CUT_OFF_FROM_THE_PRIMARY -> {
+                cluster.block(observer, 0);
+                cluster.block(0, observer);
+            }
+        }
+        IntStream.of(away).forEach(node -> cluster.network.block(cluster.node(node), stranger.node(0)));
+        leave();
+        cluster.start(0);
+        cluster.timeline.add(cluster.now() + reuse, () -> stranger.start(0));
+        cluster.timeline.add(cluster.now() + absent, () -> {
+            cluster.heal();
+            // TCP retransmits with a backoff, so the primary's connection can be the last to arrive.
+            IntStream.of(away).forEach(node -> cluster.block(0, node));
+            cluster.timeline.add(cluster.now() + random.nextInt(TIMEOUT / 2), cluster::heal);
+            cluster.start(observer);
+            cluster.resume(observer);
+        });
+        long end = cluster.elapsed() + Math.max(absent, reuse) + 3 * TIMEOUT;
+        await(() -> cluster.elapsed() >= end || isMarkedAsFailed());
+        return isMarkedAsFailed();
+    }
+
+    private boolean isMarkedAsFailed() {
+        return cluster.members().stream().anyMatch(node -> node.state().hasFailed(primary.id()));
+    }
+
+    private void leave() {
+        stranger.node(0).moveTo(primary.host);
+        primary.moveTo("11.0.0.2");
+    }
+
+    private long await(BooleanSupplier condition) {
+        long end = cluster.elapsed() + 10 * TIMEOUT;
+        while (!condition.getAsBoolean()) {
+            if (cluster.elapsed() > end) {
+                throw new AssertionError("no failover with the seed " + cluster.seed);
+            }
+            run(50);
+        }
+        return cluster.elapsed();
+    }
+
+    private void run(long millis) {
+        long end = cluster.elapsed() + millis;
+        while (cluster.step(end)) {}
+    }
+}

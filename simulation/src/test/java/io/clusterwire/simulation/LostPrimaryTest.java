@@ -1,0 +1,82 @@
+package io.clusterwire.simulation;
+
+import static io.clusterwire.simulation.LostPrimary.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.simulation.LostPrimary.Absence;
+import io.clusterwire.simulation.LostPrimary.Failover;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Searches {@link LostPrimary}, with the same system properties for its seeds as {@link RandomFaultsTest}. Of the two
+ * invariants, the first wins:
+ *
+ * <ol>
+ *   <li>A node that was down or cut off never fails a healthy primary that has moved.
+ *   <li>A reused address never makes a failover later than a silent address does.
+ * </ol>
+ */
+class LostPrimaryTest {
+    private static final long FIRST = Long.getLong("simulation.first", 0);
+    private static final long SEEDS = Long.getLong("simulation.seeds", 2);
+
+    /** Ranges of milliseconds before, around and after the node timeout. */
+    private static final int[][] TIMES = {
+        {TIMEOUT / 5, TIMEOUT * 9 / 10}, {TIMEOUT * 9 / 10, TIMEOUT * 6 / 5}, {TIMEOUT * 6 / 5, 3 * TIMEOUT}
+    };
+
+    /** The period at which a node checks a member that it cannot reach, and a tick. */
+    private static final int CHECK_PERIOD = TIMEOUT / 20 + 100;
+    /** The random part of a replica's delay, and a tick. */
+    private static final int ELECTION_JITTER = 600;
+
+    private static long draw(long seed, int salt, int[] range) {
+        return range[0] + Seeds.mix(seed, salt, range[0]) % (range[1] - range[0]);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldNotFailAPrimaryThatHasMoved(Absence absence) {
+        List<String> violations = new ArrayList<>();
+        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+            for (int[] absentRange : TIMES) {
+                for (int[] reuseRange : TIMES) {
+                    long absent = draw(seed, 2, absentRange);
+                    long reuse = draw(seed, 3, reuseRange);
+                    if (new LostPrimary(seed).failsAfterAMove(absence, absent, reuse)) {
+                        violations.add("seed " + seed + ": absent for " + absent + " ms, reuse at " + reuse);
+                    }
+                }
+            }
+        }
+        assertThat(violations).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldFailOverNoLaterThanWithASilentAddress(boolean restartsAVoter) {
+        List<String> violations = new ArrayList<>();
+        for (long seed = FIRST; seed < FIRST + 3 * SEEDS; seed++) {
+            Failover silent = new LostPrimary(seed).crash(100L * TIMEOUT, restartsAVoter);
+            List<Long> reuses = new ArrayList<>(List.of(1L, silent.failed() - CHECK_PERIOD));
+            for (int[] range : TIMES) {
+                reuses.add(draw(seed, 3, range));
+            }
+            for (long reuse : reuses) {
+                Failover reused = new LostPrimary(seed).crash(reuse, restartsAVoter);
+                // A crash in the second of an election makes it fail, whatever has started it.
+                boolean isDisturbed = reused.voterStopped() > reused.failed() - 100
+                        && reused.voterStopped() < reused.failed() + 1100;
+                if (reused.failed() > silent.failed() + CHECK_PERIOD
+                        || (!isDisturbed && reused.elected() > silent.elected() + CHECK_PERIOD + ELECTION_JITTER)) {
+                    violations.add("seed " + seed + ", reuse at " + reuse + ": " + reused + ", silent: " + silent);
+                }
+            }
+        }
+        assertThat(violations).isEmpty();
+    }
+}
