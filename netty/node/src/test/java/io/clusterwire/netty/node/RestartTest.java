@@ -2,10 +2,14 @@ package io.clusterwire.netty.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.node.NodeOptions;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.nodes.text.NodesTextReader;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,6 +70,25 @@ class RestartTest extends NodeFixture {
         }
 
         assertThat(servesAtFirst).isCompletedWithValue(expected);
+    }
+
+    /** No other node connects, so only the node itself can correct its address. */
+    @ParameterizedTest
+    @CsvSource({"127.0.0.9, '', 127.0.0.1", "127.0.0.9, 127.0.0.8, 127.0.0.8", "'', '', ''"})
+    void aNodeDoesNotReportItsFormerAddress(String saved, String announced, String expected) throws Exception {
+        String text = "a".repeat(40) + " " + saved + ":1@2 myself,master - 0 0 1 connected 0-16383\n"
+                + "vars currentEpoch 1 lastVoteEpoch 0\n";
+        Files.writeString(folder.resolve("nodes.conf"), text);
+        NodeOptions options = NodeOptions.of(ServerVersion.valkey(9, 1, 0)).ip(announced);
+        NettyNode fromFile = closing(builder().options(options).folder(folder).start());
+        NettyNode fromView = closing(builder(new TestStore()).options(options).bind())
+                .restore(NodesTextReader.NODES_CONF.parse(text));
+
+        for (NettyNode node : List.of(fromFile, fromView)) {
+            int port = node.address().getPort();
+            assertThat(connect(node).call("CLUSTER NODES")).contains(node.id() + " " + expected + ":" + port + "@");
+            assertThat(connect(node).call("CLUSTER SLOTS")).contains("[" + expected + ", :" + port + ",");
+        }
     }
 
     @Test

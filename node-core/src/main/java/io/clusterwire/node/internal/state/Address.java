@@ -66,6 +66,11 @@ public record Address(String ip, int port, int otherPort, int busPort) {
         return true;
     }
 
+    /** Returns whether a {@linkplain #canonical canonical} IP address is a loopback address. */
+    public static boolean isLoopback(String ip) {
+        return ip.startsWith("127.") || ip.startsWith("::ffff:127.") || ip.equals("::1");
+    }
+
     /** Returns this address with the two client ports exchanged. */
     public Address swapped() {
         return new Address(ip, otherPort, port, busPort);
