@@ -4,17 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.clusterwire.testing.PlainClient;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -53,6 +59,46 @@ class EndCallbacksTest extends NodeFixture {
                         .submit(() -> catchThrowable(second::start))
                         .get())
                 .hasMessageContaining("cannot listen");
+    }
+
+    /** Stops the event loop in the middle of its registration. */
+    public static class SlowChannel extends NioServerSocketChannel {
+        static final Semaphore REGISTERING = new Semaphore(0);
+        static final Semaphore MAY_FINISH = new Semaphore(0);
+
+        public SlowChannel() {
+            pipeline().addLast(new ChannelInboundHandlerAdapter() {
+                @Override
+                public void handlerAdded(ChannelHandlerContext context) {
+                    REGISTERING.release();
+                    MAY_FINISH.acquireUninterruptibly();
+                }
+            });
+        }
+    }
+
+    /** During the registration, a bind belongs to the global executor, and Netty forbids that thread to wait for it. */
+    @Test
+    @SuppressWarnings("deprecation") // The group that both Netty lines have.
+    void shouldStartOnTheGlobalExecutorWithoutSpinning() throws Exception {
+        EventLoopGroup group = new NioEventLoopGroup(1);
+        closing(() -> group.shutdownGracefully(0, 0, TimeUnit.SECONDS).sync());
+        NodeBuilder builder = builder().eventLoops(group, SlowChannel.class, NioSocketChannel.class);
+        CompletableFuture<Thread> starter = new CompletableFuture<>();
+        Future<NettyNode> started = GlobalEventExecutor.INSTANCE.submit(() -> {
+            starter.complete(Thread.currentThread());
+            return builder.start();
+        });
+        try {
+            SlowChannel.REGISTERING.acquire();
+            ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+            long id = starter.get().getId();
+            long waits = threads.getThreadInfo(id).getWaitedCount();
+            PlainClient.await(() -> threads.getThreadInfo(id).getWaitedCount() > waits + 2);
+        } finally {
+            SlowChannel.MAY_FINISH.release(1000);
+        }
+        assertThat(closing(started.get()).isRunning()).isTrue();
     }
 
     @Test
