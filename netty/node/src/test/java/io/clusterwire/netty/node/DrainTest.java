@@ -14,6 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** An orderly end loses no confirmed write. */
 class DrainTest extends ShardFixture {
+    private static final String WARNING = "a replica has not caught up within 10000 ms, and may lack writes";
+
     private boolean drain() {
         return source.drain(new CompletableFuture<>()).join();
     }
@@ -38,15 +40,22 @@ class DrainTest extends ShardFixture {
     void nothingIsAwaitedIfNoReplicaLags() {
         assertThat(source.drain(new CompletableFuture<>())).isCompletedWithValue(true);
         assertThat(replica.drain(new CompletableFuture<>())).isCompletedWithValue(true);
+        assertThat(log).noneMatch(line -> line.contains(WARNING));
     }
 
-    @Test
-    void aDeadReplicaIsNotAwaited() throws Exception {
-        from.offset = 2;
+    @ParameterizedTest
+    @CsvSource({"2, false, 1", "2, true, 1", "1, false, 0", "1, true, 0"})
+    void aDeadReplicaIsNotAwaitedButNamedIfItLags(long offset, boolean storeConfirms, int warnings) throws Exception {
+        PlainClient.await(() -> source.view().replicasOf(source.id()).get(0).replicationOffset() == 1);
+        from.offset = offset;
+        from.caughtUp = storeConfirms ? CompletableFuture.completedFuture(true) : null;
         replica.kill();
         PlainClient.await(() -> source.view().replicasOf(source.id()).stream()
                 .noneMatch(node -> node.linkState().equals(ClusterNode.CONNECTED)));
         assertThat(drain()).isTrue();
+        assertThat(log)
+                .filteredOn(line -> line.contains(WARNING) && line.contains(REPLICA))
+                .hasSize(warnings);
     }
 
     /** Connections to a host that is down stay open for long. */
@@ -64,6 +73,7 @@ class DrainTest extends ShardFixture {
             PlainClient.await(() ->
                     source.view().replicasOf(source.id()).get(0).linkState().equals(ClusterNode.CONNECTED));
             assertThat(source.drain(new CompletableFuture<>())).isCompletedWithValue(true);
+            assertThat(log).anyMatch(line -> line.contains(WARNING) && line.contains(REPLICA));
         }
     }
 
@@ -72,6 +82,7 @@ class DrainTest extends ShardFixture {
         from.offset = 2;
         copy.hasCopy = false;
         assertThat(drain()).isTrue();
+        assertThat(log).anyMatch(line -> line.contains(WARNING) && line.contains(REPLICA));
     }
 
     @Test
@@ -114,6 +125,6 @@ class DrainTest extends ShardFixture {
     void theWaitIsBounded() throws Exception {
         from.offset = 2;
         source.close();
-        awaitLog("a replica has not caught up within 10000 ms");
+        awaitLog(WARNING);
     }
 }
