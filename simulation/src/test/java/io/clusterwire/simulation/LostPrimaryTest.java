@@ -69,8 +69,8 @@ class LostPrimaryTest {
             for (long reuse : reuses) {
                 Failover reused = new LostPrimary(seed).crash(reuse, restartsAVoter);
                 // A crash in the second of an election makes it fail, whatever has started it.
-                boolean isDisturbed = reused.voterStopped() > reused.failed() - 100
-                        && reused.voterStopped() < reused.failed() + 1100;
+                boolean isDisturbed =
+                        reused.voterStopped() > reused.failed() - 100 && reused.voterStopped() < reused.failed() + 1100;
                 if (reused.failed() > silent.failed() + CHECK_PERIOD
                         || (!isDisturbed && reused.elected() > silent.elected() + CHECK_PERIOD + ELECTION_JITTER)) {
                     violations.add("seed " + seed + ", reuse at " + reuse + ": " + reused + ", silent: " + silent);

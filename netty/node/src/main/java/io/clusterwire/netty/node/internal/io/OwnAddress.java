@@ -18,7 +18,8 @@ public final class OwnAddress {
      */
     public static ClusterView correct(ClusterView saved, InetAddress bound) {
         ClusterNode self = saved.myself().orElse(null);
-        byte[] ip = self == null || self.host() == null ? null : NetUtil.createByteArrayFromIpAddressString(self.host());
+        byte[] ip =
+                self == null || self.host() == null ? null : NetUtil.createByteArrayFromIpAddressString(self.host());
         if (self == null || ip == null || listensAt(ip, bound)) {
             return saved;
         }
@@ -29,7 +30,9 @@ public final class OwnAddress {
     private static boolean listensAt(byte[] ip, InetAddress bound) {
         try {
             InetAddress address = InetAddress.getByAddress(ip);
-            return bound.isAnyLocalAddress() ? NetworkInterface.getByInetAddress(address) != null : address.equals(bound);
+            return bound.isAnyLocalAddress()
+                    ? NetworkInterface.getByInetAddress(address) != null
+                    : address.equals(bound);
         } catch (SocketException | UnknownHostException e) {
             return false; // The first PING of a member brings the address back.
         }
