@@ -18,6 +18,8 @@ import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -106,5 +108,26 @@ final class Members {
             essence.put(node.id(), slots + (node.hasFlag(ClusterNode.FAIL) ? " failed" : ""));
         }
         return essence;
+    }
+
+    /** Starts an example in a process, with {@code data} and {@code log} in a folder. {@code node} gets no release. */
+    static Process launch(Class<?> program, int port, String seedPort, String release, Path folder) throws IOException {
+        Path data = folder.resolve("data");
+        List<Object> arguments = switch (program.getSimpleName()) {
+            case "MapNode" -> List.of(port, seedPort, release, data);
+            case "DiskNode" -> List.of(port, release, data, seedPort);
+            default -> List.of("node", "--port", port, "--dir", data, "--meet", "127.0.0.1:" + seedPort);
+        };
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                program.getName()));
+        arguments.forEach(argument -> command.add(argument.toString()));
+        return new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("log").toFile())
+                .start();
     }
 }

@@ -172,25 +172,8 @@ class PodRestartIT {
     /** Starts a program at a new port, with the folder of its last run. */
     private InetSocketAddress launch(Class<?> program, int seed) throws IOException {
         InetSocketAddress address = NodeAddresses.reserve();
-        int port = address.getPort();
-        String release = cluster.node(0).version().toString().replace(' ', '-');
-        Path data = folder.resolve("data");
-        List<Object> arguments = switch (program.getSimpleName()) {
-            case "MapNode" -> List.of(port, seed, release, data);
-            case "DiskNode" -> List.of(port, release, data, seed);
-            default -> List.of("node", "--port", port, "--dir", data, "--meet", "127.0.0.1:" + seed);
-        };
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                program.getName()));
-        arguments.forEach(argument -> command.add(argument.toString()));
-        process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("log").toFile())
-                .start();
+        String release = cluster.node(0).version().toString();
+        process = Members.launch(program, address.getPort(), "" + seed, release, folder);
         return address;
     }
 }
