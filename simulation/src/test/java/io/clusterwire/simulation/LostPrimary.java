@@ -66,7 +66,7 @@ final class LostPrimary {
      * Crashes the primary.
      *
      * @param reuse milliseconds from the crash until the new node starts
-     * @param restartsAVoter whether another primary restarts during the node timeout
+     * @param restartsAVoter whether another primary restarts during the node timeout, at its address or a new one
      */
     Failover crash(long reuse, boolean restartsAVoter) {
         long crash = cluster.elapsed();
@@ -75,7 +75,8 @@ final class LostPrimary {
         long voterStopped = restartsAVoter ? random.nextInt(TIMEOUT) : Long.MAX_VALUE;
         if (restartsAVoter) {
             long stop = cluster.now() + voterStopped;
-            cluster.timeline.add(stop, () -> cluster.stop(1));
+            String host = random.nextBoolean() ? cluster.node(1).host : "11.0.0.3";
+            cluster.timeline.add(stop, () -> cluster.node(1).moveTo(host));
             cluster.timeline.add(stop + 1 + random.nextInt(3000), () -> cluster.start(1));
         }
         SimulatedNode replica = cluster.node(shards);

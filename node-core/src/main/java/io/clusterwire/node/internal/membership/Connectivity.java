@@ -9,7 +9,7 @@ import io.clusterwire.node.internal.state.Settings;
 
 /**
  * Notices that this core is paused or cut off, also for less than the node timeout. For a node timeout afterwards, it
- * can have missed the move of a member: so long can that member's attempt to connect last.
+ * can have missed the move of a member, because that member's attempt to connect can last so long.
  */
 final class Connectivity {
     private static final long RANDOM_PING_MILLIS = CheckSchedule.RANDOM_PING_TICKS * CheckSchedule.TICK_MILLIS;
@@ -42,7 +42,16 @@ final class Connectivity {
     /** Called before a reply is recorded. A member that replies on a new connection may have restarted. */
     void answered(KnownNode member) {
         if (isOverdue(member) || (member.isAddressConfirmed() && !member.isConnected())) {
-            member.lateFrame(clock.now());
+            member.interrupted(clock.now());
+        }
+    }
+
+    /** A member that replies to others, but not to this core, is cut off from it. */
+    void repliedTo(KnownNode reporter, KnownNode member, long pong) {
+        // A restarted reporter gives the time of its start as that of the pong, and has reconnected after it.
+        boolean isReal = reporter.isConnected() && pong > reporter.interrupted();
+        if (isReal && isOverdue(member) && pong > member.pingSent()) {
+            member.interrupted(Math.min(pong, clock.now()));
         }
     }
 
@@ -51,7 +60,7 @@ final class Connectivity {
      * takes a majority of voters that have replied in time. Without them, an early election would fail too.
      */
     boolean wouldHaveHeard(KnownNode member) {
-        if (isSilent() || isRecent(silenceEnded) || isRecent(member.lateFrame())) {
+        if (isSilent() || isRecent(silenceEnded) || isRecent(member.interrupted())) {
             return false;
         }
         int others = 0;
@@ -67,7 +76,7 @@ final class Connectivity {
     }
 
     private boolean isTimely(KnownNode member) {
-        return member.isConnected() && !isOverdue(member) && !isRecent(member.lateFrame());
+        return member.isConnected() && !isOverdue(member) && !isRecent(member.interrupted());
     }
 
     private boolean isSilent() {
