@@ -6,8 +6,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -30,9 +32,12 @@ public final class CompareTextKeys {
             return index < 0 ? "" : Figures.of(ratios.get(index));
         }
 
-        String mean() {
-            return Figures.of(
-                    Math.exp(ratios.stream().mapToDouble(Math::log).average().orElseThrow()));
+        String mean(boolean ascii) {
+            OptionalDouble mean = IntStream.range(0, ratios.size())
+                    .filter(index -> use.kinds().get(index).ascii == ascii)
+                    .mapToDouble(index -> Math.log(ratios.get(index)))
+                    .average();
+            return mean.isPresent() ? Figures.of(Math.exp(mean.getAsDouble())) : "";
         }
     }
 
@@ -67,7 +72,8 @@ public final class CompareTextKeys {
         for (TextKey kind : TextKey.values()) {
             out.append(row(kind.label, columns, column -> column.cell(kind)));
         }
-        return out + row("**geometric mean**", columns, Column::mean);
+        out.append(row("**geometric mean of the ASCII keys**", columns, column -> column.mean(true)));
+        return out + row("**geometric mean of the other keys**", columns, column -> column.mean(false));
     }
 
     private static String row(String name, List<Column> columns, Function<Column, String> cell) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.benchmarks.CompareTextKeys.Column;
 import io.clusterwire.benchmarks.TextKeyJvm.Use;
-import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -24,12 +23,13 @@ class CompareTextKeysTest {
     }
 
     @Test
-    void shouldPrintOnlyMeasuredKindsAndTheirMean() {
+    void shouldPrintOnlyMeasuredKindsAndTheirMeans() {
         assertThat(CompareTextKeys.table(List.of(
                         new Column("slot", Use.ASCII, List.of(1.0, 4.0, 1.0, 4.0, 1.0, 4.0)),
-                        new Column("write", Use.CLASSES, Collections.nCopies(10, 3.0)))))
+                        new Column("write", Use.CLASSES, List.of(3.0, 3.0, 3.0, 3.0, 3.0, 3.0, 3.0, 3.0, 1.0, 1.0)))))
                 .startsWith("| keys | slot, ASCII | write, classes |\n|---|---:|---:|\n")
-                .contains("| a UUID as tag | 4.0 | 3.0 |", "| 5 to 30 Cyrillic letters |  | 3.0 |")
-                .endsWith("| **geometric mean** | 2.0 | 3.0 |\n");
+                .contains("| a UUID as tag | 4.0 | 3.0 |", "| 5 to 30 Cyrillic letters |  | 1.0 |")
+                .contains("| **geometric mean of the ASCII keys** | 2.0 | 3.0 |\n")
+                .endsWith("| **geometric mean of the other keys** |  | 1.7 |\n");
     }
 }
