@@ -79,10 +79,13 @@ final class MemberRepair {
     /** Makes an empty primary a replica of {@code primary}. */
     List<Repair> ofMissingReplica(NodeId primary) {
         NodeCli spare = spares.get(primary);
+        if (spare == null) {
+            return List.of();
+        }
         String note = "This node owns no slots. It refuses if it has keys.";
-        return spare == null
-                ? List.of()
-                : replicate(spare, facts.view.node(primary).orElseThrow(), Risk.NONE, note);
+        // A damaged view can list the primary a second time, without slots.
+        ClusterNode owner = facts.view.node(primary).orElseThrow();
+        return owner.slotRangeCount() == 0 ? List.of() : replicate(spare, owner, Risk.NONE, note);
     }
 
     /** Lets a replica of a replica replicate the primary at the top of the chain. */
