@@ -74,7 +74,7 @@ final class JoinedViews {
     static List<Integer> starts(Listing listing) {
         boolean isFiltered =
                 listing.form == Form.NODES && listing.line(0).invocation.filter() != null;
-        if (!isFiltered && (listing.form != Form.NODES || !mentionsMyselfTwice(listing))) {
+        if (!isFiltered && (listing.form != Form.NODES || !hasMyselfTwice(listing))) {
             return List.of();
         }
         JoinedViews views = new JoinedViews(listing);
@@ -82,10 +82,10 @@ final class JoinedViews {
         return starts.stream().map(views.nodes::lineIndex).toList();
     }
 
-    private static boolean mentionsMyselfTwice(Listing listing) {
+    private static boolean hasMyselfTwice(Listing listing) {
         int count = 0;
         for (int i = 0; i < listing.size() && count < 2; i++) {
-            count += listing.line(i).text.contains("myself") ? 1 : 0;
+            count += listing.line(i).isMyself() ? 1 : 0;
         }
         return count == 2;
     }
