@@ -50,7 +50,8 @@ class StringCopierTest {
     void shouldIgnoreTheBytesAfterAString(String filler) {
         for (int length = 0; length <= 66; length++) {
             // The last byte starts a character of UTF-8, which no later byte may complete.
-            for (String payload : List.of("0".repeat(length), "0".repeat(length) + "1", "a".repeat(length) + "\u00c3")) {
+            for (String payload :
+                    List.of("0".repeat(length), "0".repeat(length) + "1", "a".repeat(length) + "\u00c3")) {
                 for (int after : new int[] {0, 1, 60 - length, 61 - length, 62 - length, 63 - length, 70}) {
                     assertOnlyPayloadIsRead(payload, filler.repeat(70).substring(0, Math.max(0, after)));
                 }
@@ -78,7 +79,8 @@ class StringCopierTest {
     }
 
     private static ByteBuf slice(String reply, String rest) {
-        return Unpooled.wrappedBuffer(("###" + reply + rest).getBytes(ISO_8859_1)).slice(3, reply.length());
+        return Unpooled.wrappedBuffer(("###" + reply + rest).getBytes(ISO_8859_1))
+                .slice(3, reply.length());
     }
 
     @Test
