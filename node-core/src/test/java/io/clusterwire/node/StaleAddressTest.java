@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.bus.NodeFlags;
 import io.clusterwire.node.internal.state.Address;
+import io.clusterwire.node.internal.wire.Frame;
 import io.clusterwire.nodes.ClusterNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Another node replies where nodes.conf has primary 1. The node timeout is 3000 ms. */
@@ -70,6 +73,23 @@ class StaleAddressTest extends TestNode {
         assertThat(core.state().isServing()).isFalse();
     }
 
+    /** Without the flag NOADDR, a server that does not know the primary would add it with an empty address. */
+    @Test
+    void shouldReportThePrimaryOnlyAfterANodeTimeoutOfSilence() {
+        replace(1);
+        assertThat(gossipedFlags()).isZero();
+        advanceTo(3100);
+        assertThat(gossipedFlags()).isEqualTo(NodeFlags.MASTER | NodeFlags.PFAIL | NodeFlags.NOADDR);
+    }
+
+    private int gossipedFlags() {
+        Frame reply = replyTo(2);
+        return IntStream.range(0, reply.gossipCount)
+                .filter(i -> reply.gossipNode[i].equals(id(1)))
+                .map(i -> reply.gossipFlags[i] & ~NodeFlags.MIGRATE_TO)
+                .sum();
+    }
+
     /** Before, around and after the suspicion, which starts at 4600 ms. */
     @ParameterizedTest
     @ValueSource(longs = {1000, 3300, 4500, 8000})
@@ -79,6 +99,20 @@ class StaleAddressTest extends TestNode {
         talkTo(2, reuse);
         replace(1);
         assertThat(events()).containsOnlyOnce("FAIL");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 4000, true", "12, 2000, true", "12, 4000, false"})
+    void shouldLeaveALongSilenceToTheMajorityInALargeCluster(int nodes, long reuse, boolean fails) {
+        start(new LargeCluster(nodes).view(0), OPTIONS, 5000);
+        IntStream.range(1, nodes).forEach(this::connect);
+        while (now < NOW + reuse) {
+            advanceTo(now - NOW + 100);
+            IntStream.range(2, nodes).forEach(this::answer);
+            events();
+        }
+        replace(1);
+        assertThat(flags().contains(ClusterNode.FAIL)).isEqualTo(fails);
     }
 
     @Test

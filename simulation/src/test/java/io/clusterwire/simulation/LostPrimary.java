@@ -28,6 +28,15 @@ final class LostPrimary {
         CUT_OFF_FROM_THE_PRIMARY
     }
 
+    /** What happens to another primary during the node timeout after the crash. */
+    enum Voter {
+        RUNS,
+        /** At its address or a new one. */
+        RESTARTS,
+        /** For too short a time to be suspected. */
+        PAUSES
+    }
+
     /**
      * Milliseconds from the crash until the replica has marked its primary as failed, until it is elected, and until
      * another primary stops, if one does.
@@ -41,10 +50,14 @@ final class LostPrimary {
     private final SimulatedNode primary;
 
     LostPrimary(long seed) {
+        this(seed, 3 + 2 * (int) (Seeds.mix(seed, 4) % 2));
+    }
+
+    LostPrimary(long seed, int shards) {
+        this.shards = shards;
         random = new Random(Seeds.mix(seed, 1));
         List<String> releases = ReusedAddressesTest.RELEASES;
         ServerVersion release = ServerVersion.parse(releases.get(random.nextInt(releases.size())));
-        shards = 3 + 2 * random.nextInt(2);
         cluster = Simulation.of(shards, 1)
                 .seed(seed)
                 .release(release)
@@ -66,14 +79,17 @@ final class LostPrimary {
      * Crashes the primary.
      *
      * @param reuse milliseconds from the crash until the new node starts
-     * @param restartsAVoter whether another primary restarts during the node timeout, at its address or a new one
      */
-    Failover crash(long reuse, boolean restartsAVoter) {
+    Failover crash(long reuse, Voter voter) {
         long crash = cluster.elapsed();
         leave();
         cluster.timeline.add(cluster.now() + reuse, () -> stranger.start(0));
-        long voterStopped = restartsAVoter ? random.nextInt(TIMEOUT) : Long.MAX_VALUE;
-        if (restartsAVoter) {
+        long voterStopped = voter == Voter.RESTARTS ? random.nextInt(TIMEOUT) : Long.MAX_VALUE;
+        if (voter == Voter.PAUSES) {
+            long pause = cluster.now() + random.nextInt(TIMEOUT / 2);
+            cluster.timeline.add(pause, () -> cluster.pause(1));
+            cluster.timeline.add(pause + 1 + random.nextInt(TIMEOUT / 2), () -> cluster.resume(1));
+        } else if (voter == Voter.RESTARTS) {
             long stop = cluster.now() + voterStopped;
             String host = random.nextBoolean() ? cluster.node(1).host : "11.0.0.3";
             cluster.timeline.add(stop, () -> cluster.node(1).moveTo(host));

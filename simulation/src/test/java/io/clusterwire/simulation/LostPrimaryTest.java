@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.simulation.LostPrimary.Absence;
 import io.clusterwire.simulation.LostPrimary.Failover;
+import io.clusterwire.simulation.LostPrimary.Voter;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Searches {@link LostPrimary}, with the same system properties for its seeds as {@link RandomFaultsTest}. Of the two
@@ -56,18 +57,29 @@ class LostPrimaryTest {
         assertThat(violations).isEmpty();
     }
 
+    /** No third primary shows the partition. */
+    @Test
+    void shouldNotFailAPrimaryThatHasMovedInAClusterOfTwoShards() {
+        for (long seed = FIRST; seed < FIRST + 3 * SEEDS; seed++) {
+            LostPrimary lost = new LostPrimary(seed, 2);
+            assertThat(lost.failsAfterAMove(Absence.CUT_OFF_IN_A_GROUP, draw(seed, 2, TIMES[1]), TIMEOUT / 2))
+                    .as("seed %d", seed)
+                    .isFalse();
+        }
+    }
+
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void shouldFailOverNoLaterThanWithASilentAddress(boolean restartsAVoter) {
+    @EnumSource
+    void shouldFailOverNoLaterThanWithASilentAddress(Voter voter) {
         List<String> violations = new ArrayList<>();
         for (long seed = FIRST; seed < FIRST + 3 * SEEDS; seed++) {
-            Failover silent = new LostPrimary(seed).crash(100L * TIMEOUT, restartsAVoter);
+            Failover silent = new LostPrimary(seed).crash(100L * TIMEOUT, voter);
             List<Long> reuses = new ArrayList<>(List.of(1L, silent.failed() - CHECK_PERIOD));
             for (int[] range : TIMES) {
                 reuses.add(draw(seed, 3, range));
             }
             for (long reuse : reuses) {
-                Failover reused = new LostPrimary(seed).crash(reuse, restartsAVoter);
+                Failover reused = new LostPrimary(seed).crash(reuse, voter);
                 // A crash in the second of an election makes it fail, whatever has started it.
                 boolean isDisturbed =
                         reused.voterStopped() > reused.failed() - 100 && reused.voterStopped() < reused.failed() + 1100;

@@ -14,6 +14,8 @@ import io.clusterwire.node.internal.state.Settings;
 final class Connectivity {
     private static final long RANDOM_PING_MILLIS = CheckSchedule.RANDOM_PING_TICKS * CheckSchedule.TICK_MILLIS;
     private static final long MAX_REPLY_MILLIS = 1000;
+    /** With more nodes, gossip can take longer than a node timeout to show that a member replies to others. */
+    private static final int MAX_NODES_FOR_GOSSIP = 10;
 
     private final Settings settings;
     private final Clock clock;
@@ -63,16 +65,17 @@ final class Connectivity {
         if (isSilent() || isRecent(silenceEnded) || isRecent(member.interrupted())) {
             return false;
         }
-        int others = 0;
+        if (table.size() > MAX_NODES_FOR_GOSSIP && !isRecent(member.dataReceived())) {
+            return false;
+        }
         int timely = 0;
         for (int i = 0; i < table.end(); i++) {
             KnownNode voter = table.at(i);
             if (voter != null && voter != member && voter.isVoter()) {
-                others++;
                 timely += voter == table.self() || isTimely(voter) ? 1 : 0;
             }
         }
-        return timely >= Math.min(serving.majority(), others);
+        return timely >= serving.majority();
     }
 
     private boolean isTimely(KnownNode member) {

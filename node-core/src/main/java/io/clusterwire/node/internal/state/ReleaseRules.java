@@ -21,6 +21,7 @@ public final class ReleaseRules {
             | NodeFlags.SLAVE
             | NodeFlags.PFAIL
             | NodeFlags.FAIL
+            | NodeFlags.NOADDR
             | NodeFlags.MIGRATE_TO
             | NodeFlags.NOFAILOVER;
 
