@@ -38,6 +38,11 @@ class StaleAddressTest extends TestNode {
         return events;
     }
 
+    /** Peer 2 has had no pong of the primary since the start. */
+    private void confirmSilence() {
+        gossip(2, id(1), NodeFlags.MASTER, at(1).address(), NOW);
+    }
+
     @Test
     void shouldTakeTheNewAddressFromGossip() {
         connect(2);
@@ -97,20 +102,18 @@ class StaleAddressTest extends TestNode {
         connect(1);
         connect(2);
         talkTo(2, reuse);
+        confirmSilence();
         replace(1);
         assertThat(events()).containsOnlyOnce("FAIL");
     }
 
+    /** Gossip that does not name the primary cannot show whether only this core is cut off from it. */
     @ParameterizedTest
-    @CsvSource({"10, 4000, true", "12, 2000, true", "12, 4000, false"})
-    void shouldLeaveALongSilenceToTheMajorityInALargeCluster(int nodes, long reuse, boolean fails) {
-        start(new LargeCluster(nodes).view(0), OPTIONS, 5000);
-        IntStream.range(1, nodes).forEach(this::connect);
-        while (now < NOW + reuse) {
-            advanceTo(now - NOW + 100);
-            IntStream.range(2, nodes).forEach(this::answer);
-            events();
-        }
+    @CsvSource({"2000, true", "4000, false"})
+    void shouldNeedAnotherNodeToConfirmALongSilence(long reuse, boolean fails) {
+        connect(1);
+        connect(2);
+        talkTo(2, reuse);
         replace(1);
         assertThat(flags().contains(ClusterNode.FAIL)).isEqualTo(fails);
     }
@@ -121,6 +124,7 @@ class StaleAddressTest extends TestNode {
         connect(2);
         advanceTo(2000);
         talkTo(2, 4000);
+        confirmSilence();
         replace(1);
         assertThat(talkTo(2, 5000)).doesNotContain("FAIL");
         assertThat(talkTo(2, 5400)).containsOnlyOnce("FAIL");
@@ -133,6 +137,7 @@ class StaleAddressTest extends TestNode {
         Address lost = at(1).address();
         advanceTo(2000);
         talkTo(2, 4000);
+        confirmSilence();
         replace(1);
         gossip(2, id(1), NodeFlags.MASTER, lost, 0);
         talkTo(2, 4300);

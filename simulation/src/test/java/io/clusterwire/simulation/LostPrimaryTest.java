@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Searches {@link LostPrimary}, with the same system properties for its seeds as {@link RandomFaultsTest}. Of the two
@@ -63,6 +64,18 @@ class LostPrimaryTest {
         for (long seed = FIRST; seed < FIRST + 3 * SEEDS; seed++) {
             LostPrimary lost = new LostPrimary(seed, 2);
             assertThat(lost.failsAfterAMove(Absence.CUT_OFF_IN_A_GROUP, draw(seed, 2, TIMES[1]), TIMEOUT / 2))
+                    .as("seed %d", seed)
+                    .isFalse();
+        }
+    }
+
+    /** Gossip names only some members, so it can take long to show that the primary replies to others. */
+    @ParameterizedTest
+    @ValueSource(ints = {5, 6})
+    void shouldNotFailAPrimaryThatHasMovedInALargerCluster(int shards) {
+        for (long seed = FIRST; seed < FIRST + 3 * SEEDS; seed++) {
+            LostPrimary lost = new LostPrimary(seed, shards);
+            assertThat(lost.failsAfterAMove(Absence.CUT_OFF_FROM_THE_PRIMARY, TIMEOUT + 2000, TIMEOUT / 5))
                     .as("seed %d", seed)
                     .isFalse();
         }

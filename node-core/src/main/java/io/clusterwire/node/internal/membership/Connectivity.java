@@ -14,8 +14,8 @@ import io.clusterwire.node.internal.state.Settings;
 final class Connectivity {
     private static final long RANDOM_PING_MILLIS = CheckSchedule.RANDOM_PING_TICKS * CheckSchedule.TICK_MILLIS;
     private static final long MAX_REPLY_MILLIS = 1000;
-    /** With more nodes, gossip can take longer than a node timeout to show that a member replies to others. */
-    private static final int MAX_NODES_FOR_GOSSIP = 10;
+    /** Gossip has the time of a pong in whole seconds. */
+    private static final long GOSSIP_ROUNDING_MILLIS = 1000;
 
     private final Settings settings;
     private final Clock clock;
@@ -48,12 +48,18 @@ final class Connectivity {
         }
     }
 
-    /** A member that replies to others, but not to this core, is cut off from it. */
+    /**
+     * A member that replies to others, but not to this core, is cut off from it. One whose last pong is older than the
+     * period of pings does not reply to the reporter either.
+     */
     void repliedTo(KnownNode reporter, KnownNode member, long pong) {
         // A restarted reporter gives the time of its start as that of the pong, and has reconnected after it.
         boolean isReal = reporter.isConnected() && pong > reporter.interrupted();
         if (isReal && isOverdue(member) && pong > member.pingSent()) {
             member.interrupted(Math.min(pong, clock.now()));
+        }
+        if (isReal && clock.now() - pong > settings.nodeTimeout / 2 + replyMillis() + GOSSIP_ROUNDING_MILLIS) {
+            member.silenceConfirmed(clock.now());
         }
     }
 
@@ -65,8 +71,8 @@ final class Connectivity {
         if (isSilent() || isRecent(silenceEnded) || isRecent(member.interrupted())) {
             return false;
         }
-        if (table.size() > MAX_NODES_FOR_GOSSIP && !isRecent(member.dataReceived())) {
-            return false;
+        if (!isRecent(member.dataReceived()) && !isRecent(member.silenceConfirmed())) {
+            return false; // Only this core may be cut off from it: gossip does not name every member in time.
         }
         int timely = 0;
         for (int i = 0; i < table.end(); i++) {
