@@ -82,6 +82,50 @@ final class JoinedViews {
         return starts.stream().map(views.nodes::lineIndex).toList();
     }
 
+    /**
+     * Joins listings that a line inside a reply has separated. If replies have no line between them, such a line looks
+     * like a heading. It is none if the listings around it are less odd when they are divided elsewhere.
+     */
+    static List<Listing> rejoin(List<Listing> listings) {
+        List<Listing> result = new ArrayList<>();
+        int first = 0;
+        for (int end = 1; end <= listings.size(); end++) {
+            if (end == listings.size() || !mayContinue(listings.get(end - 1), listings.get(end))) {
+                result.addAll(leastOdd(listings.subList(first, end)));
+                first = end;
+            }
+        }
+        return result;
+    }
+
+    private static boolean mayContinue(Listing before, Listing after) {
+        return before.form == Form.NODES
+                && after.form == Form.NODES
+                && before.line(0).invocation.line() == after.line(0).invocation.line()
+                && after.line(0).invocation.filter() == null
+                && (before.hasRepeats() || after.hasRepeats());
+    }
+
+    private static List<Listing> leastOdd(List<Listing> pieces) {
+        int apart = pieces.size() < 2
+                ? 0
+                : pieces.stream()
+                        .mapToInt(piece -> new JoinedViews(piece).fewestOddities())
+                        .sum();
+        if (apart == 0) {
+            return pieces;
+        }
+        Listing whole = Listing.join(pieces);
+        Cut last = new JoinedViews(whole).bestDivision();
+        return last != null && last.oddities < apart ? List.of(whole) : pieces;
+    }
+
+    /** Those of the best division. If none fits, that counts too. */
+    private int fewestOddities() {
+        Cut last = bestDivision();
+        return last != null ? last.oddities : nodes.part(0, nodes.size()).oddities() + 1;
+    }
+
     private static boolean hasMyselfTwice(Listing listing) {
         int count = 0;
         for (int i = 0; i < listing.size() && count < 2; i++) {
@@ -181,6 +225,9 @@ final class JoinedViews {
 
     /** The cut after the last node; null if no division fits, or if the search takes too long. */
     private @Nullable Cut bestDivision() {
+        if (selves.length == 0) {
+            return null;
+        }
         int[] earliest = earliestStarts();
         long steps = STEPS + (long) STEPS_PER_NODE * nodes.size();
         List<Cut> starts = List.of(new Cut(0));
