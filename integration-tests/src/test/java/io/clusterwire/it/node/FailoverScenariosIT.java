@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Scenarios of the servers' own tests with five primaries and five replicas. */
 @Tag("long")
 @Tag("valkey-only")
+@Tag("release-only")
 class FailoverScenariosIT {
     @AutoClose
     private static TestCluster cluster;

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** All nodes have the same start command, as in a StatefulSet, so the first one is its own seed. */
 @Tag("long")
+@Tag("release-only")
 class OwnSeedIT {
     @TempDir
     Path folder;

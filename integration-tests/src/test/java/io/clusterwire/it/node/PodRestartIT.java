@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Our nodes restart among servers as pods do. {@code PodRestartsTest} of the simulation has the wide search. */
 @Tag("long")
+@Tag("release-only")
 class PodRestartIT {
     private static final int SLOT = 3300;
 

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs collect, check, plan and the repairs against a cluster of {@link ReplicatedStore} nodes. */
 @Tag("long")
+@Tag("release-only")
 class StoreToolsIT {
     private static final int KEYS = 20;
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The blocks of the handbook stop at a failure, with a status other than 0, and leave the shell open. */
 @Tag("long")
+@Tag("release-only")
 class HandbookBlocksIT {
     @TempDir
     private Path folder;

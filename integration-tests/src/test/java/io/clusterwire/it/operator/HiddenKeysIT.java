@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Redis does not count the keys of a slot that a node neither owns nor imports. Repairs must find them nevertheless. */
 @Tag("long")
+@Tag("release-only")
 class HiddenKeysIT {
     private static final String SLOT = "3300"; // of b
     private static final String OTHER_SLOT = "15495"; // of a

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Takes the commands for planned work from the handbook's page, and runs them under writes. Only addresses change. */
 @Tag("long")
+@Tag("release-only")
 class MaintenanceIT {
     @TempDir
     private Path folder;

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the commands that reports and scripts print about a move that has not ended. */
 @Tag("long")
+@Tag("release-only")
 class UnfinishedMoveIT {
     @TempDir
     private Path folder;
