@@ -50,7 +50,7 @@ final class ReadingCell {
                 : Unpooled.wrappedBuffer(replies.bytes());
         sender = arrival == Arrival.STREAM && kind.usesSocket() ? new LoopbackSender(replies.bytes()) : null;
         InputStream source = sender == null ? new Source() : sender.input();
-        stream = new ReplyStream(source);
+        stream = new ReplyStream(source).largeReads(kind.variant() == ReplyKind.Variant.LARGE_READS);
         jedis = new RedisInputStream(source);
     }
 
