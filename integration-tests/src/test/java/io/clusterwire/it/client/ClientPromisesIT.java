@@ -104,9 +104,10 @@ class ClientPromisesIT {
 
     @Test
     void shouldEndAllShardedSubscriptionsAtOnce() {
+        // SUBSCRIBE has no slot, so no later command waits for it.
+        assertThat(client.call("SUBSCRIBE", "news").join().isError()).isFalse();
         client.call("SSUBSCRIBE", key(0) + "a", key(0) + "b");
-        client.call("SSUBSCRIBE", key(16383));
-        client.call("SUBSCRIBE", "news");
+        client.call("SSUBSCRIBE", key(16382)); // No test moves this slot away from the second node.
         assertThat(client.call("SUNSUBSCRIBE").join().isError()).isFalse();
         assertThat(client.call("PUBSUB", "SHARDCHANNELS").join()).hasToString("*[]");
         assertThat(client.call("PUBSUB", "CHANNELS").join()).hasToString("*[$\"news\"]");
