@@ -1,6 +1,9 @@
 package io.clusterwire.cli.nodes;
 
 import io.clusterwire.cli.console.Counted;
+import io.clusterwire.nodes.ClusterInfo;
+import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.TopologyFormat;
 import io.clusterwire.nodes.check.CheckReport;
 import io.clusterwire.nodes.check.Finding;
 import io.clusterwire.nodes.check.Finding.Severity;
@@ -19,12 +22,30 @@ final class Headline {
     private static final Set<String> DOUBTS = Set.of(Finding.REPORTED_TROUBLE, Finding.DUPLICATE_ADDRESS);
 
     private final CheckReport report;
-    /** False for CLUSTER SLOTS alone, which lists a dead primary like a healthy one. */
-    private final boolean showsHealth;
+    private final boolean showsSuspects;
 
     Headline(CheckReport report, Collection<Observation> observations) {
         this.report = report;
-        this.showsHealth = !observations.stream().allMatch(each -> each.dump().content() instanceof Dump.Slots);
+        this.showsSuspects = observations.stream().anyMatch(each -> !each.isOutdated() && showsSuspects(each.dump()));
+    }
+
+    /**
+     * Whether the input would show a suspected primary. Without a majority, dead primaries stay suspected. CLUSTER SHARDS,
+     * CLUSTER SLOTS and the tools do not print that flag, and it is no reason for a server to save its nodes.conf.
+     */
+    boolean showsSuspects() {
+        return showsSuspects;
+    }
+
+    private static boolean showsSuspects(Dump dump) {
+        if (dump.content() instanceof Dump.Nodes nodes) {
+            ClusterView view = nodes.view();
+            // A part of a nodes.conf can lack the last line, but only that file has shard ids.
+            return view.format() == TopologyFormat.NODES
+                    && view.nodes().stream().noneMatch(node -> node.aux().containsKey("shard-id"))
+                    && (!dump.lacksLines() || view.covered().size() == SlotHash.SLOT_COUNT);
+        }
+        return dump.content() instanceof Dump.Info info && info.info().get(ClusterInfo.STATE) != null;
     }
 
     /** The state, such as {@code down}. */
@@ -42,7 +63,7 @@ final class Headline {
                         : (lacksSlots() ? "at least " : "") + lost + " of " + SlotHash.SLOT_COUNT
                                 + " slots are not served" + refusal();
             case DEGRADED -> degraded();
-            case OK -> "all slots are served" + (has(ProbeCheck.NOT_CHECKED) ? ", but some checks were not made" : "");
+            case OK -> allSlots() + (has(ProbeCheck.NOT_CHECKED) ? ", but some checks were not made" : "");
             case UNKNOWN -> "the input does not show whether all slots are served";
         };
     }
@@ -54,12 +75,14 @@ final class Headline {
 
     /** Whether the slots that the report does not count as lost are known to be served. */
     boolean servesTheRest() {
-        return switch (report.state()) {
-            case OK -> true;
-            case DEGRADED -> errors().isEmpty() && !isInDoubt();
-            case DOWN -> report.slotsNotServed().orElse(0) > 0 && !has(Finding.KEYS_REFUSED) && !hasSilentOwner();
-            case UNKNOWN -> false;
-        };
+        return showsSuspects
+                && switch (report.state()) {
+                    case OK -> true;
+                    case DEGRADED -> errors().isEmpty() && !isInDoubt();
+                    case DOWN ->
+                        report.slotsNotServed().orElse(0) > 0 && !has(Finding.KEYS_REFUSED) && !hasSilentOwner();
+                    case UNKNOWN -> false;
+                };
     }
 
     private String degraded() {
@@ -74,7 +97,11 @@ final class Headline {
         }
         return isInDoubt()
                 ? "there are problems, and the input does not show that every slot is served"
-                : "all slots are served, but there are problems";
+                : allSlots() + ", but there are problems";
+    }
+
+    private String allSlots() {
+        return showsSuspects ? "all slots are served" : "all slots have an owner";
     }
 
     /** The slots of a primary that does not reply are not known to be down, nor to be served. */
@@ -86,7 +113,7 @@ final class Headline {
     }
 
     private boolean isInDoubt() {
-        return !showsHealth || DOUBTS.stream().anyMatch(this::has);
+        return DOUBTS.stream().anyMatch(this::has);
     }
 
     private List<String> errors() {

@@ -47,6 +47,8 @@ final class NodesCheckCommand implements Callable<Integer> {
 
     private static final String UNSHOWN =
             "Not checked: what this text cannot show, such as refused writes. See clusterwire nodes collect.";
+    private static final String NO_SUSPECTS = "This input does not show suspected nodes, so it can hide the loss of the"
+            + " majority of the primaries. For a health check, use the whole reply of CLUSTER NODES.";
 
     private final Terminal terminal;
 
@@ -105,6 +107,10 @@ final class NodesCheckCommand implements Callable<Integer> {
             terminal.out().json(json -> ReportJson.write(report, dumps.flaws(), json));
         } else {
             new CheckText(report, verdict.headline(), terminal).print();
+            if (!verdict.headline().showsSuspects() && report.state() != CheckReport.State.DOWN) {
+                terminal.out().line("");
+                new Paragraph(terminal).print(0, NO_SUSPECTS);
+            }
             if (!ProbeCheck.hasProbes(dumps.observations().values())) {
                 terminal.out().line("");
                 new Paragraph(terminal).print(0, UNSHOWN);

@@ -99,7 +99,7 @@ class VerdictTest {
         String slots = "[[0,99,[\"192.0.2.1\",1,\"<a>\"],[\"192.0.2.3\",3,\"<c>\"]],"
                 + "[100,16383,[\"192.0.2.2\",2,\"<b>\"]]]\n";
 
-        assertThat(check(slots).out()).startsWith("degraded: there are problems, and the input does not show");
+        assertThat(check(slots).out()).startsWith("degraded: all slots have an owner, but there are problems");
         assertThat(check(MOVING + "Could not connect to Redis at 192.0.2.9:9: Connection refused\n")
                         .out())
                 .startsWith("degraded: there are problems, and the input does not show");

@@ -22,7 +22,14 @@ public record CheckReport(
         DOWN,
         /** No slot is known to be down, but there is an error or a warning. */
         DEGRADED,
-        /** Every slot is served. Only views that newer ones have replaced can have errors or warnings. */
+        /**
+         * Every slot has an owner, and the input shows no problem. Only views that newer ones have replaced can have
+         * errors or warnings.
+         *
+         * <p>For a health check, use CLUSTER NODES: no other listing shows the nodes that are suspected now. CLUSTER
+         * SHARDS prints them as {@code online}, so its state stays {@code OK} after the loss of the majority of the
+         * primaries, while every key is refused.
+         */
         OK,
         /** The input does not show it. */
         UNKNOWN
