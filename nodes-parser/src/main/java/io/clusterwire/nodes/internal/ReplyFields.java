@@ -57,12 +57,27 @@ public final class ReplyFields {
     }
 
     private Problem problem(String code, String field, RespValue found, String expected) {
-        return new Problem(code, problems.lineOf(found), place() + ", " + field, describe(found), expected);
+        return problem(code, field, found, describe(found), expected);
+    }
+
+    /** A problem of a value that has the right type, so that {@code found} must describe its content. */
+    public Problem problem(String code, String field, RespValue value, String found, String expected) {
+        return new Problem(code, problems.lineOf(value), place() + ", " + field, found, expected);
     }
 
     /** Reports what a strict reader accepts, because servers can send it. */
     public void reportUnusual(String code, String field, RespValue found, String expected) {
-        problems.addUnknown(code, problems.lineOf(found), place() + ", " + field, describe(found), expected);
+        reportUnusual(problem(code, field, found, expected));
+    }
+
+    public void reportUnusual(Problem problem) {
+        if (!problems.isStrict()) {
+            report(problem);
+        }
+    }
+
+    public void report(Problem problem) {
+        problems.add(problem);
     }
 
     public void reportMissing(String field) {

@@ -10,6 +10,7 @@ import io.clusterwire.nodes.internal.ReplyFields;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotRange;
+import io.clusterwire.slot.internal.Escaped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -57,17 +58,22 @@ final class ShardsReply {
         RespValue slots = members.get("slots");
         String id = fields.text(members.get("id"), "id");
         if (slots == null) {
-            fields.reportUnusual(Problem.BAD_REPLY, "keys", value, "slots");
+            fields.reportUnusual(fields.problem(Problem.BAD_REPLY, "keys", value, keys(members), "slots"));
         }
         Shard shard = new Shard(id, slots == null ? List.of() : slots(slots), nodes(nodes));
         if (!shard.slots().isEmpty() && shard.primary().isEmpty()) {
             fields.atNode(0);
-            String expected = "one primary that owns the slots";
+            long primaries = shard.nodes().stream()
+                    .filter(node -> node.role() == NodeRole.PRIMARY)
+                    .count();
+            String found = primaries == 0 ? "no primary" : primaries + " primaries";
+            Problem problem =
+                    fields.problem(Problem.NO_SINGLE_PRIMARY, "nodes", nodes, found, "one primary that owns the slots");
             // Servers can list two primaries or none during a failover. An unknown role is no such passing state.
             if (shard.nodes().stream().anyMatch(node -> node.role() == NodeRole.UNKNOWN)) {
-                fields.report(Problem.NO_SINGLE_PRIMARY, "nodes", nodes, expected);
+                fields.report(problem);
             } else {
-                fields.reportUnusual(Problem.NO_SINGLE_PRIMARY, "nodes", nodes, expected);
+                fields.reportUnusual(problem);
             }
         }
         return shard;
@@ -127,7 +133,8 @@ final class ShardsReply {
             return null;
         }
         if (hostKey == null) {
-            fields.reportUnusual(Problem.BAD_ADDRESS, "keys", value, "endpoint, ip or hostname");
+            fields.reportUnusual(
+                    fields.problem(Problem.BAD_ADDRESS, "keys", value, keys(members), "endpoint, ip or hostname"));
         }
         if (NodeRole.ofFlag(role) == NodeRole.UNKNOWN) {
             fields.reportUnusual(
@@ -145,5 +152,9 @@ final class ShardsReply {
     private @Nullable String text(Map<String, RespValue> members, String key) {
         String text = fields.textOrNull(members.get(key), key);
         return text == null || text.isEmpty() ? null : text;
+    }
+
+    private static String keys(Map<String, RespValue> members) {
+        return Escaped.of(String.join(", ", members.keySet()));
     }
 }

@@ -73,7 +73,7 @@ final class JoinedViews {
     /** The index of the first line of each view but the first. Adds a problem to the listing where that is a guess. */
     static List<Integer> starts(Listing listing) {
         boolean isFiltered =
-                listing.form == Form.NODES && listing.line(0).invocation.filter() != null;
+                listing.form == Form.NODES && listing.line(0).invocation.hasFilterOfLoop();
         if (!isFiltered && (listing.form != Form.NODES || !hasMyselfTwice(listing))) {
             return List.of();
         }
@@ -102,7 +102,7 @@ final class JoinedViews {
         return before.form == Form.NODES
                 && after.form == Form.NODES
                 && before.line(0).invocation.line() == after.line(0).invocation.line()
-                && after.line(0).invocation.filter() == null
+                && !after.line(0).invocation.hasFilterOfLoop()
                 && (before.hasRepeats() || after.hasRepeats());
     }
 
@@ -265,7 +265,7 @@ final class JoinedViews {
 
     private void reportDoubt(int node) {
         Line line = listing.line(nodes.lineIndex(node));
-        String expected = "an empty line before each reply; a node can be in the wrong view";
+        String expected = Headings.ADVICE + "; a node can be in the wrong view";
         listing.notes.ignore(
                 new Problem(Problem.MISSING_HEADING, line.number, "", Passwords.quote(line.text), expected));
     }

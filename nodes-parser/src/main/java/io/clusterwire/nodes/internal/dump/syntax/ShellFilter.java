@@ -1,0 +1,207 @@
+package io.clusterwire.nodes.internal.dump.syntax;
+
+import io.clusterwire.nodes.Problem;
+import io.clusterwire.nodes.internal.dump.syntax.ShellParser.Command;
+import io.clusterwire.nodes.internal.dump.syntax.ShellParser.Span;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a shell command can have removed a node from its listings. It can, unless each program that a listing
+ * passes through is {@linkplain TextProgram#keepsNodes known to keep all nodes}.
+ */
+public final class ShellFilter {
+    /** A longer command is not parsed, and each of its pipes counts as a filter. */
+    public static final int LONGEST = 32_768;
+
+    private static final Pattern REQUEST = Pattern.compile(
+            "(?i)cluster ++(?:nodes|slots|shards|links)|--cluster |redis-trib|node[^\\s/]{0,40}[.]conf\\b");
+    private static final Pattern ASSIGNMENT = Pattern.compile("\\w=\"?(?:\\$\\(|`)");
+    private static final Pattern TO_FILE = Pattern.compile("[ 1]>(?!&)");
+    private static final Pattern ECHO_LOOP =
+            Pattern.compile("\\| *+while (?:IFS= )?read (?:-r )?\\w++; *+do (?:echo|printf) [^;|&%#]*+; *+done");
+    private static final Set<String> GROUP_ENDS = Set.of("done", ")", "}", "fi", "esac", "end");
+    private static final Set<String> LOOPS = Set.of("for", "while", "do", "xargs", "parallel");
+    private static final Set<String> CONNECTORS = Set.of("nc", "ncat", "netcat", "socat", "telnet");
+    /** Other words with which a command asks several nodes, asks repeatedly, or reads several files. */
+    private static final Pattern SEVERAL =
+            Pattern.compile("pdsh|pssh|ansible|find|call|-[a-z]?r[a-z]?|.*(?:[*?]|\\{.*[.,]).*");
+
+    private final String text;
+    private final int line;
+    /** The indexes at which the text asks for a listing, or names a nodes.conf. */
+    private final BitSet requests = new BitSet();
+
+    private boolean repeats;
+    /** The first command that can remove nodes, from its program on. */
+    private final @Nullable Command filter;
+
+    private final TextProgram program;
+
+    /** Reads a command, or the lines of a loop. {@code line} is the number of its first line. */
+    public ShellFilter(String text, int line) {
+        this.text = text;
+        this.line = line;
+        REQUEST.matcher(text).results().forEach(request -> requests.set(request.start()));
+        repeats = requests.cardinality() > 1;
+        filter = find(new Span(0, text.length()), 0);
+        program = new TextProgram(filter == null ? List.of() : filter.words());
+    }
+
+    public boolean canRemoveNodes() {
+        return filter != null;
+    }
+
+    /** Whether the command is known to print a listing. Scripts and other files can contain one too. */
+    public boolean asksForListing() {
+        return !requests.isEmpty();
+    }
+
+    /** Whether the command can print several listings. */
+    public boolean repeats() {
+        return repeats;
+    }
+
+    /** Whether the filter reads files, and no pipe. */
+    public boolean readsFiles() {
+        return filter != null && text.charAt(filter.span().from()) != '|';
+    }
+
+    /** False if the filter would have removed this line of a node. Several requests can have different filters. */
+    public boolean canPrint(String node) {
+        return requests.cardinality() > 1 || program.canPrint(node);
+    }
+
+    /** The problem of a listing that has passed through the filter. */
+    public Problem problem() {
+        int at = filter == null ? 0 : filter.span().from();
+        int number =
+                line + (int) text.chars().limit(at + 1L).filter(c -> c == '\n').count();
+        String found = text.substring(readsFiles() ? text.lastIndexOf('\n', at) + 1 : at)
+                .split("\n", 2)[0];
+        String code = readsFiles() ? Problem.SHORTENED : Problem.FILTERED_OUTPUT;
+        return new Problem(code, number, "", Passwords.quote(found), "the whole output");
+    }
+
+    private @Nullable Command find(Span span, int depth) {
+        if (text.length() > LONGEST || depth > ShellParser.MAX_DEPTH) {
+            int pipe = text.indexOf('|', Math.max(span.from(), requests.nextSetBit(0)));
+            repeats = true;
+            return pipe < 0 ? null : new Command(new Span(pipe, pipe), List.of(), List.of());
+        }
+        List<List<Command>> pipelines = ShellParser.pipelines(text, span);
+        // Unless a pipeline asks for the listing and prints it, any can print it: from a file, a variable or a
+        // function.
+        boolean isKnown = !text.contains("() {")
+                && !text.contains("(){")
+                && pipelines.stream().anyMatch(this::printsListing);
+        for (List<Command> pipeline : pipelines) {
+            repeats |= pipeline.stream().anyMatch(command -> hasAny(command, LOOPS));
+            boolean counts = !isKnown || printsListing(pipeline) || endsGroupWithListing(pipeline.get(0));
+            Command found = counts ? inPipeline(pipeline, depth) : null;
+            if (found != null) {
+                return found;
+            }
+        }
+        return null;
+    }
+
+    private boolean printsListing(List<Command> pipeline) {
+        Command first = pipeline.get(0);
+        Span whole = new Span(
+                first.span().from(), pipeline.get(pipeline.size() - 1).span().to());
+        int request = lastRequest(whole);
+        if (request < 0) {
+            return false;
+        }
+        String before = text.substring(whole.from(), request);
+        boolean isHeading = pipeline.size() == 1 && first.words().contains("echo") && !before.contains("-cli");
+        return !isHeading
+                && !first.words().contains("for")
+                && !ASSIGNMENT.matcher(before).find()
+                && !TO_FILE.matcher(text).region(request, whole.to()).find();
+    }
+
+    private boolean endsGroupWithListing(Command command) {
+        return hasAny(command, GROUP_ENDS)
+                && requests.previousSetBit(command.span().from()) >= 0;
+    }
+
+    private @Nullable Command inPipeline(List<Command> pipeline, int depth) {
+        Command found = inSource(pipeline.get(0), depth);
+        boolean isListing = endsGroupWithListing(pipeline.get(0));
+        for (int i = 1; i < pipeline.size(); i++) {
+            Command command = pipeline.get(i);
+            TextProgram next = new TextProgram(command.words());
+            isListing |= lastRequest(pipeline.get(i - 1).span()) >= 0;
+            if (next.onlyCounts()) {
+                return null;
+            } else if (next.keepsNodes()
+                    || ECHO_LOOP
+                            .matcher(text)
+                            .region(command.span().from(), text.length())
+                            .lookingAt()) {
+                continue;
+            }
+            if (isSource(command, isListing)) {
+                found = inSource(command, depth);
+            } else if (found == null && (isListing || command.words().stream().anyMatch(TextProgram::isSelector))) {
+                found = command;
+            }
+        }
+        return found;
+    }
+
+    /** Whether a command takes hosts, files or requests from its pipe, and prints the listing itself. */
+    private boolean isSource(Command command, boolean readsListing) {
+        return hasClient(command)
+                || hasAny(command, CONNECTORS)
+                || (hasAny(command, LOOPS)
+                        && (!readsListing
+                                || command.words().contains("cat")
+                                || requests.nextSetBit(command.span().from()) >= 0));
+    }
+
+    /** The filter within a command that reads no listing from a pipe: a program that reads files, or a quoted command. */
+    private @Nullable Command inSource(Command command, int depth) {
+        repeats |= command.words().stream()
+                .anyMatch(word -> word.length() <= 200 && SEVERAL.matcher(word).matches());
+        List<String> call = command.words().stream()
+                .dropWhile(word -> !TextProgram.isSelector(word))
+                .toList();
+        if (call.size() > 1 && !hasClient(command) && !hasAny(command, Set.of("echo", "for", "cat"))) {
+            TextProgram reader = new TextProgram(call);
+            return reader.keepsNodes() || reader.onlyCounts() ? null : new Command(command.span(), call, List.of());
+        }
+        int request = lastRequest(command.span());
+        for (Span quoted : command.quoted()) {
+            boolean isCommand = request >= 0
+                    ? lastRequest(quoted) == request
+                    : !command.words().contains("for")
+                            && text.substring(quoted.from(), quoted.to()).contains(" | ");
+            Command found = isCommand ? find(quoted, depth + 1) : null;
+            if (found != null) {
+                return found;
+            }
+        }
+        return null;
+    }
+
+    /** The index of the last request in a span; -1 if it has none. */
+    private int lastRequest(Span span) {
+        int request = requests.previousSetBit(span.to() - 1);
+        return request >= span.from() ? request : -1;
+    }
+
+    private static boolean hasClient(Command command) {
+        return command.words().stream()
+                .anyMatch(word -> !ClientOptions.program(word).isEmpty());
+    }
+
+    private static boolean hasAny(Command command, Set<String> words) {
+        return command.words().stream().anyMatch(words::contains);
+    }
+}

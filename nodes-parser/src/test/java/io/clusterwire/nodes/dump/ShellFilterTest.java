@@ -1,0 +1,206 @@
+package io.clusterwire.nodes.dump;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.condition.OS.LINUX;
+
+import io.clusterwire.nodes.check.CheckReport.State;
+import io.clusterwire.nodes.check.Finding;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A shell runs each command on saved replies. The ground truth is the verdict on those replies in separate files. */
+@EnabledOnOs(LINUX)
+class ShellFilterTest {
+    private static final int NODES = 6;
+    private static final int ALL = 16383;
+    private static final int WITH_GAP = 16000;
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "EACH ASK nodes; done",
+                "EACH ASK nodes | sed \"s/^/$h: /\"; done",
+                "EACH ASK nodes | sed -E -e \"s|^|$h: |\" -e 's/\\r$//'; done",
+                "EACH ASK nodes | sed '/^Warning/d; s/192.0.2./198.51.100./'; done",
+                "EACH ASK nodes | awk -v h=$h '{print h \": \" $0}'; done",
+                "EACH ASK nodes 2>&1 | grep -iv 'using a password'; done",
+                "EACH ASK nodes; done | grep -vE '^Warning|Defaulted' | tr -d '\\r' | tee all.txt",
+                "EACH ASK nodes | grep -E --color=never 'fail|$'; done",
+                "EACH echo \"host $h\"; ASK nodes | sort -k2; done",
+                "EACH ASK nodes | while read -r l; do echo \"$h: $l\"; done; done",
+                "EACH ASK nodes && echo \"was $h\" | cut -c1-6; done",
+                "EACH ASK nodes || ASK info | head -1; done",
+                "EACH n=$(ASK nodes | grep master); ASK nodes; done",
+                "EACH ASK nodes | grep -q master && ASK nodes; done",
+                "EACH\nASK nodes\nASK info | grep nothing\ndone",
+                "EACH ASK nodes; ASK slots; done",
+                "ls | grep '^n' | while read h; do ASK nodes; done",
+                "grep -v vars */nodes.conf",
+                "grep . */nodes.conf",
+                "tail -n +1 */nodes.conf"
+            })
+    void shouldGiveTheStateOfTheRepliesIfNoNodeIsRemoved(String command) throws Exception {
+        for (int last : List.of(ALL, WITH_GAP)) {
+            Verdict truth = Verdict.of(save(last));
+            String text = paste(command);
+
+            assertThat(truth.state()).isEqualTo(last == ALL ? State.OK : State.DOWN);
+            assertThat(Verdict.of(text).state()).as(text).isEqualTo(truth.state());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "EACH ASK nodes | grep myself; done",
+                "EACH ASK nodes | grep -v -e Warning -e a3a3; done",
+                "EACH ASK nodes | grep -v 'Warning\\|a3a3'; done",
+                "EACH ASK nodes | grep -m2 .; done",
+                "EACH ASK nodes | sed \"s/^/$h: /;/a3a3/d\"; done",
+                "EACH ASK nodes | sed \"s/^/$h: /\" | grep myself; done",
+                "EACH ASK nodes | sed 's/connected.*/connected/'; done",
+                "EACH ASK nodes | awk '!/a3a3/ {print $0}'; done",
+                "EACH ASK nodes | sort -u -k8,8; done",
+                "EACH ASK nodes | ./own-line; done",
+                "EACH ASK nodes | LC_ALL=C grep myself; done",
+                "EACH ASK nodes | { grep myself || true; }; done",
+                "EACH ASK nodes | while read l; do echo \"$l\"; break; done; done",
+                "EACH echo \"$h: $(ASK nodes | grep myself)\"; done",
+                "EACH sh -c \"ASK nodes | grep myself\"; done",
+                "EACH n=$(ASK nodes); echo \"$n\" | grep myself; done",
+                "EACH ASK nodes > f; grep myself f; done",
+                "EACH if true; then ASK nodes; fi | grep myself; done",
+                "ask() { ASK nodes; }; EACH ask | grep myself; done",
+                "EACH\nASK nodes |\ngrep myself\ndone",
+                "EACH\nASK nodes\ntrue\ntrue\ntrue\ntrue\ntrue\ntrue\ntrue\ntrue\ntrue\ntrue\ndone | grep myself",
+                "for f in */nodes.conf; do grep myself $f; done",
+                "grep myself */nodes.conf",
+                "grep -h -e myself n1/nodes.conf n2/nodes.conf",
+                "grep -r myself n1 n2",
+                "awk '/myself/' */nodes.conf",
+                "head -n 2 */nodes.conf",
+                "find . -name nodes.conf | xargs grep myself",
+                "find . -name nodes.conf -exec grep -H myself {} \\;"
+            })
+    void shouldConcludeNothingFromWhatAFilterRemoves(String command) throws Exception {
+        save(ALL);
+        String text = paste(command);
+        Verdict healthy = Verdict.of(text);
+
+        assertThat(healthy.state()).as(text).isNotEqualTo(State.DOWN);
+        assertThat(healthy.has(Finding.SEPARATE_CLUSTERS)).as(text).isFalse();
+        save(WITH_GAP);
+        assertThat(Verdict.of(paste(command)).state()).isNotEqualTo(State.OK);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"$ redis-cli cluster nodes | grep fail\n", "$ ps ax | grep redis\n", "$ tail redis.log\n"})
+    void shouldNotApplyTheFilterOfAnotherCommand(String other) {
+        String whole = "$ redis-cli cluster nodes\n" + nodes(1, WITH_GAP);
+
+        assertThat(Verdict.of(other + whole).state()).isEqualTo(State.DOWN);
+        assertThat(Verdict.of(whole + other).state()).isEqualTo(State.DOWN);
+    }
+
+    @Test
+    void shouldApplyAFilterToTheFileThatItHasWritten() {
+        String commands = "$ redis-cli cluster nodes | cut -c-99 > f\n$ cat f\n";
+
+        assertThat(Verdict.of(commands + nodes(1, WITH_GAP)).state()).isEqualTo(State.UNKNOWN);
+    }
+
+    @Test
+    void shouldTellTwoClustersFromExcerptsWithAllSlots() {
+        String one = "$ redis-cli cluster nodes | head\n" + nodes(1, ALL);
+
+        assertThat(Verdict.of(one + one.replaceAll("a(?=[0-9])", "b")).has(Finding.SEPARATE_CLUSTERS))
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"$(", "'", "(", "`a ", "\\", "|"})
+    void shouldTakeAnUnreadableCommandForAFilter(String sign) {
+        for (int count : List.of(1, 99, 99_999)) {
+            String command = "$ redis-cli cluster nodes | " + sign.repeat(count) + "x\n";
+
+            assertThat(Dumps.read(command + nodes(1, ALL)).lacksLines()).isTrue();
+        }
+    }
+
+    /** Saves the replies of each node in its folder, and returns those of CLUSTER NODES. */
+    private List<String> save(int lastSlot) throws Exception {
+        List<String> replies = new ArrayList<>();
+        for (int node = 1; node <= NODES; node++) {
+            Path own = Files.createDirectories(folder.resolve("n" + node));
+            String reply = nodes(node, lastSlot);
+            replies.add(reply);
+            Files.writeString(own.resolve("nodes"), reply);
+            Files.writeString(own.resolve("nodes.conf"), reply + "vars currentEpoch 3 lastVoteEpoch 0\n");
+            Files.writeString(own.resolve("slots"), slots(lastSlot));
+            Files.writeString(own.resolve("info"), "cluster_size:3\n");
+        }
+        program("valkey-cli", "cat \"$2/$4\"");
+        program("own-line", "grep myself");
+        return replies;
+    }
+
+    private void program(String name, String script) throws Exception {
+        Path file = Files.writeString(folder.resolve(name), "#!/bin/sh\n" + script + "\n");
+        assertThat(file.toFile().setExecutable(true)).isTrue();
+    }
+
+    private String paste(String form) throws Exception {
+        String command =
+                form.replace("EACH", "for h in n1 n2 n3 n4 n5 n6; do").replace("ASK", "./valkey-cli -h $h cluster");
+        Process shell = new ProcessBuilder("sh", "-c", command)
+                .directory(folder.toFile())
+                .start();
+        String output = new String(shell.getInputStream().readAllBytes(), UTF_8);
+
+        assertThat(shell.getErrorStream()).hasContent("");
+        shell.waitFor();
+        return "$ " + command.replace("\n", "\n> ") + "\n" + output;
+    }
+
+    private static String nodes(int queried, int lastSlot) {
+        return IntStream.rangeClosed(1, NODES)
+                .mapToObj(node -> "%s 192.0.2.%d:6379@16379 %s%s 0 0 %d connected%s\n"
+                        .formatted(
+                                id(node),
+                                node,
+                                node == queried ? "myself," : "",
+                                node <= 3 ? "master -" : "slave " + id(node - 3),
+                                (node - 1) % 3 + 1,
+                                node <= 3 ? " " + range(node, lastSlot) : ""))
+                .collect(Collectors.joining());
+    }
+
+    private static String slots(int lastSlot) {
+        String node = "192.0.2.%d\n6379\n%s\n\n";
+        return IntStream.rangeClosed(1, 3)
+                .mapToObj(i -> range(i, lastSlot).replace('-', '\n') + "\n"
+                        + node.repeat(2).formatted(i, id(i), i + 3, id(i + 3)))
+                .collect(Collectors.joining());
+    }
+
+    private static String range(int primary, int lastSlot) {
+        return List.of("0-4999", "5000-9999", "10000-" + lastSlot).get(primary - 1);
+    }
+
+    private static String id(int node) {
+        return ("a" + node).repeat(20);
+    }
+}
