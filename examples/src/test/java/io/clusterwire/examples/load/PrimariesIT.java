@@ -86,6 +86,34 @@ class PrimariesIT {
     }
 
     @Test
+    void noticesEachFailoverThatWasUndone() {
+        connect("");
+        TestNode replica = primary.replicas().get(0);
+        for (int round = 0; round < 2; round++) {
+            replica.failOver();
+            primary.failOver();
+            assertThat(failure()).contains("the primary " + primary + " was replaced for a part of the load");
+
+            before = Primaries.of(client);
+            assertThat(failure()).isEmpty();
+        }
+    }
+
+    @Test
+    void ignoresAPrimaryThatForgetsAnEarlierPromotion() {
+        TestNode promoted = primary.replicas().get(0);
+        promoted.failOver();
+        primary.kill();
+        connect("");
+        promoted.text("CONFIG", "SET", "repl-backlog-ttl", "1");
+        cluster.await(
+                "the end of the backlog",
+                () -> promoted.text("INFO", "replication").contains("master_replid2:" + "0".repeat(40)));
+
+        assertThat(failure()).isEmpty();
+    }
+
+    @Test
     void worksWithTheFewestPermissions() {
         for (TestNode node : cluster.nodes()) {
             node.text("ACL", "SETUSER", "loader", "on", ">secret", "+cluster|slots");
@@ -102,7 +130,7 @@ class PrimariesIT {
         assertThat(failure()).isEmpty();
 
         primary.closeClients();
-        assertThat(failure().orElseThrow()).startsWith("a connection was lost");
+        assertThat(failure()).contains("a connection was lost, and a primary may have restarted");
 
         replica.failOver();
         assertThat(failure().orElseThrow()).contains("has replaced its primary");
