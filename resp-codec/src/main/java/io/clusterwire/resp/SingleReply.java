@@ -26,11 +26,11 @@ final class SingleReply {
     private SingleReply() {}
 
     static <T> @Nullable T decode(byte[] bytes, int from, int length, ReplyDecoder<T> decoder, RespLimits limits) {
-        Object read = ReplyReader.readShort(bytes, from, length, decoder.plain);
+        Object read = ReplyReader.decodeScalar(bytes, from, length, decoder.plain);
         if (read == UNREAD
                 && length > 0
                 && bytes[from] == '-'
-                && ReplyReader.readShort(bytes, from, length, ReplyDecoder.VALUE) instanceof RespValue error) {
+                && ReplyReader.decodeScalar(bytes, from, length, ReplyDecoder.VALUE) instanceof RespValue error) {
             return (T) ValueConverter.OWNED.convert(error, decoder);
         }
         int end = length;
