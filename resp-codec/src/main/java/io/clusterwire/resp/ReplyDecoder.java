@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,9 +72,7 @@ public final class ReplyDecoder<T> {
 
     private static final ReplyDecoder<Elements> ARRAY = new ReplyDecoder<>("an array", Form.NONE);
 
-    /** The name of the plain form of a map with functions. */
-    private static final String ENTRIES = "entriesOf";
-
+    /** Only for {@link #toString}. */
     private final String name;
 
     /** What collects the children of an aggregate. */
@@ -106,10 +105,14 @@ public final class ReplyDecoder<T> {
     private @Nullable ReplyDecoder<?> pairs;
 
     private ReplyDecoder(String name, Form form, ReplyDecoder<?>... parts) {
+        this(name, form, false, parts);
+    }
+
+    private ReplyDecoder(String name, Form form, boolean listsEntries, ReplyDecoder<?>... parts) {
         this.name = name;
         this.form = form;
         this.parts = parts;
-        listsEntries = name.equals(ENTRIES);
+        this.listsEntries = listsEntries;
         isListOfArrays = form == Form.LIST && parts[0].isRecord();
         source = null;
         function = null;
@@ -121,7 +124,7 @@ public final class ReplyDecoder<T> {
         } else if (Arrays.asList(plainParts).contains(LAYOUT)) {
             plain = LAYOUT;
         } else {
-            plain = new ReplyDecoder<>(form == Form.MAP ? ENTRIES : name, form, plainParts);
+            plain = new ReplyDecoder<>(name, form, form == Form.MAP, plainParts);
         }
     }
 
@@ -350,7 +353,8 @@ public final class ReplyDecoder<T> {
             pairs = known;
         } else if (known == null) {
             ReplyDecoder<?> pair = new ReplyDecoder<>(toString(), Form.PAIR, ofChild(0), ofChild(1));
-            known = new ReplyDecoder<>(name, form == Form.MAP ? Form.PAIRS_TO_MAP : Form.PAIRS_TO_LIST, pair);
+            known = new ReplyDecoder<>(
+                    name, form == Form.MAP ? Form.PAIRS_TO_MAP : Form.PAIRS_TO_LIST, listsEntries, pair);
             pairs = known;
         }
         return known;
@@ -358,7 +362,13 @@ public final class ReplyDecoder<T> {
 
     /** {@return whether two plain decoders give the same results} A caller may create a decoder for each call. */
     boolean isLike(ReplyDecoder<?> other) {
-        return this == other || toString().equals(other.toString());
+        if (this == other || parts.length == 0) {
+            return this == other; // Those without parts are constants.
+        }
+        return form == other.form
+                && listsEntries == other.listsEntries
+                && parts.length == other.parts.length
+                && IntStream.range(0, parts.length).allMatch(i -> parts[i].isLike(other.parts[i]));
     }
 
     boolean givesValue() {

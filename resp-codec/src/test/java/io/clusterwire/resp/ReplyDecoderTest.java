@@ -8,6 +8,7 @@ import static io.clusterwire.resp.ReplyDecoder.STRING;
 import static io.clusterwire.resp.ReplyDecoder.VALUE;
 import static io.clusterwire.resp.ReplyDecoder.listOf;
 import static io.clusterwire.resp.ReplyDecoder.mapOf;
+import static io.clusterwire.resp.ReplyDecoder.tupleOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -274,6 +275,32 @@ class ReplyDecoderTest {
                 }))
                 .isLessThan(200_000);
         assertThat(results).hasSize(1);
+    }
+
+    @Test
+    void shouldBeLikeOnlyADecoderOfTheSameStructure() {
+        List<ReplyDecoder<?>> first = differentDecoders();
+        List<ReplyDecoder<?>> second = differentDecoders();
+        for (int i = 0; i < first.size(); i++) {
+            ReplyDecoder<?> plain = first.get(i).plain;
+            assertThat(second).filteredOn(other -> plain.isLike(other.plain)).containsExactly(second.get(i));
+        }
+    }
+
+    private static List<ReplyDecoder<?>> differentDecoders() {
+        return List.of(
+                STRING,
+                BYTES,
+                VALUE,
+                ReplyDecoder.SPELLED_VALUE,
+                listOf(STRING),
+                listOf(listOf(STRING)),
+                listOf(listOf(LONG)),
+                mapOf(STRING, LONG),
+                mapOf(STRING, STRING),
+                mapOf(STRING, STRING.map(String::length)),
+                tupleOf(STRING, STRING, (a, b) -> a),
+                tupleOf(STRING, STRING, STRING, (a, b, c) -> a));
     }
 
     private static byte[] wire(String reply) {
