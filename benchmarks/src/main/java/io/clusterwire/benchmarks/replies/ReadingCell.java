@@ -24,7 +24,8 @@ final class ReadingCell {
         DIRECT_WHOLE,
         HEAP_PIECES,
         DIRECT_PIECES,
-        STREAM
+        /** Both libraries read from a socket on loopback, so the time includes their system calls. */
+        SOCKET
     }
 
     private final ReplyKind kind;
@@ -48,7 +49,7 @@ final class ReadingCell {
         in = arrival == Arrival.DIRECT_WHOLE || arrival == Arrival.DIRECT_PIECES
                 ? ByteBufAllocator.DEFAULT.directBuffer(length).writeBytes(replies.bytes())
                 : Unpooled.wrappedBuffer(replies.bytes());
-        sender = arrival == Arrival.STREAM && kind.usesSocket() ? new LoopbackSender(replies.bytes()) : null;
+        sender = arrival == Arrival.SOCKET ? new LoopbackSender(replies.bytes()) : null;
         InputStream source = sender == null ? new Source() : sender.input();
         stream = new ReplyStream(source).largeReads(kind.variant() == ReplyKind.Variant.LARGE_READS);
         jedis = new RedisInputStream(source);
@@ -56,7 +57,7 @@ final class ReadingCell {
 
     void ours(Consumer<@Nullable Object> results) throws IOException {
         startReplies();
-        if (arrival == Arrival.STREAM) {
+        if (arrival == Arrival.SOCKET) {
             for (int i = 0; i < count; i++) {
                 results.accept(stream.read(decoder));
             }
