@@ -105,6 +105,13 @@
       <artifactId>netty-codec-redis</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-native-epoll</artifactId>
+      <classifier>linux-x86_64</classifier>
+      <!-- Netty's BOM sets the scope runtime. -->
+      <scope>compile</scope>
+    </dependency>
+    <dependency>
       <!-- Without a binding, the peers print a warning in every JVM. -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,7 +30,7 @@ final class CompareClients {
     private static final String USAGE = """
             Usage: clients.sh [--short] [--gets] [--mixed] [--pipeline] [--connections] SERVER
             Starts SERVER (the path of valkey-server or redis-server, 7.0 or later) on loopback and compares clients.
-              --gets         GETs on one primary
+              --gets         GETs on three primaries; Jedis also with a shared executor, and our client also with epoll
               --mixed        calls of several kinds on three primaries
               --pipeline     the codec alone on one socket
               --connections  large and small SETs from 32 threads, with 1 and 8 connections to one primary
@@ -59,9 +60,9 @@ final class CompareClients {
         ExecutorService pool = Executors.newCachedThreadPool();
         try {
             if (gets) {
-                try (TestCluster cluster = start(rest.get(0), 1);
+                try (TestCluster cluster = start(rest.get(0), 3);
                         Loads loads = new Loads(cluster.node(0).port())) {
-                    compare(loads.all(), pool, millis);
+                    compareGets(loads.all(), pool, millis);
                 }
             }
             if (mixed) {
@@ -74,7 +75,7 @@ final class CompareClients {
                 try (TestCluster cluster = start(rest.get(0), 1);
                         SocketLoads loads = new SocketLoads(
                                 cluster.node(0).host(), cluster.node(0).port())) {
-                    compare(loads.all(), pool, millis);
+                    System.out.print(table(measure(loads.all(), pool, millis, () -> 0)));
                 }
             }
             if (connections) {
@@ -107,7 +108,7 @@ final class CompareClients {
     private static Map<Load, List<Load.Sample>> measure(
             List<Load> loads, ExecutorService pool, long millis, LongSupplier foreignCpuNanos)
             throws InterruptedException, ExecutionException {
-        Map<Load, List<Load.Sample>> samples = new HashMap<>();
+        Map<Load, List<Load.Sample>> samples = new LinkedHashMap<>();
         for (int pass = 1; pass <= WARM_UPS + SAMPLES; pass++) {
             System.err.println("pass " + pass + " of " + (WARM_UPS + SAMPLES));
             for (Load load : loads) {
@@ -165,24 +166,56 @@ final class CompareClients {
         return medians;
     }
 
-    private static void compare(List<Load> loads, ExecutorService pool, long millis)
+    private static void compareGets(List<Load> loads, ExecutorService pool, long millis)
             throws InterruptedException, ExecutionException {
-        Map<Load, List<Load.Sample>> samples = measure(loads, pool, millis, () -> 0);
-        System.out.println(
-                "Medians of " + SAMPLES
-                        + " samples. Each thread sends `depth` GETs and waits for all replies; p99 is the time of such a round.\n");
-        System.out.println(
-                "| client | threads | depth | CPU us/GET (range) | GETs/s | p99 us | CPU of Jedis : this (range) |\n|---|---:|---:|---:|---:|---:|---:|");
         for (Load load : loads) {
-            Load jedis = loads.stream()
-                    .filter(peer -> peer.client().startsWith("Jedis")
-                            && peer.threads() == load.threads()
-                            && peer.depth() == load.depth())
-                    .findFirst()
-                    .orElseThrow();
-            List<Load.Sample> own = Objects.requireNonNull(samples.get(load));
-            System.out.println(row(load, own) + " " + ratio(Objects.requireNonNull(samples.get(jedis)), own) + " |");
+            if (load.client().equals(Loads.EPOLL)) {
+                // Ten loads warm up NIO, and only this one warms up epoll. The compiler's time counts as CPU time.
+                load.measure(pool, 10 * millis);
+            }
         }
+        Map<Load, List<Load.Sample>> samples = measure(loads, pool, millis, () -> 0);
+        System.out.println(table(samples));
+        System.out.println(gainOfEpoll(samples));
+    }
+
+    /** {@return a row for each load, with its ratio to each form of Jedis that has the same threads and depth} */
+    static String table(Map<Load, List<Load.Sample>> samples) {
+        boolean hasExecutor = samples.keySet().stream().map(Load::client).anyMatch(Loads.SHARED_EXECUTOR::equals);
+        Predicate<String> isDefaultJedis =
+                client -> client.startsWith("Jedis") && !client.equals(Loads.SHARED_EXECUTOR);
+        StringBuilder out = new StringBuilder("Medians of " + SAMPLES + " samples. ")
+                .append("Each thread sends `depth` GETs and waits for all replies; p99 is the time of such a round.\n")
+                .append("\n| client | threads | depth | CPU us/GET (range) | GETs/s | p99 us |")
+                .append(" CPU of Jedis : this (range) |" + (hasExecutor ? " the same, shared executor |" : ""))
+                .append("\n|---|" + "---:|".repeat(hasExecutor ? 7 : 6) + "\n");
+        samples.forEach((load, own) -> {
+            out.append(row(load, own) + " " + ratioTo(isDefaultJedis, load, samples));
+            if (hasExecutor) {
+                out.append(" | " + ratioTo(Loads.SHARED_EXECUTOR::equals, load, samples));
+            }
+            out.append(" |\n");
+        });
+        return out.toString();
+    }
+
+    static String gainOfEpoll(Map<Load, List<Load.Sample>> samples) {
+        return samples.keySet().stream()
+                .filter(load -> load.client().equals(Loads.EPOLL))
+                .map(load -> "CPU of NIO : epoll, one call in flight: " + ratioTo(Loads.FUTURES::equals, load, samples))
+                .findFirst()
+                .orElse("Netty's epoll transport was not measured. It needs Linux on x86-64.");
+    }
+
+    /** {@return the ratio to a client with the threads and depth of a load; empty if there is none} */
+    private static String ratioTo(Predicate<String> client, Load load, Map<Load, List<Load.Sample>> samples) {
+        for (Map.Entry<Load, List<Load.Sample>> entry : samples.entrySet()) {
+            Load peer = entry.getKey();
+            if (client.test(peer.client()) && peer.threads() == load.threads() && peer.depth() == load.depth()) {
+                return ratio(entry.getValue(), Objects.requireNonNull(samples.get(load)));
+            }
+        }
+        return "";
     }
 
     /** Divides samples of the same pass, because the speed of a machine drifts between passes. */

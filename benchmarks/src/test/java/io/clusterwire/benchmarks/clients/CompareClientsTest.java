@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -37,6 +38,28 @@ class CompareClientsTest {
     @Test
     void shouldDivideSamplesOfTheSamePass() {
         assertThat(CompareClients.ratio(costing(2, 8, 3), costing(1, 8, 6))).isEqualTo("1.0 (0.50-2.0)");
+    }
+
+    @Test
+    void shouldCompareWithThePeersOfTheSameThreadsAndDepth() {
+        Map<Load, List<Load.Sample>> samples = Map.of(
+                load(Loads.FUTURES, 1, 16), costing(10),
+                load("Jedis, pipeline", 1, 16), costing(70),
+                load(Loads.SHARED_EXECUTOR, 1, 16), costing(20),
+                load(Loads.FUTURES, 1, 1), costing(300),
+                load(Loads.EPOLL, 1, 1), costing(200),
+                load("Jedis, pool", 1, 1), costing(150),
+                load("Jedis, pool", 64, 1), costing(900));
+        assertThat(CompareClients.table(samples).lines())
+                .anyMatch(
+                        row -> row.contains("futures | 1 | 16 |") && row.endsWith("| 7.0 (7.0-7.0) | 2.0 (2.0-2.0) |"))
+                .anyMatch(row -> row.contains("futures | 1 | 1 |") && row.endsWith("| 0.50 (0.50-0.50) |  |"));
+        assertThat(CompareClients.gainOfEpoll(samples)).endsWith(": 1.5 (1.5-1.5)");
+        assertThat(CompareClients.gainOfEpoll(Map.of())).contains("not measured");
+    }
+
+    private static Load load(String client, int threads, int depth) {
+        return new Load(client, threads, depth, () -> {});
     }
 
     private static List<Load.Sample> costing(long... nanos) {
