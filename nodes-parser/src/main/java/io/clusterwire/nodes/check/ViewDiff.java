@@ -2,6 +2,7 @@ package io.clusterwire.nodes.check;
 
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.internal.check.facts.ViewFacts;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotRange;

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.nodes.ClusterNodeBuilder;
 import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.internal.check.facts.Findings;
 import io.clusterwire.slot.SlotSet;
 import java.util.LinkedHashMap;
 import java.util.List;

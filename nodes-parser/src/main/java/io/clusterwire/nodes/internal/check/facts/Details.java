@@ -1,0 +1,24 @@
+package io.clusterwire.nodes.internal.check.facts;
+
+/** The details of findings that have no constant in the API. They select the advice, and are released in JSON. */
+public final class Details {
+    /** Of unreachable nodes that have all replied to the collect script: their number. */
+    public static final String REPLIED = "replied";
+    /** Of a failed primary that has been replaced in another view: the id of the new owner. */
+    public static final String SUCCESSOR = "successor";
+    /** Of slots whose owner CLUSTER SHARDS does not show: the number of ambiguous shards. */
+    public static final String AMBIGUOUS_SHARDS = "ambiguousShards";
+    /** Of an open slot that a tool was moving: the {@code String} {@code "running"}. */
+    public static final String MIGRATION = "migration";
+    /** Of an open slot that only a replica has marked: the id of its primary. */
+    public static final String AT_REPLICA = "replicaOf";
+    /** Of a failure in a pasted CLUSTER INFO that a healthy one follows: the name of its view. */
+    public static final String HEALTHY_LATER = "healthyLater";
+
+    /** The direction of an open slot at its source. */
+    public static final String MIGRATING = "migrating";
+    /** The direction of an open slot at its target. */
+    public static final String IMPORTING = "importing";
+
+    private Details() {}
+}

@@ -1,0 +1,207 @@
+package io.clusterwire.nodes.internal.check.facts;
+
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.Problem;
+import io.clusterwire.nodes.TopologyFormat;
+import io.clusterwire.nodes.dump.Dump;
+import io.clusterwire.slot.NodeId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The views of one cluster. Nothing follows from differences between clusters, and MEET would merge them. */
+public final class ViewGroup {
+    /** All views, in their order. */
+    public final List<ViewFacts> views = new ArrayList<>();
+    /** The views that show the present state of the cluster: neither older ones nor those of stray or gone nodes. */
+    public final List<ViewFacts> current = new ArrayList<>();
+    /** The nodes that lost their nodes.conf. */
+    public final List<Strays.Stray> strays = new ArrayList<>();
+
+    /** The views of nodes that were gone when the collect script ended. They stay current if no other view is. */
+    public final List<ViewFacts> gone = new ArrayList<>();
+
+    private ViewGroup() {}
+
+    /** Groups views by their members; at least one group. Views without slot owners, such as that of a new node, belong to the first. */
+    public static List<ViewGroup> of(List<ViewFacts> views) {
+        Set<ViewFacts> latest = latest(views);
+        Map<ViewFacts, ViewFacts> links = link(views);
+        Map<ViewFacts, Strays.Stray> strays = Strays.find(latest);
+        Map<ViewFacts, ViewFacts> homes = new HashMap<>();
+        strays.forEach((facts, stray) -> homes.put(root(links, facts), root(links, stray.cluster())));
+        links.putAll(homes);
+        Map<ViewFacts, ViewGroup> groups = new LinkedHashMap<>();
+        views.stream()
+                .filter(ViewGroup::showsCluster)
+                .forEach(facts -> groups.computeIfAbsent(root(links, facts), key -> new ViewGroup()));
+        List<ViewGroup> all = groups.isEmpty() ? List.of(new ViewGroup()) : List.copyOf(groups.values());
+        for (ViewFacts facts : views) {
+            ViewGroup group = groups.getOrDefault(root(links, facts), all.get(0));
+            group.views.add(facts);
+            if (strays.containsKey(facts)) {
+                group.strays.add(strays.get(facts));
+            } else if (latest.contains(facts)) {
+                group.current.add(facts);
+            }
+        }
+        all.forEach(ViewGroup::findGone);
+        return all;
+    }
+
+    /** Nothing records what changed after the view of such a node, so that view cannot be compared with others. */
+    private void findGone() {
+        current.stream().filter(facts -> facts.secondLook.isGone()).forEach(gone::add);
+        if (current.stream().anyMatch(facts -> !facts.secondLook.isGone() && showsCluster(facts))) {
+            current.removeIf(facts -> facts.secondLook.isGone());
+        }
+    }
+
+    /** The own lines of the nodes of {@link #gone} that run, and only refuse clients. */
+    public List<ClusterNode> refusingNodes() {
+        return gone.stream()
+                .filter(facts -> !facts.secondLook.refusal().isEmpty())
+                .map(facts -> facts.view.myself().orElseThrow())
+                .toList();
+    }
+
+    /** False for excerpts that lack slots: those of one cluster need have no node in common. */
+    public boolean isClusterOfItsOwn() {
+        return views.stream()
+                .anyMatch(facts -> showsCluster(facts)
+                        && (!facts.mayOmitMembers || facts.missingSlots().isEmpty()));
+    }
+
+    private static boolean showsCluster(ViewFacts facts) {
+        return facts.hasOwners() && ViewFacts.showsVoters(facts.format());
+    }
+
+    /** Links views that share a member into trees. */
+    private static Map<ViewFacts, ViewFacts> link(List<ViewFacts> views) {
+        Map<ViewFacts, ViewFacts> links = new HashMap<>();
+        Map<NodeId, ViewFacts> first = new HashMap<>();
+        for (ViewFacts facts : views) {
+            ViewFacts linked = facts;
+            for (ClusterNode node : showsCluster(facts) ? facts.view.nodes() : List.<ClusterNode>of()) {
+                ViewFacts other = first.putIfAbsent(node.id(), facts);
+                if (other != null && !other.equals(linked)) {
+                    links.put(root(links, facts), root(links, other));
+                    linked = other;
+                }
+            }
+        }
+        return links;
+    }
+
+    private static ViewFacts root(Map<ViewFacts, ViewFacts> links, ViewFacts facts) {
+        ViewFacts at = facts;
+        for (ViewFacts up = links.getOrDefault(at, at); !up.equals(at); up = links.getOrDefault(at, at)) {
+            links.put(at, links.getOrDefault(up, up));
+            at = up;
+        }
+        return at;
+    }
+
+    /** Of several views of one node the last, unless the cluster was changed after it. */
+    private static Set<ViewFacts> latest(List<ViewFacts> views) {
+        Map<Object, ViewFacts> last = new HashMap<>();
+        Map<NodeId, Long> lastPongs = new HashMap<>();
+        views.stream()
+                .filter(facts -> !facts.observation.isOutdated())
+                .flatMap(facts -> facts.impaired.stream())
+                .filter(node -> node.hasFlag(ClusterNode.FAIL))
+                .forEach(node -> lastPongs.merge(node.id(), node.pongReceived(), Math::max));
+        for (ViewFacts facts : views) {
+            if (!(facts.observation.isOutdated() || precedesFailure(facts, lastPongs)) || views.size() == 1) {
+                last.put(facts.view.myself().<Object>map(ClusterNode::id).orElse(facts), facts);
+            }
+        }
+        Set<ViewFacts> latest = new LinkedHashSet<>(views);
+        latest.retainAll(new HashSet<>(last.values()));
+        return latest;
+    }
+
+    /**
+     * Whether a pasted view was printed before its node failed: all its times precede that node's last pong elsewhere.
+     * A node that is only cut off suspects the others, whatever its clock says.
+     */
+    private static boolean precedesFailure(ViewFacts facts, Map<NodeId, Long> lastPongs) {
+        Long lastPong =
+                facts.view.myself().map(node -> lastPongs.get(node.id())).orElse(null);
+        if (lastPong == null
+                || facts.secondLook.isGone()
+                || !facts.impaired.isEmpty()
+                || !facts.observation.replication().isEmpty()) {
+            return false;
+        }
+        long printed = facts.view.nodes().stream()
+                .mapToLong(node -> Math.max(node.pingSent(), node.pongReceived()))
+                .max()
+                .orElse(0);
+        return printed > 0 && printed < lastPong;
+    }
+
+    /** Beside a view with all slots, those of new or reset nodes: they know no other node, and no view ascribes a slot to them. */
+    public List<ViewFacts> ofEmptyNodes() {
+        List<ViewFacts> alone = current.stream()
+                .filter(facts -> !facts.hasOwners() && (facts.isAlone() || facts.showsOneNode()))
+                .toList();
+        if (alone.isEmpty()
+                || current.stream().noneMatch(facts -> facts.missingSlots().isEmpty())) {
+            return List.of();
+        }
+        Set<NodeId> owners = new HashSet<>();
+        for (ViewFacts facts : current) {
+            // A primary can have been drained and removed since this view.
+            facts.voters().stream()
+                    .filter(node -> !facts.secondLook
+                            .possibleSlots(node.id(), node.slots())
+                            .isEmpty())
+                    .forEach(node -> owners.add(node.id()));
+        }
+        return alone.stream()
+                .filter(facts -> facts.view.nodes().stream().noneMatch(node -> owners.contains(node.id())))
+                .toList();
+    }
+
+    /**
+     * The raw replies of CLUSTER SHARDS that can contain a part of another reply. Without a heading, the reply of a node
+     * that is alone looks like one more shard of its neighbour.
+     */
+    public Set<ViewFacts> possiblyMixed() {
+        List<ViewFacts> raw = current.stream()
+                .filter(facts -> facts.format() == TopologyFormat.SHARDS
+                        && facts.dump.form().startsWith("raw"))
+                .toList();
+        boolean isReported = raw.stream()
+                .flatMap(facts -> facts.dump.problems().stream())
+                .anyMatch(problem -> problem.code().equals(Problem.MISSING_HEADING));
+        // An error between two replies prevents that report.
+        int fewest = raw.stream()
+                .filter(facts -> facts.hasOwners() && !facts.forbidsRepair())
+                .mapToInt(facts -> facts.view.nodes().size())
+                .min()
+                .orElse(0);
+        return raw.stream()
+                .filter(facts -> isReported
+                        || (facts.dump.context().name().isEmpty()
+                                && facts.view.nodes().size() > fewest))
+                .collect(Collectors.toSet());
+    }
+
+    /** The number of views; INFO replication or DBSIZE beside a listing is none. */
+    public int size() {
+        long replies = views.stream()
+                .filter(facts -> facts.dump.content() instanceof Dump.Empty
+                        && (!facts.observation.replication().isEmpty()
+                                || facts.observation.keys().isPresent()))
+                .count();
+        return replies == views.size() ? views.size() : views.size() - (int) replies;
+    }
+}

@@ -1,0 +1,223 @@
+package io.clusterwire.nodes.internal.check.repairs;
+
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.NodeRole;
+import io.clusterwire.nodes.check.Finding.RepairStep;
+import io.clusterwire.nodes.check.Finding.RepairStep.Risk;
+import io.clusterwire.nodes.internal.ShellWords;
+import io.clusterwire.nodes.internal.check.facts.Findings;
+import io.clusterwire.nodes.internal.check.facts.NodeCli;
+import io.clusterwire.nodes.internal.check.facts.ViewFacts;
+import io.clusterwire.slot.NodeId;
+import io.clusterwire.slot.SlotSet;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Repairs of membership: primaries of replicas, missing and superfluous members. */
+final class MemberRepair {
+    /** Above this many nodes, one call of redis-cli sends a command to all. */
+    private static final int MOST_CALLS = 20;
+
+    private final ViewFacts facts;
+    private final SlotSet open;
+    private final List<NodeCli> healthy = new ArrayList<>();
+    /** An empty primary for each primary without a replica, as far as there are any. */
+    private final Map<NodeId, NodeCli> spares = new HashMap<>();
+
+    /** Repairs that send nothing to the members that are {@code gone}, whatever their flags. The {@code open} slots are being moved. */
+    MemberRepair(ViewFacts facts, Set<NodeId> gone, SlotSet open) {
+        this.open = open;
+        this.facts = facts;
+        for (ClusterNode node : facts.view.nodes()) {
+            NodeCli cli = NodeCli.of(facts, node);
+            if (cli != null && !gone.contains(node.id())) {
+                healthy.add(cli);
+            }
+        }
+        healthy.sort(Comparator.comparing(NodeCli::id));
+        assignSpares();
+    }
+
+    /** A healthy member; null if there is none. */
+    @Nullable
+    NodeCli any() {
+        return healthy.isEmpty() ? null : healthy.get(0);
+    }
+
+    /** A slot by which a script finds the shard of a primary. An earlier step can give an open slot to another shard. */
+    int lastingSlot(ClusterNode primary) {
+        SlotSet closed = open.isEmpty() ? SlotSet.EMPTY : primary.slots().minus(open);
+        return closed.isEmpty() ? primary.firstSlot(0) : closed.nextSet(0);
+    }
+
+    private void assignSpares() {
+        List<NodeCli> empty = new ArrayList<>();
+        List<NodeCli> unprotected = new ArrayList<>();
+        for (NodeCli cli : healthy) {
+            boolean alone = facts.replicasOf(cli.id()).stream().noneMatch(ViewFacts::isHealthy);
+            if (cli.node.role() == NodeRole.PRIMARY && alone) {
+                (cli.node.slotRangeCount() == 0 ? empty : unprotected).add(cli);
+            }
+        }
+        for (NodeCli primary : unprotected.subList(0, Math.min(empty.size(), unprotected.size()))) {
+            NodeCli spare = empty.stream()
+                    .limit(MOST_CALLS)
+                    .filter(node -> !Objects.equals(node.node.host(), primary.node.host()))
+                    .findFirst()
+                    .orElse(empty.get(0));
+            empty.remove(spare);
+            spares.put(primary.id(), spare);
+        }
+    }
+
+    /** Makes an empty primary a replica of {@code primary}. */
+    List<Repair> ofMissingReplica(NodeId primary) {
+        NodeCli spare = spares.get(primary);
+        if (spare == null) {
+            return List.of();
+        }
+        String note = "This node owns no slots. It refuses if it has keys.";
+        // A damaged view can list the primary a second time, without slots.
+        ClusterNode owner = facts.view.node(primary).orElseThrow();
+        return owner.slotRangeCount() == 0 ? List.of() : replicate(spare, owner, Risk.NONE, note);
+    }
+
+    /** Lets a replica of a replica replicate the primary at the top of the chain. */
+    List<Repair> ofChain(NodeId replica) {
+        NodeCli cli = NodeCli.of(facts, replica);
+        ClusterNode top = top(replica);
+        return cli == null || top == null || !ViewFacts.isHealthy(top) || top.slotRangeCount() == 0
+                ? List.of()
+                : replicate(cli, top, Risk.OUTAGE, "The replica may have to copy all data again.");
+    }
+
+    private List<Repair> replicate(NodeCli node, ClusterNode primary, Risk risk, String note) {
+        RepairStep step = node.step(
+                risk, note, "CLUSTER REPLICATE " + ShellWords.quote(primary.id().toString()));
+        String summary = "Make " + node.address() + " a replica of " + Findings.name(primary) + ".";
+        String slot = String.valueOf(lastingSlot(primary));
+        List<Object> arguments = List.of(node, slot, node.node.role() == NodeRole.PRIMARY ? "-" : slot);
+        return List.of(Repair.of(Repair.Kind.REPLICATE, node.id(), risk, summary, arguments, List.of(step)));
+    }
+
+    private @Nullable ClusterNode top(NodeId replica) {
+        Set<NodeId> seen = new HashSet<>();
+        ClusterNode node = facts.view.node(replica).orElse(null);
+        while (node != null && node.role() == NodeRole.REPLICA && seen.add(node.id())) {
+            NodeId primary = ViewFacts.primaryId(node);
+            node = primary == null ? null : facts.view.node(primary).orElse(null);
+        }
+        return node != null && node.role() == NodeRole.PRIMARY ? node : null;
+    }
+
+    /** Removes a member without slots; none if it may hold the last copy of a failed primary's keys. */
+    List<Repair> forget(NodeId id) {
+        ClusterNode node = facts.view.node(id).orElseThrow();
+        NodeId primaryId = ViewFacts.primaryId(node);
+        boolean spareable = node.role() == NodeRole.PRIMARY
+                || (primaryId != null
+                        && facts.view
+                                .node(primaryId)
+                                .filter(ViewFacts::isHealthy)
+                                .isPresent());
+        // The replica of a forgotten primary matters only while slots are not served.
+        spareable |= node.role() == NodeRole.REPLICA
+                && primaryId == null
+                && ViewFacts.hasLines(facts.format())
+                && facts.slotsNotServed().isEmpty();
+        // A replica refuses to forget its own primary, and would tell the others about it again.
+        if (!spareable || healthy.isEmpty() || facts.replicasOf(id).stream().anyMatch(ViewFacts::isHealthy)) {
+            return List.of();
+        }
+        return List.of(remove(id, "Only if the node is gone permanently.").onlyIfGone(true));
+    }
+
+    /** Removes a member at all healthy nodes, of which there must be one. */
+    Repair remove(NodeId id, String condition) {
+        String forget = "CLUSTER FORGET " + ShellWords.quote(id.toString());
+        NodeCli any = healthy.get(0);
+        List<RepairStep> steps = healthy.size() > MOST_CALLS
+                ? List.of(new RepairStep(
+                        facts.cli + " --cluster call " + ShellWords.quote(any.address()) + " " + forget,
+                        Risk.OUTAGE,
+                        condition))
+                : healthy.stream()
+                        .map(cli -> cli.step(Risk.OUTAGE, condition + " Run all of these within 60 seconds.", forget))
+                        .toList();
+        String summary = "Let all members forget node " + Findings.name(facts, id) + ".";
+        return Repair.of(Repair.Kind.FORGET, id, Risk.OUTAGE, summary, List.of(any, id), steps);
+    }
+
+    /** Lets {@code lacking} meet a node that it does not know, or knows by another address. */
+    static List<Repair> meet(NodeCli node, NodeCli lacking) {
+        return List.of(meet(Repair.Kind.MEET, node, lacking));
+    }
+
+    private static Repair meet(Repair.Kind kind, NodeCli node, NodeCli lacking) {
+        String summary = "Let " + lacking.address() + " meet " + node.address() + ".";
+        return Repair.of(
+                kind,
+                summary,
+                Risk.DATA_LOSS,
+                summary,
+                List.of(lacking, node),
+                List.of(askForId(node), meetAfterAsking(node, lacking)));
+    }
+
+    static RepairStep askForId(NodeCli node) {
+        return node.step(Risk.NONE, "Does it return " + node.id() + "?", "CLUSTER MYID");
+    }
+
+    private static RepairStep meetAfterAsking(NodeCli node, NodeCli lacking) {
+        return lacking.meet(
+                node,
+                "Only if " + node.address() + " returned " + node.id()
+                        + (lacking.blank
+                                ? ": otherwise this empty node can join another cluster."
+                                : ": MEET with a node of another cluster merges the clusters, and keys are lost.")
+                        + " After a mistaken CLUSTER FORGET, wait 60 seconds first.");
+    }
+
+    /** Finds the address of a node for which views have different addresses, and sends it to a node that has another one. */
+    static List<Repair> ofAddresses(Collection<ViewFacts> views, NodeId id) {
+        Map<String, NodeCli> addresses = new LinkedHashMap<>();
+        for (ViewFacts facts : views) {
+            NodeCli node = NodeCli.of(facts, id);
+            if (node != null) {
+                addresses.putIfAbsent(node.address(), node);
+            }
+        }
+        List<Repair> repairs = new ArrayList<>();
+        for (NodeCli node : addresses.values()) {
+            NodeCli lacking = withOtherAddress(views, id, node);
+            if (lacking != null) {
+                repairs.add(meet(Repair.Kind.MEET_IF_THERE, node, lacking));
+            }
+        }
+        return repairs;
+    }
+
+    /** A node, not the one itself, whose view has another address for it; there it can have failed, because nobody is at that address. */
+    private static @Nullable NodeCli withOtherAddress(Collection<ViewFacts> views, NodeId id, NodeCli found) {
+        for (ViewFacts facts : views) {
+            NodeCli queried = Repairs.queried(facts);
+            boolean differs = facts.view
+                    .node(id)
+                    .filter(known -> !found.hasAddressOf(known))
+                    .isPresent();
+            if (differs && queried != null && !queried.id().equals(id)) {
+                return queried;
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,119 @@
+package io.clusterwire.nodes.internal.check.repairs;
+
+import io.clusterwire.nodes.check.Diagnosis;
+import io.clusterwire.nodes.check.Finding.RepairStep;
+import io.clusterwire.nodes.check.Finding.RepairStep.Risk;
+import io.clusterwire.nodes.internal.check.facts.NodeCli;
+import io.clusterwire.slot.SlotSet;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One repair in both forms: an action for a script, and commands for a person.
+ *
+ * @param kind what it does
+ * @param subject what it repairs; several views can give repairs of one kind and subject, and the first is carried out
+ * @param action the form for a script
+ * @param steps the form for a person
+ * @param batch how it is joined with the same repair of other slots; null if it is not
+ */
+public record Repair(
+        Kind kind,
+        Object subject,
+        Diagnosis.Action action,
+        List<RepairStep> steps,
+        @Nullable Batch batch) {
+    /** The slots of a repair, its other arguments, and its summary for any slots. */
+    record Batch(SlotSet slots, List<String> nodes, Function<SlotSet, String> summary) {}
+
+    /** In the order to run them: links between nodes, owners of slots, second copies, then what is not urgent. */
+    enum Kind {
+        MEET,
+        MEET_IF_THERE,
+        RESTORE,
+        PROMOTE,
+        REPLACE_SHARD,
+        UNMARK,
+        WITHDRAW,
+        FINISH_MOVE,
+        CLAIM,
+        ASSIGN,
+        REJOIN,
+        GATHER,
+        REPLICATE,
+        FAIL_OVER,
+        FORGET
+    }
+
+    static Repair of(Kind kind, Object subject, Risk risk, String summary, List<?> arguments, List<RepairStep> steps) {
+        String name = kind.name().toLowerCase(Locale.ROOT);
+        List<String> words = arguments.stream().map(Repair::word).toList();
+        return new Repair(kind, subject, new Diagnosis.Action(name, words, risk, summary, false), steps, null);
+    }
+
+    /** A repair whose arguments are nodes and then slots. Those of one kind and the same nodes become one action. */
+    static Repair ofSlots(
+            Kind kind,
+            Risk risk,
+            Function<SlotSet, String> summary,
+            List<NodeCli> nodes,
+            SlotSet slots,
+            List<RepairStep> steps) {
+        Batch batch = new Batch(slots, nodes.stream().map(Repair::word).toList(), summary);
+        // Views can name different sources for one move, so only the last node identifies the repair.
+        Object subject = List.of(slots, nodes.get(nodes.size() - 1).id());
+        return new Repair(kind, subject, action(kind, risk, batch, slots), steps, batch);
+    }
+
+    private static Diagnosis.Action action(Kind kind, Risk risk, Batch batch, SlotSet slots) {
+        List<Object> arguments = new ArrayList<>(batch.nodes);
+        arguments.add(slots);
+        return of(kind, slots, risk, batch.summary.apply(slots), arguments, List.of()).action;
+    }
+
+    /** The actions of repairs in their order; those that differ only in their slots become one. */
+    static List<Diagnosis.Action> actions(Collection<Repair> repairs) {
+        Map<Object, Repair> first = new LinkedHashMap<>();
+        Map<Object, SlotSet.Builder> slots = new LinkedHashMap<>();
+        for (Repair repair : repairs) {
+            Object key = List.of(
+                    repair.kind,
+                    repair.batch == null ? repair.subject : List.of(repair.batch.nodes, repair.action.risk()));
+            first.putIfAbsent(key, repair);
+            if (repair.batch != null) {
+                slots.computeIfAbsent(key, absent -> SlotSet.builder()).addAll(repair.batch.slots);
+            }
+        }
+        List<Diagnosis.Action> actions = new ArrayList<>();
+        first.forEach((key, repair) -> {
+            SlotSet.Builder all = slots.get(key);
+            actions.add(
+                    repair.batch == null || all == null
+                            ? repair.action
+                            : action(repair.kind, repair.action.risk(), repair.batch, all.build()));
+        });
+        return actions;
+    }
+
+    private static String word(Object argument) {
+        if (argument instanceof NodeCli node) {
+            return node.id() + "@" + node.address();
+        }
+        return argument instanceof SlotSet slots ? slots.toString(",") : argument.toString();
+    }
+
+    Repair onlyIfGone(boolean only) {
+        return new Repair(
+                kind,
+                subject,
+                new Diagnosis.Action(action.name(), action.arguments(), action.risk(), action.summary(), only),
+                steps,
+                null);
+    }
+}

@@ -1,0 +1,399 @@
+package io.clusterwire.nodes.internal.check.repairs;
+
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.TopologyFormat;
+import io.clusterwire.nodes.check.Diagnosis;
+import io.clusterwire.nodes.check.Finding;
+import io.clusterwire.nodes.dump.Dump;
+import io.clusterwire.nodes.dump.Trouble;
+import io.clusterwire.nodes.internal.check.facts.Changes;
+import io.clusterwire.nodes.internal.check.facts.FindingCopy;
+import io.clusterwire.nodes.internal.check.facts.NodeCli;
+import io.clusterwire.nodes.internal.check.facts.OpenSlots;
+import io.clusterwire.nodes.internal.check.facts.Strays;
+import io.clusterwire.nodes.internal.check.facts.ViewFacts;
+import io.clusterwire.nodes.internal.check.facts.ViewGroup;
+import io.clusterwire.nodes.internal.check.rules.ReplicationCheck;
+import io.clusterwire.nodes.internal.check.rules.UniquenessCheck;
+import io.clusterwire.slot.NodeId;
+import io.clusterwire.slot.SlotSet;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the commands that repair a finding. They depend on what servers accept in the state that the views show, not on the code alone: each was run on
+ * broken clusters, with the keys counted before and after. An extract gives no repair, and neither does an older view of a node.
+ */
+public final class Repairs {
+    /** The repairs for one view. */
+    private record ViewRepairs(FailoverRepair failover, MemberRepair members, SlotRepair slots) {}
+
+    /** The views from which repairs can be derived, in their order. */
+    private final Set<ViewFacts> views = new LinkedHashSet<>();
+
+    /** The repairs that findings have got, by kind and subject. */
+    private final Map<List<Object>, Repair> chosen = new LinkedHashMap<>();
+    /** Each node in the first view in which it is healthy and has an address. */
+    private final Map<NodeId, NodeCli> reachable = new HashMap<>();
+    /** The former ids of stray nodes. */
+    private final Set<NodeId> replaced = new HashSet<>();
+    /** Nodes that slots are being moved to: they are no spare nodes. */
+    private final Set<NodeId> targets = new HashSet<>();
+
+    private final ReplicationCheck replication;
+    private final Map<Integer, Optional<NodeId>> namedOwners = new HashMap<>();
+    private final Map<NodeId, List<Repair>> strays;
+    private final List<Repair> spreading;
+    private final LostShards lost;
+    private final Changes changes;
+    /** Whether the text shows that nodes did not reply to a client either, so that a minority is more than one isolated view. */
+    private final boolean confirmed;
+    /** The slots that nodes claim in their own views. */
+    private final SlotSet claimed;
+    /** The slots that nodes migrate or import in their own views. */
+    private final SlotSet open;
+
+    private final OpenSlots moves;
+    /** Nodes that have printed a view themselves. */
+    private final Set<NodeId> alive = new HashSet<>();
+    /**
+     * The nodes of {@link #alive}, and the voters that a view with a majority reaches. They count as running even if an
+     * isolated view cannot reach them.
+     */
+    private final Set<NodeId> reachedByMajority = new HashSet<>();
+    /** Nodes that some view shows as healthy or as owners of slots: they are never forgotten. */
+    private final Set<NodeId> inUse = new HashSet<>();
+
+    private @Nullable SlotSet possiblyClaimed;
+    private final Map<ViewFacts, Boolean> complete = new HashMap<>();
+
+    /** Repairs for the findings about these views; {@code spreading} repairs the placement. */
+    public Repairs(ViewGroup group, ReplicationCheck replication, Changes changes, List<Repair> spreading) {
+        this.changes = changes;
+        this.replication = replication;
+        this.spreading = spreading;
+        if (!lacksOwners(group.current)) {
+            group.current.stream().filter(Repairs::allowsRepair).forEach(views::add);
+            views.removeAll(group.possiblyMixed());
+        }
+        group.strays.stream()
+                .map(Strays.Stray::former)
+                .filter(Objects::nonNull)
+                .forEach(former -> replaced.add(former.id()));
+        claimed = noteRunningNodes(group);
+        noteReachableNodes(group);
+        moves = new OpenSlots(group.current);
+        open = moves.all();
+        strays = StrayRepair.of(group.strays, alive, replication, open);
+        lost = new LostShards(views, reachable.keySet(), claimed, open, returning(group));
+        confirmed = group.views.stream()
+                .flatMap(facts -> facts.dump.context().troubles().stream())
+                .anyMatch(trouble -> trouble.kind() == Trouble.Kind.UNREACHABLE);
+    }
+
+    /** A node of which the text has only CLUSTER INFO can know owners that no listing has. */
+    private static boolean lacksOwners(List<ViewFacts> current) {
+        long assigned = current.stream()
+                .mapToLong(facts -> facts.dump.content() instanceof Dump.Info alone
+                        ? alone.info().number("cluster_slots_assigned").orElse(0)
+                        : 0)
+                .max()
+                .orElse(0);
+        return assigned > 0
+                && current.stream()
+                        .allMatch(facts -> facts.missingSlots().complement().size() < assigned);
+    }
+
+    /** Fills {@link #alive}, {@link #reachedByMajority} and {@link #targets}. Returns the slots that they claim. */
+    private SlotSet noteRunningNodes(ViewGroup group) {
+        SlotSet.Builder own = SlotSet.builder();
+        for (ViewFacts facts : group.current) {
+            if (facts.format() != TopologyFormat.NODES) {
+                continue;
+            }
+            facts.view.myself().ifPresent(node -> {
+                alive.add(node.id());
+                own.addAll(node.slots());
+                node.migrating().forEach(mark -> targets.add(mark.node()));
+                if (!node.importing().isEmpty()) {
+                    targets.add(node.id());
+                }
+            });
+            if (views.contains(facts) && !facts.quorum.isLost()) {
+                facts.voters().stream()
+                        .filter(node ->
+                                ViewFacts.isHealthy(node) && node.linkState().equals(ClusterNode.CONNECTED))
+                        .forEach(node -> reachedByMajority.add(node.id()));
+            }
+        }
+        // A node that loads its data is marked as failed, but will return with its keys.
+        for (ClusterNode node : group.refusingNodes()) {
+            alive.add(node.id());
+            own.addAll(node.slots());
+        }
+        reachedByMajority.addAll(alive);
+        return own.build();
+    }
+
+    /** Fills {@link #reachable} and {@link #inUse}. */
+    private void noteReachableNodes(ViewGroup group) {
+        for (ViewFacts facts : group.current) {
+            for (ClusterNode node : facts.view.nodes()) {
+                if (reachable.containsKey(node.id())) {
+                    continue; // Healthy in an earlier view, and so in use.
+                }
+                if (node.slotRangeCount() > 0 || ViewFacts.isHealthy(node)) {
+                    inUse.add(node.id());
+                }
+                if (views.contains(facts)) {
+                    reachable.computeIfAbsent(node.id(), id -> NodeCli.of(facts, node));
+                }
+            }
+        }
+        group.refusingNodes().forEach(node -> inUse.add(node.id()));
+        reachable.keySet().removeAll(replaced);
+        // Views from before the end of a node still list it as healthy.
+        group.gone.stream()
+                .filter(facts -> !views.contains(facts))
+                .map(facts -> facts.view.myself().orElseThrow().id())
+                .forEach(reachable::remove);
+    }
+
+    /** The primaries whose shards are not lost, because a node of the shard runs. */
+    private Set<NodeId> returning(ViewGroup group) {
+        Set<NodeId> returning = new HashSet<>(replaced);
+        group.refusingNodes()
+                .forEach(node -> returning.add(Objects.requireNonNullElse(ViewFacts.primaryId(node), node.id())));
+        group.strays.stream()
+                .map(Strays.Stray::shard)
+                .filter(Objects::nonNull)
+                .forEach(shard -> returning.add(shard.id()));
+        return returning;
+    }
+
+    /** The repairs that findings have got, in the order to run them. */
+    public List<Diagnosis.Action> actions() {
+        return Repair.actions(chosen.values().stream()
+                .sorted(Comparator.comparing(Repair::kind))
+                .toList());
+    }
+
+    private Finding choose(Finding finding, List<Repair> repairs) {
+        if (changes.any() && finding.severity() != Finding.Severity.ERROR) {
+            return finding; // It can be a step of planned work.
+        }
+        repairs.forEach(repair -> chosen.putIfAbsent(List.of(repair.kind(), repair.subject()), repair));
+        return FindingCopy.withRepair(
+                finding,
+                repairs.stream().flatMap(repair -> repair.steps().stream()).toList());
+    }
+
+    /** A finding about differences between views, with its commands. */
+    public Finding addTo(Finding finding) {
+        return finding.nodes().isEmpty() ? finding : choose(finding, between(finding));
+    }
+
+    /** The findings about one view, with their commands. The first one about placement has those for all. */
+    public List<Finding> addTo(ViewFacts facts, List<Finding> findings) {
+        if (!views.contains(facts) || findings.isEmpty()) {
+            return findings;
+        }
+        ViewRepairs view = new ViewRepairs(
+                new FailoverRepair(facts, facts.quorum.isLost() ? reachedByMajority : alive, replication),
+                new MemberRepair(facts, replaced, open),
+                new SlotRepair(facts));
+        Finding placement =
+                findings.stream().filter(PlacementRepair::repairs).findFirst().orElse(null);
+        return findings.stream()
+                .map(finding -> choose(finding, finding.equals(placement) ? spreading : of(facts, view, finding)))
+                .toList();
+    }
+
+    static boolean allowsRepair(ViewFacts facts) {
+        return !facts.forbidsRepair()
+                && !UniquenessCheck.hasVersionsForEpochs(facts) // Kvrocks has none of the commands.
+                && facts.format() != TopologyFormat.CLIENT
+                && facts.format() != TopologyFormat.CLUSTER_PLAN
+                && facts.format() != TopologyFormat.CLUSTER_SUMMARY;
+    }
+
+    /** The commands for a finding about one view. */
+    private List<Repair> of(ViewFacts facts, ViewRepairs view, Finding finding) {
+        boolean aboutANode = !finding.nodes().isEmpty();
+        if (finding.severity() == Finding.Severity.INFO
+                || !(aboutANode || finding.code().equals(Finding.UNCOVERED_SLOTS))) {
+            return List.of();
+        }
+
+        FailoverRepair failover = view.failover;
+        MemberRepair members = view.members;
+        SlotRepair slots = view.slots;
+        return switch (finding.code()) {
+            case Finding.QUORUM_LOST -> ofQuorum(finding, failover);
+            case Finding.FAILED_PRIMARY -> promote(facts, finding.nodes().get(0), failover);
+            case Finding.NO_ADDRESS -> ofNoAddress(facts, finding, failover, members);
+            case Finding.UNCOVERED_SLOTS -> {
+                List<Repair> promotion = failover.ofUnlistedPrimaries();
+                yield promotion.isEmpty() && !facts.quorum.isLost() && isComplete(facts)
+                        ? ofUnowned(finding.slots(), slots)
+                        : promotion;
+            }
+            case Finding.OPEN_SLOT -> slots.ofOpen(finding, moves);
+            case Finding.NO_REPLICA ->
+                members.ofMissingReplica(finding.nodes().get(0)).stream()
+                        .filter(repair -> lost.isEmpty() && !targets.contains(repair.subject()))
+                        .toList();
+            case Finding.STRANDED_KEYS -> slots.ofStranded(finding.nodes().get(0));
+            case Finding.REPLICA_OF_REPLICA -> members.ofChain(finding.nodes().get(0));
+            // A failed primary can be the owner of slots that the text lacks.
+            case Finding.FAILED_MEMBER ->
+                isComplete(facts) ? forget(finding.nodes().get(0), members) : List.of();
+            default -> List.of();
+        };
+    }
+
+    /** Whether the slots that a view lacks have no owner for certain. Lines that were left out look the same. */
+    private boolean isComplete(ViewFacts facts) {
+        return complete.computeIfAbsent(
+                facts,
+                key -> facts.unownedSlots().isEmpty()
+                        || facts.provesItsSlots()
+                        || views.stream().anyMatch(other -> !other.equals(facts) && confirms(other, facts)));
+    }
+
+    private static boolean confirms(ViewFacts other, ViewFacts facts) {
+        return other.view.nodes().size() == facts.view.nodes().size()
+                && other.unownedSlots().equals(facts.unownedSlots());
+    }
+
+    private List<Repair> ofNoAddress(ViewFacts facts, Finding finding, FailoverRepair failover, MemberRepair members) {
+        NodeId id = finding.nodes().get(0);
+        boolean lost = facts.view
+                .node(id)
+                .filter(node -> node.hasFlag(ClusterNode.NOADDR))
+                .isPresent();
+        if (!lost) {
+            return List.of(); // CLUSTER SLOTS and SHARDS: the node has no port of the kind that was asked for.
+        }
+        NodeCli elsewhere = reachable.get(id);
+        NodeCli asked = queried(facts);
+        if (elsewhere != null && asked != null) {
+            return MemberRepair.meet(elsewhere, asked);
+        }
+        return finding.slots().isEmpty() ? forget(id, members) : promote(facts, id, failover);
+    }
+
+    /** Failovers if they can restore the majority; otherwise lost shards must give up their votes. */
+    private List<Repair> ofQuorum(Finding finding, FailoverRepair failover) {
+        List<Repair> takeovers = failover.ofQuorum();
+        return takeovers.isEmpty() && confirmed
+                ? finding.nodes().stream().flatMap(id -> lost.of(id).stream()).toList()
+                : takeovers;
+    }
+
+    private List<Repair> promote(ViewFacts facts, NodeId primary, FailoverRepair failover) {
+        if (!lost.of(primary).isEmpty() && !facts.quorum.isLost()) {
+            return lost.of(primary);
+        }
+        Repair ofStray = chosen.get(List.<Object>of(Repair.Kind.PROMOTE, primary));
+        if (ofStray != null && replaced.contains(primary)) {
+            return List.of(ofStray);
+        }
+        return chosen.containsKey(List.<Object>of(Repair.Kind.RESTORE, primary))
+                ? List.of()
+                : failover.ofPrimary(primary);
+    }
+
+    /** Slots that a node claims in its own view need no new owner, and those of a failed owner need a failover. */
+    private List<Repair> ofUnowned(SlotSet unowned, SlotRepair slots) {
+        SlotSet free = unowned.minus(claimed).minus(possiblyClaimed());
+        if (free.isEmpty()) {
+            return List.of();
+        }
+        Optional<NodeId> named = namedOwners.computeIfAbsent(
+                free.nextSet(0),
+                slot -> views.stream()
+                        .map(facts -> facts.owner(slot))
+                        .filter(Objects::nonNull)
+                        .map(ClusterNode::id)
+                        .findFirst());
+        return slots.ofUnowned(free, named.orElse(null));
+    }
+
+    /** The slots of running owners in CLUSTER SLOTS and SHARDS. These do not show whether the owner itself replied. */
+    private SlotSet possiblyClaimed() {
+        if (possiblyClaimed == null) {
+            SlotSet.Builder slots = SlotSet.builder();
+            views.stream()
+                    .filter(facts -> facts.format() == TopologyFormat.SLOTS || facts.format() == TopologyFormat.SHARDS)
+                    .flatMap(facts -> facts.view.nodes().stream())
+                    .filter(node -> node.slotRangeCount() > 0 && ViewFacts.isHealthy(node))
+                    .filter(node -> !alive.contains(node.id()))
+                    .forEach(node -> slots.addAll(node.slots()));
+            possiblyClaimed = slots.build();
+        }
+        return possiblyClaimed;
+    }
+
+    private List<Repair> forget(NodeId id, MemberRepair members) {
+        return inUse.contains(id) || replaced.contains(id) ? List.of() : members.forget(id);
+    }
+
+    /** The commands for a finding about differences between views. */
+    private List<Repair> between(Finding finding) {
+        return switch (finding.code()) {
+            case Finding.STRAY_NODE -> strays.getOrDefault(finding.nodes().get(0), List.of());
+            case Finding.MEMBER_MISSING -> ofMissing(finding);
+            case Finding.ADDRESS_DIFFERS ->
+                MemberRepair.ofAddresses(views, finding.nodes().get(0));
+            case Finding.SLOT_OWNER_DIFFERS -> ofOwners(finding);
+            default -> List.of();
+        };
+    }
+
+    private List<Repair> ofMissing(Finding finding) {
+        NodeCli missing = reachable.get(finding.nodes().get(0));
+        for (ViewFacts facts : views) {
+            NodeCli asked = facts.isMember(finding.nodes().get(0)) ? null : queried(facts);
+            if (asked != null
+                    && missing != null
+                    && !changes.isNewcomer(asked.id())
+                    && !changes.isNewcomer(missing.id())) {
+                // Only the MEET that a blank node sends is harmless at a wrong address too.
+                return missing.blank ? MemberRepair.meet(asked, missing) : MemberRepair.meet(missing, asked);
+            }
+        }
+        return List.of();
+    }
+
+    private List<Repair> ofOwners(Finding finding) {
+        for (NodeId owner : finding.nodes()) {
+            boolean denies = views.stream()
+                    .flatMap(facts -> facts.view.myself().stream())
+                    .anyMatch(node -> node.id().equals(owner) && !node.slots().intersects(finding.slots()));
+            if (!denies) {
+                return List.of(); // It claims the slots, which settles by itself, or its view is missing.
+            }
+        }
+        List<@Nullable NodeCli> owners = new ArrayList<>();
+        finding.nodes().forEach(owner -> owners.add(reachable.get(owner)));
+        return finding.nodes().size() == 2
+                ? SlotRepair.ofOwners(owners.get(0), owners.get(1), finding.slots())
+                : List.of();
+    }
+
+    /** The node that printed a view. */
+    static @Nullable NodeCli queried(ViewFacts facts) {
+        return facts.view.myself().map(node -> NodeCli.of(facts, node)).orElse(null);
+    }
+}

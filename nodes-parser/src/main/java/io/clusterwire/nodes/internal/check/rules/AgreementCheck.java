@@ -1,0 +1,198 @@
+package io.clusterwire.nodes.internal.check.rules;
+
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.NodeRole;
+import io.clusterwire.nodes.TopologyFormat;
+import io.clusterwire.nodes.check.Finding;
+import io.clusterwire.nodes.check.Finding.Severity;
+import io.clusterwire.nodes.internal.check.facts.Findings;
+import io.clusterwire.nodes.internal.check.facts.NodeCli;
+import io.clusterwire.nodes.internal.check.facts.ViewFacts;
+import io.clusterwire.slot.NodeId;
+import io.clusterwire.slot.SlotSet;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Compares what views report for each node: role, epoch, health, address, membership. */
+public final class AgreementCheck {
+    /** Most views that one finding names as lacking a member: a cluster has about as many nodes at most. */
+    private static final int MOST_VIEWS = 1000;
+
+    /** The views that list a node. Most nodes are the same in all, and need no further comparison. */
+    private static final class Member {
+        final ClusterNode first;
+        final List<ViewFacts> views = new ArrayList<>();
+        int completeViews;
+        boolean differs;
+
+        Member(ClusterNode first) {
+            this.first = first;
+        }
+
+        void add(ViewFacts view, ClusterNode node) {
+            boolean repeated = !views.isEmpty() && views.get(views.size() - 1).equals(view);
+            views.add(view);
+            completeViews += isComplete(view) && !repeated ? 1 : 0;
+            differs |= node.role() != first.role()
+                    || node.configEpoch() != first.configEpoch()
+                    || node.hasFlag(ClusterNode.FAIL) != first.hasFlag(ClusterNode.FAIL)
+                    || !Objects.equals(node.host(), first.host())
+                    || node.portOrTlsPort() != first.portOrTlsPort();
+        }
+    }
+
+    private final List<ViewFacts> views;
+    private final boolean epochsMatter;
+    private final Findings findings;
+
+    public AgreementCheck(List<ViewFacts> views, boolean epochsMatter, Findings findings) {
+        this.views = views;
+        this.epochsMatter = epochsMatter;
+        this.findings = findings;
+    }
+
+    public void run() {
+        Map<NodeId, Member> members = new HashMap<>();
+        for (ViewFacts view : views) {
+            for (ClusterNode node : view.view.nodes()) {
+                if (!node.hasFlag(ClusterNode.HANDSHAKE) && !ViewFacts.lacksId(node)) {
+                    members.computeIfAbsent(node.id(), id -> new Member(node)).add(view, node);
+                }
+            }
+        }
+        List<ViewFacts> complete =
+                views.stream().filter(AgreementCheck::isComplete).toList();
+        members.values().removeIf(member -> !member.differs && member.completeViews == complete.size());
+        new TreeMap<>(members).forEach((id, member) -> {
+            Map<ViewFacts, ClusterNode> reports = new LinkedHashMap<>();
+            member.views.forEach(view -> reports.put(view, view.view.node(id).orElseThrow()));
+            checkRole(reports);
+            checkEpoch(reports);
+            checkHealth(reports);
+            checkAddress(reports);
+            checkMembership(reports, complete);
+        });
+    }
+
+    private static boolean isComplete(ViewFacts view) {
+        return ViewFacts.listsMembers(view.format()) && !view.mayOmitMembers;
+    }
+
+    private void checkRole(Map<ViewFacts, ClusterNode> reports) {
+        Map<String, String> roles = new LinkedHashMap<>();
+        reports.forEach((view, node) -> {
+            if (node.role() != NodeRole.UNKNOWN) {
+                roles.put(view.name, node.role() == NodeRole.PRIMARY ? "primary" : "replica");
+            }
+        });
+        if (new HashSet<>(roles.values()).size() > 1) {
+            String predicate =
+                    "is a primary in " + with(roles, "primary") + " and a replica in " + with(roles, "replica") + ".";
+            add(Severity.WARNING, Finding.ROLE_DIFFERS, reports, predicate, Finding.DETAIL_ROLES, roles);
+        }
+    }
+
+    private static String with(Map<String, String> roles, String role) {
+        return Findings.list(roles.keySet().stream()
+                .filter(view -> role.equals(roles.get(view)))
+                .toList());
+    }
+
+    private void checkEpoch(Map<ViewFacts, ClusterNode> reports) {
+        if (!epochsMatter || reports.values().stream().noneMatch(node -> node.role() == NodeRole.PRIMARY)) {
+            return;
+        }
+        Map<String, Long> epochs = new LinkedHashMap<>();
+        Set<Long> different = new TreeSet<>(Long::compareUnsigned);
+        reports.forEach((view, node) -> {
+            if (ViewFacts.hasLines(view.format())) {
+                epochs.put(view.name, node.configEpoch());
+                different.add(node.configEpoch());
+            }
+        });
+        if (different.size() > 1) {
+            List<String> numbers =
+                    different.stream().map(Long::toUnsignedString).toList();
+            String predicate = "has the epochs " + Findings.list(numbers) + " in different views.";
+            add(Severity.WARNING, Finding.EPOCH_DIFFERS, reports, predicate, Finding.DETAIL_EPOCHS, epochs);
+        }
+    }
+
+    private void checkHealth(Map<ViewFacts, ClusterNode> reports) {
+        List<String> failedIn = new ArrayList<>();
+        reports.forEach((view, node) -> {
+            if (node.hasFlag(ClusterNode.FAIL)) {
+                failedIn.add(view.name);
+            }
+        });
+        Stream<ViewFacts> withHealth = reports.keySet().stream().filter(view -> view.format() != TopologyFormat.SLOTS);
+        if (!failedIn.isEmpty() && failedIn.size() < withHealth.count()) {
+            String predicate = "has failed in " + Findings.list(failedIn) + ", and not in the other views.";
+            add(Severity.WARNING, Finding.HEALTH_DIFFERS, reports, predicate, Finding.DETAIL_FAILED_IN, failedIn);
+        }
+    }
+
+    private void checkAddress(Map<ViewFacts, ClusterNode> reports) {
+        Map<String, String> addresses = new LinkedHashMap<>();
+        Set<String> literals = new HashSet<>();
+        Set<String> names = new HashSet<>();
+        reports.forEach((view, node) -> {
+            String address = comparableAddress(view, node);
+            if (address != null) {
+                addresses.put(view.name, address);
+                (NodeCli.isLiteral(node.host()) ? literals : names).add(address);
+            }
+        });
+        if (literals.size() > 1 || names.size() > 1) {
+            List<String> all = new ArrayList<>();
+            addresses.forEach((view, address) -> all.add(address + " in " + view));
+            String predicate = "has different addresses: " + Findings.list(all) + ".";
+            add(Severity.ERROR, Finding.ADDRESS_DIFFERS, reports, predicate, Finding.DETAIL_ADDRESSES, addresses);
+        }
+    }
+
+    /** The address that a view reports, null for none; a node need not know its own. */
+    private static @Nullable String comparableAddress(ViewFacts view, ClusterNode node) {
+        String host = node.host();
+        int port = node.portOrTlsPort();
+        boolean own = view.isQueried(node) && !view.moved;
+        if (host == null || node.hasFlag(ClusterNode.NOADDR)) {
+            return null;
+        }
+        return own && (UniquenessCheck.isLoopback(host) || port == 0) ? null : host + ":" + port;
+    }
+
+    private void checkMembership(Map<ViewFacts, ClusterNode> reports, List<ViewFacts> complete) {
+        List<String> missingIn = complete.stream()
+                .filter(view -> !reports.containsKey(view))
+                .limit(MOST_VIEWS)
+                .map(view -> view.name)
+                .toList();
+        if (!missingIn.isEmpty()) {
+            String predicate = "is not a member in " + Findings.list(missingIn) + ".";
+            add(Severity.WARNING, Finding.MEMBER_MISSING, reports, predicate, Finding.DETAIL_MISSING_IN, missingIn);
+        }
+    }
+
+    private void add(
+            Severity severity,
+            String code,
+            Map<ViewFacts, ClusterNode> reports,
+            String predicate,
+            String detail,
+            Object value) {
+        ClusterNode node = reports.values().iterator().next();
+        String message = "Node " + Findings.name(node) + " " + predicate;
+        findings.add(severity, code, List.of(node.id()), SlotSet.EMPTY, message, Map.of(detail, value));
+    }
+}

@@ -1,0 +1,149 @@
+package io.clusterwire.nodes.internal.check.rules;
+
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.Endpoint;
+import io.clusterwire.nodes.NodeRole;
+import io.clusterwire.nodes.check.Finding;
+import io.clusterwire.nodes.check.Finding.Severity;
+import io.clusterwire.nodes.dump.Dump;
+import io.clusterwire.nodes.dump.Observation;
+import io.clusterwire.nodes.internal.check.facts.Findings;
+import io.clusterwire.nodes.internal.check.facts.ViewFacts;
+import io.clusterwire.slot.NodeId;
+import io.clusterwire.slot.SlotSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Finds replicas without a current copy, from INFO replication or ROLE of either side, DBSIZE and CLUSTER SHARDS. */
+public final class ReplicationCheck {
+    private static final Pattern REPLICA = Pattern.compile("ip=([^,]*+),port=([0-9]++),state=([a-z_]++)");
+
+    private final Map<NodeId, ClusterNode> members = new HashMap<>();
+    private final Map<String, ClusterNode> byAddress = new HashMap<>();
+    private final Map<NodeId, Long> keys = new HashMap<>();
+    private final Map<NodeId, Map<String, String>> replies = new HashMap<>();
+    private final Map<NodeId, Observation> observations = new HashMap<>();
+    private final Set<NodeId> unsynced = new HashSet<>();
+
+    public ReplicationCheck(List<ViewFacts> views) {
+        for (ViewFacts facts : views) {
+            for (ClusterNode node : facts.view.nodes()) {
+                if (members.putIfAbsent(node.id(), node) == null) {
+                    byAddress.put(node.host() + ":" + node.portOrTlsPort(), node);
+                    if (node.hostname() != null) {
+                        byAddress.put(node.hostname() + ":" + node.portOrTlsPort(), node);
+                    }
+                }
+            }
+        }
+        for (ViewFacts facts : views) {
+            ClusterNode node = queried(facts);
+            if (node != null) {
+                facts.observation.keys().ifPresent(count -> {
+                    keys.put(node.id(), count);
+                    observations.put(node.id(), facts.observation);
+                });
+                if (!facts.observation.replication().isEmpty()) {
+                    replies.put(node.id(), facts.observation.replication());
+                }
+            }
+        }
+    }
+
+    private @Nullable ClusterNode queried(ViewFacts facts) {
+        Endpoint address = facts.dump.context().queried();
+        return facts.view
+                .myself()
+                .orElse(address == null ? null : byAddress.get(address.host() + ":" + address.port()));
+    }
+
+    public void run(ViewFacts facts, Findings findings) {
+        Map<String, String> info = facts.observation.replication();
+        ClusterNode node = queried(facts);
+        ClusterNode primary = node == null ? null : members.get(ViewFacts.primaryId(node));
+        if (!info.getOrDefault("master_link_status", "up").equals("up")) {
+            report(node, reason(info, primary), findings);
+        } else if (node != null && primary != null && isEmpty(node.id()) && keys.getOrDefault(primary.id(), 0L) > 0) {
+            report(node, "its primary has " + keys.get(primary.id()) + " keys", findings);
+        }
+        for (String value : info.values()) {
+            Matcher line = REPLICA.matcher(value);
+            if (line.lookingAt() && !line.group(3).equals("online")) {
+                ClusterNode replica = byAddress.get(line.group(1) + ":" + line.group(2));
+                if (replica == null || !replies.containsKey(replica.id())) {
+                    report(replica, "its primary reports the state " + line.group(3), findings);
+                }
+            }
+        }
+        if (facts.dump.content() instanceof Dump.Shards shards) {
+            shards.shards().stream()
+                    .flatMap(shard -> shard.nodes().stream())
+                    .filter(each -> each.role() == NodeRole.REPLICA
+                            && each.health().equals("loading")
+                            && !replies.containsKey(each.id()))
+                    .forEach(each ->
+                            report(members.get(each.id()), "it is loading, or has received nothing yet", findings));
+        }
+    }
+
+    private static String reason(Map<String, String> info, @Nullable ClusterNode primary) {
+        if ("1".equals(info.get("master_sync_in_progress"))) {
+            return "it is still copying the data of its primary";
+        }
+        String host = info.get("master_host");
+        String seconds = info.get("master_link_down_since_seconds");
+        String since = "-1".equals(seconds) ? " has never been up" : " has been down for " + seconds + " s";
+        boolean elsewhere = host != null
+                && primary != null
+                && primary.host() != null
+                && !host.equals(primary.host())
+                && !host.equals(primary.hostname());
+        return "its link to " + (host == null ? "its primary" : host + ":" + info.getOrDefault("master_port", "?"))
+                + (seconds == null ? " is down" : since)
+                + (elsewhere && primary != null
+                        ? ", and its primary is at another address, " + Findings.name(primary)
+                        : "");
+    }
+
+    private void report(@Nullable ClusterNode replica, String reason, Findings findings) {
+        if (replica == null || unsynced.add(replica.id())) {
+            String message = (replica == null ? "A replica" : "Replica " + Findings.name(replica))
+                    + (replica != null && isEmpty(replica.id()) ? " has no keys: " : " has no current copy: ") + reason
+                    + ".";
+            findings.add(
+                    Severity.WARNING,
+                    Finding.REPLICA_NOT_SYNCED,
+                    replica == null ? List.of() : List.of(replica.id()),
+                    SlotSet.EMPTY,
+                    message);
+        }
+    }
+
+    /** Whether {@link #run} has reported the node. */
+    public boolean isUnsynced(NodeId id) {
+        return unsynced.contains(id);
+    }
+
+    /** Whether the text shows that the node has no keys. */
+    public boolean isEmpty(NodeId id) {
+        return keys.getOrDefault(id, -1L) == 0;
+    }
+
+    /** What the text shows about the keys of a node; null if it does not count them. */
+    @Nullable
+    public Observation copyAt(NodeId id) {
+        return observations.get(id);
+    }
+
+    /** The replication offset, as far as the text shows it. */
+    public long offset(ClusterNode node) {
+        String offset = replies.getOrDefault(node.id(), Map.of()).getOrDefault("slave_repl_offset", "");
+        return offset.matches("[0-9]{1,18}") ? Long.parseLong(offset) : node.replicationOffset();
+    }
+}
