@@ -1,5 +1,7 @@
 package io.clusterwire.nodes;
 
+import static io.clusterwire.nodes.internal.Ports.MAX_PORT;
+
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotRange;
 import io.clusterwire.slot.SlotSet;
@@ -115,7 +117,7 @@ public final class ClusterNode {
     public int tlsPort() {
         String text = aux.getOrDefault("tls-port", "");
         int tlsPort = !text.isEmpty() && text.matches("[0-9]{1,5}") ? Integer.parseInt(text) : 0;
-        return tlsPort <= 65_535 ? tlsPort : 0;
+        return tlsPort <= MAX_PORT ? tlsPort : 0;
     }
 
     /** {@return {@link #port()}, or {@link #tlsPort()} for a node that accepts only TLS; 0 if it has neither} */

@@ -1,5 +1,7 @@
 package io.clusterwire.nodes;
 
+import static io.clusterwire.nodes.internal.Ports.MAX_PORT;
+
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -26,7 +28,6 @@ public final class Endpoint {
     }
 
     private static final int UNSPECIFIED = -1;
-    private static final int MAX_PORT = 65535;
     private static final String BYTE = "(?:25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])";
     private static final Pattern V4 = Pattern.compile(BYTE + "(?:\\." + BYTE + "){3}");
     private static final Pattern V6 = Pattern.compile("[0-9a-fA-F.]*+:[0-9a-fA-F:.]*+");

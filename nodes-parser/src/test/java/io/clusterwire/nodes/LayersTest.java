@@ -17,7 +17,7 @@ class LayersTest {
     private static final Path INTERNAL = Path.of("src/main/java/io/clusterwire/nodes/internal");
 
     @ParameterizedTest
-    @CsvSource({"dump, syntax lines split parse", "check, facts rules repairs GroupCheck"})
+    @CsvSource({"dump, notation syntax lines split parse", "check, facts rules repairs GroupCheck"})
     void shouldUseOnlyEarlierStages(String part, String order) throws IOException {
         List<String> stages = List.of(order.split(" "));
         for (Path file : files(part)) {

@@ -1,5 +1,8 @@
 package io.clusterwire.nodes.command;
 
+import static io.clusterwire.nodes.internal.NodeIds.ID_LENGTH;
+import static io.clusterwire.nodes.internal.Ports.MAX_PORT;
+
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.resp.RespWriter;
 import io.clusterwire.slot.NodeId;
@@ -7,9 +10,6 @@ import io.clusterwire.slot.SlotHash;
 
 /** Checks and writes arguments of commands. */
 final class Arguments {
-    static final int MAX_PORT = 65535;
-    private static final int ID_LENGTH = 40;
-
     private final byte[] scratch = new byte[ID_LENGTH];
 
     static RespWriter cluster(RespWriter out, int arguments, String subcommand) {

@@ -3,6 +3,7 @@ package io.clusterwire.nodes.command;
 import static io.clusterwire.nodes.command.Arguments.check;
 import static io.clusterwire.nodes.command.Arguments.checkAddress;
 import static io.clusterwire.nodes.command.Arguments.cluster;
+import static io.clusterwire.nodes.internal.Ports.MAX_PORT;
 
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.resp.RespWriter;
@@ -173,7 +174,7 @@ public final class ClusterCommands {
     public void meet(RespWriter out, String ip, int port, int busPort) {
         Arguments.require(version, "CLUSTER MEET with a bus port", 4, 0, 0);
         checkAddress(ip, port);
-        check("bus port", busPort, 1, Arguments.MAX_PORT);
+        check("bus port", busPort, 1, MAX_PORT);
         cluster(out, 3, "MEET").argument(ip).argument(port).argument(busPort);
     }
 

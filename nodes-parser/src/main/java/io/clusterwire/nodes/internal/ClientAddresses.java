@@ -1,5 +1,7 @@
 package io.clusterwire.nodes.internal;
 
+import static io.clusterwire.nodes.internal.Ports.MAX_PORT;
+
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.ServerVersion;
@@ -19,7 +21,6 @@ public final class ClientAddresses {
     private static final String TLS_PORT = "tls-port";
     private static final String IPV4 = "client-ipv4";
     private static final String IPV6 = "client-ipv6";
-    private static final int MAX_PORT = 65_535;
 
     private ClientAddresses() {}
 

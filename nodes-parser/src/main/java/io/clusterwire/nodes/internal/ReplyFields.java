@@ -1,5 +1,7 @@
 package io.clusterwire.nodes.internal;
 
+import static io.clusterwire.nodes.internal.Ports.MAX_PORT;
+
 import io.clusterwire.nodes.Problem;
 import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespScalar;
@@ -22,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * caller then leaves the part out.
  */
 public final class ReplyFields {
-    private static final int MAX_PORT = 65535;
     private static final int LAST_SLOT = SlotHash.SLOT_COUNT - 1;
 
     private final Problems problems;

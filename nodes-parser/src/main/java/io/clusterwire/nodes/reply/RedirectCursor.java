@@ -1,5 +1,6 @@
 package io.clusterwire.nodes.reply;
 
+import static io.clusterwire.nodes.internal.Ports.MAX_PORT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.nodes.Endpoint;
@@ -34,7 +35,6 @@ public final class RedirectCursor {
     private static final byte[] ASK = "ASK".getBytes(UTF_8);
     private static final byte[] REDIRECT = "REDIRECT".getBytes(UTF_8);
     private static final int NO_SLOT = -1;
-    private static final int MAX_PORT = 65535;
 
     private @Nullable ByteBuf buffer;
     private Redirect.Kind kind = Redirect.Kind.NONE;

@@ -1,5 +1,6 @@
 package io.clusterwire.nodes.text;
 
+import static io.clusterwire.nodes.internal.Ports.MAX_PORT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.nodes.ClusterNodeBuilder;
@@ -14,7 +15,6 @@ import java.util.Map;
 
 /** The address field: {@code host:port@bus-port,hostname,name=value,…}. */
 final class AddressWords {
-    private static final int MAX_PORT = 65535;
     private static final String PLACE = "field 2 (address)";
 
     private final byte[] in;

@@ -1,5 +1,6 @@
 package io.clusterwire.nodes.text;
 
+import static io.clusterwire.nodes.internal.NodeIds.ID_LENGTH;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.nodes.ClusterNode;
@@ -29,7 +30,6 @@ import org.jspecify.annotations.Nullable;
 /** One pass over one text: lines, their eight fields, and what follows them. The grammar is in {@link NodesTextReader}. */
 final class NodesTextParser {
     private static final int FIELDS = 8;
-    private static final int ID_LENGTH = 40;
     private static final int SHORT_LINE = 80;
 
     private static final byte[] VERBATIM = "txt:".getBytes(UTF_8);

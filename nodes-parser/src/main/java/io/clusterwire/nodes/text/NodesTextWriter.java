@@ -1,5 +1,7 @@
 package io.clusterwire.nodes.text;
 
+import static io.clusterwire.nodes.internal.Ports.MAX_PORT;
+
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterNode.OpenSlot;
 import io.clusterwire.nodes.ClusterView;
@@ -38,7 +40,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodesTextWriter {
     private static final int BUS_PORT_OFFSET = 10_000;
-    private static final int MAX_PORT = 65_535;
 
     private NodesTextWriter() {}
 

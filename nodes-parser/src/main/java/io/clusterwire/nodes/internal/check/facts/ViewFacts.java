@@ -1,5 +1,7 @@
 package io.clusterwire.nodes.internal.check.facts;
 
+import static io.clusterwire.nodes.internal.NodeIds.ID_LENGTH;
+
 import io.clusterwire.nodes.ClusterInfo;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
@@ -25,8 +27,6 @@ import org.jspecify.annotations.Nullable;
 public final class ViewFacts {
     /** The form of a dump that was made from a view, so that nothing follows from the lack of text around it. */
     public static final String WITHOUT_TEXT = "view";
-
-    private static final int ID_LENGTH = 40;
 
     public final String name;
     public final Dump dump;

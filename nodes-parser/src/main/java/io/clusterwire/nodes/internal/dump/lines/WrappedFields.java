@@ -1,5 +1,7 @@
 package io.clusterwire.nodes.internal.dump.lines;
 
+import static io.clusterwire.nodes.internal.NodeIds.ID_LENGTH;
+
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.internal.dump.syntax.NodeLine;
 import java.util.ArrayList;
@@ -62,8 +64,8 @@ final class WrappedFields {
             String text = withoutEnd(line.text);
             int end = text.length();
             for (int word = 0; word <= NodeLine.LINK_STATE && end > 0; word++) {
-                int start = Math.max(text.lastIndexOf(' ', end - 1) + 1, end - NodeLine.ID_LENGTH);
-                String joined = word == 0 || end - start == NodeLine.ID_LENGTH ? complete(text.substring(start)) : null;
+                int start = Math.max(text.lastIndexOf(' ', end - 1) + 1, end - ID_LENGTH);
+                String joined = word == 0 || end - start == ID_LENGTH ? complete(text.substring(start)) : null;
                 if (joined != null) {
                     return line.with(addUnlessPrefix(line, text.substring(0, start)) + joined, LineKind.NODE);
                 }

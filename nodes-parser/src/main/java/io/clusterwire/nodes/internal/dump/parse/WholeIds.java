@@ -1,5 +1,7 @@
 package io.clusterwire.nodes.internal.dump.parse;
 
+import static io.clusterwire.nodes.internal.NodeIds.ID_LENGTH;
+
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.NodeId;
@@ -13,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 /** Replaces ids of primaries that are shortened, or whose node has a shortened id in its own line, by the id of that node. */
 final class WholeIds {
     private static final int SHORTEST = 7;
-    private static final int WHOLE = 40;
     /** Ids of which the beginning was not copied: the first line of a text has one. */
     private static final int MOST_ENDS = 16;
 
@@ -24,7 +25,7 @@ final class WholeIds {
         ascending = new TreeSet<>(ids);
         ends = ids.stream()
                 .map(NodeId::toString)
-                .filter(id -> id.length() >= SHORTEST && id.length() < WHOLE)
+                .filter(id -> id.length() >= SHORTEST && id.length() < ID_LENGTH)
                 .limit(MOST_ENDS)
                 .toList();
     }
@@ -48,7 +49,7 @@ final class WholeIds {
     }
 
     private static boolean isWhole(@Nullable NodeId id) {
-        return id == null || id.length() >= WHOLE;
+        return id == null || id.length() >= ID_LENGTH;
     }
 
     /** The only id that begins with this one, or is its beginning or end; if there is none or several, this one. */

@@ -2,8 +2,8 @@ package io.clusterwire.nodes.internal.dump.split;
 
 import io.clusterwire.nodes.internal.dump.lines.Line;
 import io.clusterwire.nodes.internal.dump.lines.LineKind;
-import io.clusterwire.nodes.internal.notation.FlatFields;
-import io.clusterwire.nodes.internal.notation.FlatTokens;
+import io.clusterwire.nodes.internal.dump.notation.FlatFields;
+import io.clusterwire.nodes.internal.dump.notation.FlatTokens;
 import java.util.List;
 
 /** The slot ranges of CLUSTER SLOTS. */

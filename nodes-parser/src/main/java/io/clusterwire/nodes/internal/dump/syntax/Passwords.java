@@ -1,6 +1,6 @@
 package io.clusterwire.nodes.internal.dump.syntax;
 
-import io.clusterwire.nodes.internal.notation.TextBlock;
+import io.clusterwire.nodes.internal.dump.notation.TextBlock;
 import io.clusterwire.slot.internal.Escaped;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,4 +1,4 @@
-package io.clusterwire.nodes.internal.notation;
+package io.clusterwire.nodes.internal.dump.notation;
 
 import io.clusterwire.nodes.Problem;
 import java.nio.charset.StandardCharsets;

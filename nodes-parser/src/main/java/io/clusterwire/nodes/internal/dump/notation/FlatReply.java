@@ -1,9 +1,10 @@
-package io.clusterwire.nodes.internal.notation;
+package io.clusterwire.nodes.internal.dump.notation;
 
-import static io.clusterwire.nodes.internal.notation.FlatFields.METADATA;
-import static io.clusterwire.nodes.internal.notation.FlatFields.OF_LINK;
-import static io.clusterwire.nodes.internal.notation.FlatFields.OF_NODE;
-import static io.clusterwire.nodes.internal.notation.FlatFields.OF_SHARD;
+import static io.clusterwire.nodes.internal.Ports.MAX_PORT;
+import static io.clusterwire.nodes.internal.dump.notation.FlatFields.METADATA;
+import static io.clusterwire.nodes.internal.dump.notation.FlatFields.OF_LINK;
+import static io.clusterwire.nodes.internal.dump.notation.FlatFields.OF_NODE;
+import static io.clusterwire.nodes.internal.dump.notation.FlatFields.OF_SHARD;
 
 import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.internal.Problems;
@@ -39,7 +40,6 @@ import java.util.function.Predicate;
  */
 public final class FlatReply {
     private static final int MAX_SLOT = 16383;
-    private static final int MAX_PORT = 65535;
 
     /** The members that each node has. */
     private enum Members {

@@ -1,4 +1,4 @@
-package io.clusterwire.nodes.internal.notation;
+package io.clusterwire.nodes.internal.dump.notation;
 
 import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.TopologyException;
@@ -94,7 +94,8 @@ public final class TtyReply {
                 break;
             }
             if (Integer.parseInt(item.group(1)) != expected) {
-                report(line, item.group().strip(), "element " + expected);
+                problems.add(TextFault.missingElement(
+                        expected, line + 1, Escaped.of(item.group().strip())));
                 expected = Integer.parseInt(item.group(1));
             }
             expected++;
