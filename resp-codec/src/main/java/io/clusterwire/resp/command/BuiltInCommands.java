@@ -89,7 +89,7 @@ final class BuiltInCommands {
         write; 3 ?; -; migrate
         """;
 
-    /** What Redis 8.12 and Valkey 9.2 add, from {@code src/commands} of their sources. */
+    /** What Redis 8.12 and Valkey 9.2 add, and proposed commands of Redis, from {@code src/commands}. */
     private static final String NEWEST = """
         -; -; -; bless|
         -; -; all_nodes all_succeeded; acl|delrole acl|setrole
