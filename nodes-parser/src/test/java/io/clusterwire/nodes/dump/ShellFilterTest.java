@@ -48,6 +48,11 @@ class ShellFilterTest {
                 "EACH\nASK nodes\nASK info | grep nothing\ndone",
                 "EACH ASK nodes; ASK slots; done",
                 "ls | grep '^n' | while read h; do ASK nodes; done",
+                "sed -i s/192/198/ n1/nodes.conf; EACH ASK nodes; done",
+                "x=$(ls | head -1); EACH KEY=$(echo a) ASK nodes; done",
+                "EACH echo cluster nodes | sh -c \"read a b; ASK \\$b\"; done",
+                "h=n1; ASK nodes | grep myself; echo; ASK nodes",
+                "h=$(ls -d n? | head -1); x=$(ASK nodes); echo \"$x\"",
                 "grep -v vars */nodes.conf",
                 "grep . */nodes.conf",
                 "tail -n +1 */nodes.conf"
@@ -88,6 +93,16 @@ class ShellFilterTest {
                 "EACH\nASK nodes\ntrue\ntrue\ntrue\ntrue\ntrue\ntrue\ntrue\ntrue\ntrue\ntrue\ndone | grep myself",
                 "for f in */nodes.conf; do grep myself $f; done",
                 "grep myself */nodes.conf",
+                "h=n1; ASK nodes | tee f | grep -q nothing; cat f | grep myself",
+                "h=n1; ASK nodes | grep myself | tee f | grep -q nothing; cat f",
+                "grep myself n1/nodes.conf # for node 1",
+                "EACH f=$h/nodes.conf; cat $f | grep myself; done",
+                "EACH echo \"host $h\"; grep myself $h/nodes; done",
+                "cp n1/nodes.conf own.conf && sh -c 'grep myself own.conf'",
+                "sh -c 'cat n1/nodes|grep myself'",
+                "h=n1; c=\"ASK nodes\"; $c | grep myself",
+                "h=n1; ASK nodes>f; cat f | grep myself",
+                "h=n1; ASK nodes \\\n| grep myself",
                 "grep -h -e myself n1/nodes.conf n2/nodes.conf",
                 "grep -r myself n1 n2",
                 "awk '/myself/' */nodes.conf",
@@ -115,11 +130,31 @@ class ShellFilterTest {
         assertThat(Verdict.of(whole + other).state()).isEqualTo(State.DOWN);
     }
 
-    @Test
-    void shouldApplyAFilterToTheFileThatItHasWritten() {
-        String commands = "$ redis-cli cluster nodes | cut -c-99 > f\n$ cat f\n";
+    @ParameterizedTest
+    @ValueSource(strings = {"$ grep image compose.yml\n  image: valkey\n", "```\n$ tail -f redis.log\n```\n"})
+    void shouldNotApplyTheFilterOfAnotherFile(String other) {
+        assertThat(Verdict.of(other + "Nodes:\n" + nodes(1, WITH_GAP)).state()).isEqualTo(State.DOWN);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                " > nodes.conf\n$ cat nodes.conf\n",
+                " > f\n$ wc -l f\n6 f\n$ cat f\n",
+                "\n+ redis-cli cluster nodes\n"
+            })
+    void shouldKeepAFilterUntilItsOutput(String between) {
+        String commands = "$ redis-cli cluster nodes | cut -c-99" + between;
 
         assertThat(Verdict.of(commands + nodes(1, WITH_GAP)).state()).isEqualTo(State.UNKNOWN);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"&>f; cat f", "2&gt;&amp;1"})
+    void shouldNotEndACommandAtARedirection(String redirection) {
+        String command = "$ redis-cli cluster nodes " + redirection + " | head\n";
+
+        assertThat(Dumps.read(command + nodes(1, ALL)).lacksLines()).isTrue();
     }
 
     @Test

@@ -270,6 +270,15 @@ public final class ViewFacts {
         return shown ? missingSlots().minus(hidden.slots) : SlotSet.EMPTY;
     }
 
+    /** Whether a node can own slots that the view lacks: CLUSTER SHARDS of Redis can omit those of a failed primary. */
+    public boolean mayOwnMissingSlots(ClusterNode node) {
+        return format() == TopologyFormat.SHARDS
+                && node.role() == NodeRole.PRIMARY
+                && node.hasFlag(ClusterNode.FAIL)
+                && node.slotRangeCount() == 0
+                && covered.size() < SlotHash.SLOT_COUNT;
+    }
+
     /** The slots whose owner is not shown, and whose possible owners have all failed. */
     public SlotSet failedHiddenSlots() {
         return mayOmitMembers ? SlotSet.EMPTY : hidden.failedSlots;

@@ -266,9 +266,10 @@ public final class Repairs {
     private boolean isComplete(ViewFacts facts) {
         return complete.computeIfAbsent(
                 facts,
-                key -> facts.unownedSlots().isEmpty()
-                        || facts.provesItsSlots()
-                        || views.stream().anyMatch(other -> !other.equals(facts) && confirms(other, facts)));
+                key -> facts.impaired.stream().noneMatch(facts::mayOwnMissingSlots)
+                        && (facts.unownedSlots().isEmpty()
+                                || facts.provesItsSlots()
+                                || views.stream().anyMatch(other -> !other.equals(facts) && confirms(other, facts))));
     }
 
     private static boolean confirms(ViewFacts other, ViewFacts facts) {

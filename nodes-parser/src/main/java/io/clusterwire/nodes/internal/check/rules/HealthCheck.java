@@ -206,8 +206,7 @@ public final class HealthCheck {
                 findings.add(ERROR, Finding.FAILED_PRIMARY, node, true, message);
             }
         } else if (node.hasFlag(ClusterNode.FAIL) && !owner && !node.hasFlag(ClusterNode.NOADDR)) {
-            boolean mayOwn = node.role() == NodeRole.PRIMARY && !facts.hidden.slots.isEmpty();
-            String slots = mayOwn ? "" : " It owns no slots.";
+            String slots = facts.mayOwnMissingSlots(node) ? "" : " It owns no slots.";
             Supplier<String> message = () -> subject(node) + " has failed." + slots + hostRemark(node);
             findings.add(WARNING, Finding.FAILED_MEMBER, node, false, message);
         }

@@ -4,6 +4,7 @@ import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.internal.dump.syntax.ShellParser.Command;
 import io.clusterwire.nodes.internal.dump.syntax.ShellParser.Span;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -18,14 +19,15 @@ public final class ShellFilter {
     public static final int LONGEST = 32_768;
 
     private static final Pattern REQUEST = Pattern.compile(
-            "(?i)cluster ++(?:nodes|slots|shards|links)|--cluster |redis-trib|node[^\\s/]{0,40}[.]conf\\b");
-    private static final Pattern ASSIGNMENT = Pattern.compile("\\w=\"?(?:\\$\\(|`)");
-    private static final Pattern TO_FILE = Pattern.compile("[ 1]>(?!&)");
+            "(?i)cluster ++(?:nodes|slots|shards|links)|--cluster |redis-trib|(?<!redis|valkey)[.]conf\\b");
+    private static final Pattern ASSIGNMENT = Pattern.compile("\\w++=");
+    private static final Pattern TO_FILE = Pattern.compile("(?<! 2)>(?!&)");
+    private static final Pattern FUNCTION = Pattern.compile("\\(\\) ?\\{|function \\w");
     private static final Pattern ECHO_LOOP =
             Pattern.compile("\\| *+while (?:IFS= )?read (?:-r )?\\w++; *+do (?:echo|printf) [^;|&%#]*+; *+done");
     private static final Set<String> GROUP_ENDS = Set.of("done", ")", "}", "fi", "esac", "end");
     private static final Set<String> LOOPS = Set.of("for", "while", "do", "xargs", "parallel");
-    private static final Set<String> CONNECTORS = Set.of("nc", "ncat", "netcat", "socat", "telnet");
+    private static final Set<String> ECHOES = Set.of("echo", "printf");
     /** Other words with which a command asks several nodes, asks repeatedly, or reads several files. */
     private static final Pattern SEVERAL =
             Pattern.compile("pdsh|pssh|ansible|find|call|-[a-z]?r[a-z]?|.*(?:[*?]|\\{.*[.,]).*");
@@ -40,15 +42,17 @@ public final class ShellFilter {
     private final @Nullable Command filter;
 
     private final TextProgram program;
+    private final boolean hasOtherFilters;
 
     /** Reads a command, or the lines of a loop. {@code line} is the number of its first line. */
-    public ShellFilter(String text, int line) {
-        this.text = text;
+    public ShellFilter(String command, int line) {
+        text = command.replace("&gt;", ">").replace("&amp;", "&").replace("&>", " >");
         this.line = line;
         REQUEST.matcher(text).results().forEach(request -> requests.set(request.start()));
         repeats = requests.cardinality() > 1;
         filter = find(new Span(0, text.length()), 0);
         program = new TextProgram(filter == null ? List.of() : filter.words());
+        hasOtherFilters = requests.cardinality() > 1 && (readsFiles() || text.indexOf('|') < text.lastIndexOf('|'));
     }
 
     public boolean canRemoveNodes() {
@@ -65,14 +69,19 @@ public final class ShellFilter {
         return repeats;
     }
 
+    /** Whether the filtered listing goes to a file, which a later command can print. */
+    public boolean writesFile() {
+        return filter != null && TO_FILE.matcher(text).find(filter.span().from());
+    }
+
     /** Whether the filter reads files, and no pipe. */
     public boolean readsFiles() {
         return filter != null && text.charAt(filter.span().from()) != '|';
     }
 
-    /** False if the filter would have removed this line of a node. Several requests can have different filters. */
+    /** False if the filter would have removed this line of a node.  */
     public boolean canPrint(String node) {
-        return requests.cardinality() > 1 || program.canPrint(node);
+        return hasOtherFilters || program.canPrint(node);
     }
 
     /** The problem of a listing that has passed through the filter. */
@@ -95,13 +104,13 @@ public final class ShellFilter {
         List<List<Command>> pipelines = ShellParser.pipelines(text, span);
         // Unless a pipeline asks for the listing and prints it, any can print it: from a file, a variable or a
         // function.
-        boolean isKnown = !text.contains("() {")
-                && !text.contains("(){")
+        boolean isKnown = !FUNCTION.matcher(text).region(span.from(), span.to()).find()
                 && pipelines.stream().anyMatch(this::printsListing);
         for (List<Command> pipeline : pipelines) {
             repeats |= pipeline.stream().anyMatch(command -> hasAny(command, LOOPS));
-            boolean counts = !isKnown || printsListing(pipeline) || endsGroupWithListing(pipeline.get(0));
-            Command found = counts ? inPipeline(pipeline, depth) : null;
+            boolean counts = !isKnown || canPrintListing(pipeline) || endsGroupWithListing(pipeline.get(0));
+            boolean isBeforeRequest = pipeline.get(pipeline.size() - 1).span().to() <= requests.nextSetBit(0);
+            Command found = counts && !isBeforeRequest ? inPipeline(pipeline, depth) : null;
             if (found != null) {
                 return found;
             }
@@ -109,20 +118,38 @@ public final class ShellFilter {
         return null;
     }
 
+    /** False for a pipeline that only mentions a listing, such as a heading or {@code scp}. */
     private boolean printsListing(List<Command> pipeline) {
-        Command first = pipeline.get(0);
-        Span whole = new Span(
-                first.span().from(), pipeline.get(pipeline.size() - 1).span().to());
-        int request = lastRequest(whole);
-        if (request < 0) {
-            return false;
-        }
-        String before = text.substring(whole.from(), request);
-        boolean isHeading = pipeline.size() == 1 && first.words().contains("echo") && !before.contains("-cli");
-        return !isHeading
-                && !first.words().contains("for")
-                && !ASSIGNMENT.matcher(before).find()
-                && !TO_FILE.matcher(text).region(request, whole.to()).find();
+        return canPrintListing(pipeline)
+                && !new TextProgram(pipeline.get(pipeline.size() - 1).words()).printsNoLines()
+                && pipeline.stream()
+                        .anyMatch(command -> mentionsClient(command)
+                                || (hasAny(command, Set.of("cat", "cluster")) && !echoesRequest(command)));
+    }
+
+    /** Whether a pipeline has a request, and does not give the reply to a variable, a loop or a file. */
+    private boolean canPrintListing(List<Command> pipeline) {
+        List<String> first = pipeline.get(0).words();
+        int end = pipeline.get(pipeline.size() - 1).span().to();
+        int request = lastRequest(new Span(pipeline.get(0).span().from(), end));
+        return request >= 0
+                && !first.contains("for")
+                && first.stream()
+                        .noneMatch(word -> ASSIGNMENT.matcher(word).lookingAt()
+                                && REQUEST.matcher(word).find())
+                && !TO_FILE.matcher(text).region(request, end).find();
+    }
+
+    /** Whether a command prints the request itself. The next command of its pipeline is then a client. */
+    private boolean echoesRequest(Command command) {
+        return hasAny(command, ECHOES)
+                && lastRequest(command.span()) >= 0
+                && !mentionsClient(command)
+                && !text.substring(command.span().from(), command.span().to()).contains("$(");
+    }
+
+    private static boolean mentionsClient(Command command) {
+        return command.words().stream().anyMatch(word -> word.contains("-cli"));
     }
 
     private boolean endsGroupWithListing(Command command) {
@@ -137,8 +164,8 @@ public final class ShellFilter {
             Command command = pipeline.get(i);
             TextProgram next = new TextProgram(command.words());
             isListing |= lastRequest(pipeline.get(i - 1).span()) >= 0;
-            if (next.onlyCounts()) {
-                return null;
+            if (next.printsNoLines()) {
+                return pipeline.get(i - 1).words().contains("tee") ? found : null;
             } else if (next.keepsNodes()
                     || ECHO_LOOP
                             .matcher(text)
@@ -146,7 +173,7 @@ public final class ShellFilter {
                             .lookingAt()) {
                 continue;
             }
-            if (isSource(command, isListing)) {
+            if (isSource(command, isListing) || echoesRequest(pipeline.get(i - 1))) {
                 found = inSource(command, depth);
             } else if (found == null && (isListing || command.words().stream().anyMatch(TextProgram::isSelector))) {
                 found = command;
@@ -158,7 +185,6 @@ public final class ShellFilter {
     /** Whether a command takes hosts, files or requests from its pipe, and prints the listing itself. */
     private boolean isSource(Command command, boolean readsListing) {
         return hasClient(command)
-                || hasAny(command, CONNECTORS)
                 || (hasAny(command, LOOPS)
                         && (!readsListing
                                 || command.words().contains("cat")
@@ -172,16 +198,17 @@ public final class ShellFilter {
         List<String> call = command.words().stream()
                 .dropWhile(word -> !TextProgram.isSelector(word))
                 .toList();
-        if (call.size() > 1 && !hasClient(command) && !hasAny(command, Set.of("echo", "for", "cat"))) {
+        List<String> before = command.words().subList(0, command.words().size() - call.size());
+        if (call.size() > 1 && !hasClient(command) && Collections.disjoint(before, Set.of("echo", "for", "cat"))) {
             TextProgram reader = new TextProgram(call);
-            return reader.keepsNodes() || reader.onlyCounts() ? null : new Command(command.span(), call, List.of());
+            return reader.keepsNodes() || reader.printsNoLines() ? null : new Command(command.span(), call, List.of());
         }
         int request = lastRequest(command.span());
         for (Span quoted : command.quoted()) {
             boolean isCommand = request >= 0
-                    ? lastRequest(quoted) == request
+                    ? lastRequest(quoted) == request || (lastRequest(quoted) >= 0 && !hasClient(command))
                     : !command.words().contains("for")
-                            && text.substring(quoted.from(), quoted.to()).contains(" | ");
+                            && text.substring(quoted.from(), quoted.to()).contains("|");
             Command found = isCommand ? find(quoted, depth + 1) : null;
             if (found != null) {
                 return found;

@@ -10,10 +10,11 @@ import java.util.stream.Stream;
 /** What a program does to the lines of a listing. An unknown program, option or script can remove nodes. */
 final class TextProgram {
     private static final Set<String> WRAPPERS = Set.of("sudo", "stdbuf", "command", "env", "busybox");
-    private static final Pattern SELECTORS = Pattern.compile("[efz]?grep|rg|head|tail|[gm]?awk|g?sed|cut|perl");
+    private static final Pattern SELECTORS = Pattern.compile("[efz]?grep|rg|head|tail|[gm]?awk|g?sed|cut");
     private static final Pattern COPIERS = Pattern.compile("cat|tac|tee|less|more|bat|column|nl|ts|tr|expand|fold|pr|pv"
-            + "|paste|strings|dos2unix|json_pp|pbcopy|xclip|clip|clusterwire");
+            + "|paste|strings|dos2unix|json_pp|pbcopy|xclip|xsel|wl-copy|clip|batcat|iconv|clusterwire");
     private static final Pattern REDIRECTION = Pattern.compile("[12]?[<>](?:&[12]|>?[\\w/$.-]*+)");
+    private static final Pattern AFTER_NAME = Pattern.compile("(?:[.]exe|[`'\":,.*]{1,3})$");
     private static final Pattern FLAG = Pattern.compile("myself|master|slave|fail|handshake|noaddr");
 
     /** A regular expression that matches each line of a node. */
@@ -65,7 +66,7 @@ final class TextProgram {
 
     /** The program of a word, without its folder, and without the punctuation of a sentence. */
     static String name(String word) {
-        return word.substring(word.lastIndexOf('/') + 1).replaceFirst("[`'\":,.]{1,3}$", "");
+        return AFTER_NAME.matcher(word.substring(word.lastIndexOf('/') + 1)).replaceFirst("");
     }
 
     /** Whether a word names a program whose usual job is to select lines or fields. */
@@ -84,16 +85,19 @@ final class TextProgram {
             case "sort" -> !has("u|--unique") || options.size() == 1;
             case "uniq" -> hasOnly("c");
             case "tail" -> operands.contains("+1") || String.join("", options).endsWith("+1");
-            case "jq" -> scripts.stream().allMatch("."::equals);
-            case "python", "python3" -> operands.contains("json.tool");
+            case "jq" -> operands.isEmpty() || operands.contains(".");
+            case "python", "python3" ->
+                operands.contains("json.tool") || String.join("", options).equals("mjson.tool");
             case "xargs" -> operands.contains("echo");
             default -> COPIERS.matcher(name).matches();
         };
     }
 
     /** Whether it prints a number or nothing, and so no listing. */
-    boolean onlyCounts() {
-        return name.equals("wc") || (name.endsWith("grep") && has("[cq]|--count|--quiet"));
+    boolean printsNoLines() {
+        return name.equals("wc")
+                || (name.endsWith("sed") && has("i|--in-place"))
+                || (name.endsWith("grep") && has("[cq]|--count|--quiet"));
     }
 
     /** False if it is known to remove this line of a node. */
