@@ -30,8 +30,9 @@ final class Headline {
     }
 
     /**
-     * Whether the input would show a suspected primary. Without a majority, dead primaries stay suspected. CLUSTER SHARDS,
-     * CLUSTER SLOTS and the tools do not print that flag, and it is no reason for a server to save its nodes.conf.
+     * Whether the input would show a suspected primary. Without a majority, dead primaries stay suspected. CLUSTER
+     * SHARDS, CLUSTER SLOTS and the tools do not print that flag, and it is no reason for a server to save its
+     * nodes.conf.
      */
     boolean showsSuspects() {
         return showsSuspects;

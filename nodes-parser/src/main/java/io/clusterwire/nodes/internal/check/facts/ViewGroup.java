@@ -171,8 +171,8 @@ public final class ViewGroup {
     }
 
     /**
-     * The raw replies of CLUSTER SHARDS that can contain a part of another reply. Without a heading, the reply of a node
-     * that is alone looks like one more shard of its neighbour.
+     * The raw replies of CLUSTER SHARDS that can contain a part of another reply. Without a heading, the reply of a
+     * node that is alone looks like one more shard of its neighbour.
      */
     public Set<ViewFacts> possiblyMixed() {
         List<ViewFacts> raw = current.stream()

@@ -101,7 +101,10 @@ public final class HealthCheck {
                         + ": check whether that host is down, overloaded or cut off.";
     }
 
-    /** Adds the detail {@link Details#REPLIED} if a finding is about unreachable nodes that are all among {@code replied}. */
+    /**
+     * Adds the detail {@link Details#REPLIED} if a finding is about unreachable nodes that are all among {@code
+     * replied}.
+     */
     public static Finding noteReplies(Finding finding, Set<NodeId> replied) {
         return OF_UNREACHABLE_NODES.contains(finding.code())
                         && !finding.nodes().isEmpty()
@@ -119,7 +122,10 @@ public final class HealthCheck {
         return primary ? FindingCopy.withDetail(finding, Finding.DETAIL_RESTART_RISK, Details.IMPORTING) : finding;
     }
 
-    /** Adds {@link Details#SUCCESSOR} if a failed primary seems to lack a replica because that replica has been promoted. */
+    /**
+     * Adds {@link Details#SUCCESSOR} if a failed primary seems to lack a replica because that replica has been
+     * promoted.
+     */
     public static Finding noteSuccessor(Finding finding, ViewFacts facts, List<ViewFacts> views) {
         if (!finding.code().equals(Finding.FAILED_PRIMARY)
                 || !finding.details().containsKey(Finding.DETAIL_HEALTHY_REPLICAS)) {

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Marks the listings of a section that have passed through a filter: the first after its command, or each of a loop. */
+/**
+ * Marks the listings of a section that have passed through a filter: the first after its command, or each of a loop.
+ */
 final class FilteredListings {
     /** The filters whose first listing has been marked. */
     private final Set<ShellFilter> used = new HashSet<>();

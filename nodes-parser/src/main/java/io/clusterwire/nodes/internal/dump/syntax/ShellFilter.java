@@ -191,7 +191,9 @@ public final class ShellFilter {
                                 || requests.nextSetBit(command.span().from()) >= 0));
     }
 
-    /** The filter within a command that reads no listing from a pipe: a program that reads files, or a quoted command. */
+    /**
+     * The filter within a command that reads no listing from a pipe: a program that reads files, or a quoted command.
+     */
     private @Nullable Command inSource(Command command, int depth) {
         repeats |= command.words().stream()
                 .anyMatch(word -> word.length() <= 200 && SEVERAL.matcher(word).matches());

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Divides shell text into pipelines, commands and words. It accepts any text: the words of a prompt or a sentence become
- * words of a command. Keywords and a closing bracket are words too, so loops and groups are not nested.
+ * Divides shell text into pipelines, commands and words. It accepts any text: the words of a prompt or a sentence
+ * become words of a command. Keywords and a closing bracket are words too, so loops and groups are not nested.
  */
 final class ShellParser {
     /** A quote that is nested more deeply takes the rest of the text. */
