@@ -114,6 +114,19 @@ class PrimariesIT {
     }
 
     @Test
+    void needsOnlyTheServerSectionOfInfo() {
+        for (TestNode node : cluster.nodes()) {
+            node.text("ACL", "SETUSER", "narrow", "on", ">secret", "+@all", "-info", "+info|server");
+        }
+        connect("narrow:secret@");
+        primary.closeClients();
+        assertThat(failure()).isEmpty();
+
+        primary.kill();
+        assertThat(failure()).contains("the primary " + primary + " does not answer");
+    }
+
+    @Test
     void worksWithTheFewestPermissions() {
         for (TestNode node : cluster.nodes()) {
             node.text("ACL", "SETUSER", "loader", "on", ">secret", "+cluster|slots");
