@@ -222,6 +222,7 @@ class NodeCoreTest extends TestNode {
         pong(2, pong -> pong.flags |= NodeFlags.NOFAILOVER);
         connect(2);
         connect(3);
+        fail(1);
         fail(4);
         advanceTo(15_100);
         core.commands().meet("10.9.9.9", 1, 2, now);

@@ -2,6 +2,7 @@ package io.clusterwire.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.NodeFlags;
 import io.clusterwire.node.internal.state.Address;
 import io.clusterwire.node.internal.wire.Frame;
@@ -11,12 +12,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Another node replies where nodes.conf has primary 1. The node timeout is 3000 ms. */
 class StaleAddressTest extends TestNode {
     private static final NodeOptions OPTIONS = TestCluster.fast(LargeCluster.OPTIONS);
+    private static final Address MOVED = new Address("10.9.9.9", 7000, 0, 17_000);
 
     StaleAddressTest() {
         super(0);
@@ -38,20 +39,14 @@ class StaleAddressTest extends TestNode {
         return events;
     }
 
-    /** Peer 2 has had no pong of the primary since the start. */
-    private void confirmSilence() {
-        gossip(2, id(1), NodeFlags.MASTER, at(1).address(), NOW);
-    }
-
     @Test
     void shouldTakeTheNewAddressFromGossip() {
         connect(2);
         replace(1);
         report(2, 1);
         assertThat(events()).doesNotContain("FAIL");
-        Address moved = new Address("10.9.9.9", 7000, 0, 17_000);
-        gossip(2, id(1), NodeFlags.MASTER, moved, now);
-        assertThat(at(1).address()).isEqualTo(moved);
+        gossip(2, id(1), NodeFlags.MASTER, MOVED, now);
+        assertThat(at(1).address()).isEqualTo(MOVED);
         assertThat(flags()).containsExactly(ClusterNode.MASTER);
     }
 
@@ -64,7 +59,7 @@ class StaleAddressTest extends TestNode {
         }
         connect(2);
         assertThat(talkTo(2, 3000)).doesNotContain("FAIL");
-        assertThat(flags()).contains(ClusterNode.SUSPECTED, ClusterNode.NOADDR);
+        assertThat(flags()).containsExactly(ClusterNode.MASTER, ClusterNode.NOADDR);
         assertThat(talkTo(2, 3500)).containsOnlyOnce("FAIL");
         assertThat(flags()).contains(ClusterNode.FAIL);
     }
@@ -95,89 +90,83 @@ class StaleAddressTest extends TestNode {
                 .sum();
     }
 
-    /** Before, around and after the suspicion, which starts at 4600 ms. */
+    @Test
+    void shouldReportThePrimaryAtOnceIfItHasRepliedAtThatAddress() {
+        connect(1);
+        replace(1);
+        assertThat(gossipedFlags()).isEqualTo(NodeFlags.MASTER | NodeFlags.PFAIL | NodeFlags.NOADDR);
+    }
+
+    @Test
+    void shouldNotSuspectThePrimaryAtAnAddressWhereItHasNotRepliedYet() {
+        connect(1);
+        receive(BusMessageType.PING, 1, ping -> ping.address = MOVED);
+        advanceTo(200);
+        replace(1);
+        assertThat(flags()).containsExactly(ClusterNode.MASTER, ClusterNode.NOADDR);
+    }
+
+    /** Before, around and after the suspicion of a silent address, which starts at 4600 ms. Node 3 has no vote. */
     @ParameterizedTest
     @ValueSource(longs = {1000, 3300, 4500, 8000})
-    void shouldFailASilentPrimaryAtOnceIfAMajorityHasReplied(long reuse) {
+    void shouldFailThePrimaryAsSoonAsAMajorityAgrees(long reuse) {
         connect(1);
         connect(2);
         talkTo(2, reuse);
-        confirmSilence();
         replace(1);
+        report(3, 1);
+        assertThat(events()).doesNotContain("FAIL");
+        report(2, 1);
         assertThat(events()).containsOnlyOnce("FAIL");
     }
 
-    /** Gossip that does not name the primary cannot show whether only this core is cut off from it. */
-    @ParameterizedTest
-    @CsvSource({"2000, true", "4000, false"})
-    void shouldNeedAnotherNodeToConfirmALongSilence(long reuse, boolean fails) {
+    @Test
+    void shouldCountAReportFromBeforeTheReuse() {
         connect(1);
-        connect(2);
-        talkTo(2, reuse);
+        report(2, 1);
         replace(1);
-        assertThat(flags().contains(ClusterNode.FAIL)).isEqualTo(fails);
+        assertThat(flags()).contains(ClusterNode.FAIL);
     }
 
     @Test
-    void shouldWaitForANodeTimeoutAfterAShortPauseAndNotAfterTheReuse() {
+    void shouldWaitForAnAddressForANodeTimeoutAfterTheReuse() {
         connect(1);
         connect(2);
-        advanceTo(2000);
         talkTo(2, 4000);
-        confirmSilence();
         replace(1);
-        assertThat(talkTo(2, 5000)).doesNotContain("FAIL");
-        assertThat(talkTo(2, 5400)).containsOnlyOnce("FAIL");
+        assertThat(talkTo(2, 7000)).doesNotContain("FAIL");
+        assertThat(talkTo(2, 7300)).containsOnlyOnce("FAIL");
     }
 
     @Test
-    void shouldNotWaitAnewAfterGossipOfTheLostAddress() {
+    void shouldKeepTheSuspicionAfterGossipOfTheLostAddress() {
         connect(1);
-        connect(2);
         Address lost = at(1).address();
-        advanceTo(2000);
-        talkTo(2, 4000);
-        confirmSilence();
         replace(1);
         gossip(2, id(1), NodeFlags.MASTER, lost, 0);
-        talkTo(2, 4300);
-        replace(1);
-        assertThat(talkTo(2, 5400)).containsOnlyOnce("FAIL");
+        report(2, 1);
+        assertThat(flags()).contains(ClusterNode.FAIL);
     }
 
     @Test
-    void shouldNotFailAPrimaryThatRepliesToOthers() {
+    void shouldOnlySuspectAPrimaryThatOthersReachUntilItReplies() {
         connect(1);
         connect(2);
-        talkTo(2, 3000);
-        gossip(2, id(1), NodeFlags.MASTER, at(1).address(), now);
         replace(1);
-        assertThat(flags()).doesNotContain(ClusterNode.FAIL);
+        gossip(2, id(1), NodeFlags.MASTER, MOVED, now);
+        assertThat(talkTo(2, 8000)).doesNotContain("FAIL");
+        assertThat(flags()).containsExactly(ClusterNode.MASTER, ClusterNode.SUSPECTED);
+        connect(1);
+        assertThat(flags()).containsExactly(ClusterNode.MASTER);
     }
 
     @Test
-    void shouldNotFailThePrimaryWhileItsReplicaCannotBeElected() {
-        connect(1);
-        core.closed(connect(2).number, now);
+    void shouldNeitherSuspectNorCheckAFailedPrimary() {
+        IntStream.range(1, 6).forEach(this::connect);
+        fail(1);
         replace(1);
-        assertThat(flags()).doesNotContain(ClusterNode.FAIL);
-    }
-
-    @Test
-    void shouldNotTrustAnAddressFromBeforeAPause() {
-        connect(1);
-        advanceTo(3100);
-        replace(1);
-        assertThat(flags()).doesNotContain(ClusterNode.FAIL);
-    }
-
-    @Test
-    void shouldNotTrustAFrameThatAPartitionHasDelayed() {
-        connect(1);
-        connect(2);
-        talkTo(2, 5500);
-        pong(1, delayed -> {});
-        replace(1);
-        assertThat(flags()).doesNotContain(ClusterNode.FAIL);
+        advanceTo(1000);
+        assertThat(flags()).containsExactly(ClusterNode.MASTER, ClusterNode.FAIL, ClusterNode.NOADDR);
+        assertThat(core.deadline()).isGreaterThan(now + 100);
     }
 }
