@@ -139,6 +139,27 @@ class StaleAddressTest extends TestNode {
     }
 
     @Test
+    void shouldNotTakeItsOwnPauseForTheAgreementOfAMajority() {
+        connect(1);
+        connect(2);
+        replace(1);
+        talkTo(2, 500);
+        advanceTo(3100);
+        assertThat(flags()).doesNotContain(ClusterNode.FAIL);
+    }
+
+    /** Usually, there is one random ping in a second. */
+    @Test
+    void shouldPingForGossipDuringTheSecondHalfOfTheWait() {
+        connect(1);
+        connect(3);
+        replace(1);
+        assertThat(talkTo(3, 1500)).filteredOn("PING"::equals).hasSizeLessThanOrEqualTo(2);
+        assertThat(talkTo(3, 3000)).filteredOn("PING"::equals).hasSizeGreaterThan(4);
+        assertThat(talkTo(3, 4500)).filteredOn("PING"::equals).hasSizeLessThanOrEqualTo(2);
+    }
+
+    @Test
     void shouldKeepTheSuspicionAfterGossipOfTheLostAddress() {
         connect(1);
         Address lost = at(1).address();
