@@ -45,6 +45,7 @@ final class LostPrimary {
 
     private final Random random;
     private final int shards;
+    private final ServerVersion release;
     private final Cluster cluster;
     private final Cluster stranger;
     private final SimulatedNode primary;
@@ -57,7 +58,7 @@ final class LostPrimary {
         this.shards = shards;
         random = new Random(Seeds.mix(seed, 1));
         List<String> releases = ReusedAddressesTest.RELEASES;
-        ServerVersion release = ServerVersion.parse(releases.get(random.nextInt(releases.size())));
+        release = ServerVersion.parse(releases.get(random.nextInt(releases.size())));
         cluster = Simulation.of(shards, 1)
                 .seed(seed)
                 .release(release)
@@ -65,14 +66,21 @@ final class LostPrimary {
                 .latency(1, 20)
                 .start();
         primary = cluster.node(0);
+        stranger = newNode("11.0.0.1");
+        run(2 * TIMEOUT + random.nextInt(TIMEOUT));
+    }
+
+    /** Returns a cluster of one stopped node in the same network. */
+    private Cluster newNode(String host) {
         ClusterNode line = Members.create(random.nextLong(), 1, 0, release).nodes().get(0).toBuilder()
-                .host("11.0.0.1")
+                .host(host)
                 .slots(SlotSet.EMPTY)
                 .build();
         ClusterView alone = ClusterView.of(TopologyFormat.NODES_CONF, List.of(line), Map.of());
-        stranger = new Cluster(alone, UnaryOperator.identity(), NodeOptions.of(release), seed, cluster.network);
-        stranger.stop(0);
-        run(2 * TIMEOUT + random.nextInt(TIMEOUT));
+        Cluster other =
+                new Cluster(alone, UnaryOperator.identity(), NodeOptions.of(release), cluster.seed, cluster.network);
+        other.stop(0);
+        return other;
     }
 
     /**
@@ -131,7 +139,57 @@ final class LostPrimary {
             cluster.start(observer);
             cluster.resume(observer);
         });
-        long end = cluster.elapsed() + Math.max(absent, reuse) + 3 * TIMEOUT;
+        return failsWithin(Math.max(absent, reuse) + 3 * TIMEOUT);
+    }
+
+    /**
+     * Restarts the primary at a new address while some other primaries are cut off from it, and from no other node.
+     *
+     * @param seesClose whether the partition starts only after the connections to the primary have closed
+     * @param absent milliseconds from the move until the partition heals
+     * @param reuse milliseconds from the move until the new node starts
+     * @return whether any node has marked the primary as failed
+     */
+    boolean failsAfterAMoveHiddenFrom(int voters, boolean seesClose, long absent, long reuse) {
+        if (seesClose) {
+            cluster.stop(0);
+            run(100);
+        }
+        for (int voter = 1; voter <= voters; voter++) {
+            cluster.block(voter, 0);
+            cluster.block(0, voter);
+        }
+        leave();
+        cluster.start(0);
+        cluster.timeline.add(cluster.now() + reuse, () -> stranger.start(0));
+        cluster.timeline.add(cluster.now() + absent, cluster::heal);
+        return failsWithin(reuse + 3 * TIMEOUT);
+    }
+
+    /**
+     * Pauses primary 2 for too short a time to be suspected. Then new nodes replace primaries 0 and 1.
+     *
+     * @param interval milliseconds between the two replacements
+     * @return whether both replicas are elected
+     */
+    boolean survivesTwoReplacements(long interval) {
+        cluster.pause(2);
+        run(TIMEOUT / 5);
+        cluster.resume(2);
+        run(random.nextInt(TIMEOUT / 5));
+        leave();
+        stranger.start(0);
+        run(interval);
+        Cluster second = newNode("11.0.0.4");
+        second.node(0).moveTo(cluster.node(1).host);
+        cluster.node(1).moveTo("11.0.0.3");
+        second.start(0);
+        run(6 * TIMEOUT);
+        return cluster.node(shards).isPrimary() && cluster.node(shards + 1).isPrimary();
+    }
+
+    private boolean failsWithin(long millis) {
+        long end = cluster.elapsed() + millis;
         await(() -> cluster.elapsed() >= end || isMarkedAsFailed());
         return isMarkedAsFailed();
     }

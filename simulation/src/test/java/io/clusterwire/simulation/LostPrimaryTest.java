@@ -8,8 +8,10 @@ import io.clusterwire.simulation.LostPrimary.Failover;
 import io.clusterwire.simulation.LostPrimary.Voter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -18,9 +20,12 @@ import org.junit.jupiter.params.provider.ValueSource;
  * invariants, the first wins:
  *
  * <ol>
- *   <li>A node that was down or cut off never fails a healthy primary that has moved.
- *   <li>A reused address never makes a failover later than a silent address does.
+ *   <li>No minority fails a member.
+ *   <li>The failover at a reused address is no later than at a silent one.
  * </ol>
+ *
+ * <p>The minority that misses the move of a primary is one node that is down, paused or isolated, one isolated shard, or
+ * up to half of the primaries, cut off from that primary only. All nodes are cores: no vote is that of a Redis server.
  */
 class LostPrimaryTest {
     private static final long FIRST = Long.getLong("simulation.first", 0);
@@ -35,6 +40,8 @@ class LostPrimaryTest {
     private static final int CHECK_PERIOD = TIMEOUT / 20 + 100;
     /** The random part of a replica's delay, and a tick. */
     private static final int ELECTION_JITTER = 600;
+    /** How long a restarting voter can be down, and then withholds its vote. */
+    private static final int VOTER_OUTAGE = 3000 + 2000;
 
     private static long draw(long seed, int salt, int[] range) {
         return range[0] + Seeds.mix(seed, salt, range[0]) % (range[1] - range[0]);
@@ -58,7 +65,7 @@ class LostPrimaryTest {
         assertThat(violations).isEmpty();
     }
 
-    /** No third primary shows the partition. */
+    /** One of two primaries is no majority. */
     @Test
     void shouldNotFailAPrimaryThatHasMovedInAClusterOfTwoShards() {
         for (long seed = FIRST; seed < FIRST + 3 * SEEDS; seed++) {
@@ -69,7 +76,7 @@ class LostPrimaryTest {
         }
     }
 
-    /** Gossip names only some members, so it can take long to show that the primary replies to others. */
+    /** Gossip names only some members, so it can take long to bring the new address. */
     @ParameterizedTest
     @ValueSource(ints = {5, 6})
     void shouldNotFailAPrimaryThatHasMovedInALargerCluster(int shards) {
@@ -79,6 +86,23 @@ class LostPrimaryTest {
                     .as("seed %d", seed)
                     .isFalse();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 1, true", "8, 2, false", "8, 2, true", "16, 2, false", "16, 8, true"})
+    void shouldNotFailAPrimaryWhoseMoveAMinorityHasMissed(int shards, int voters, boolean seesClose) {
+        assertThat(LongStream.range(FIRST, FIRST + 3 * SEEDS))
+                .filteredOn(seed ->
+                        new LostPrimary(seed, shards).failsAfterAMoveHiddenFrom(voters, seesClose, 4 * TIMEOUT, 3000))
+                .isEmpty();
+    }
+
+    /** Of three primaries. The second failover needs the vote of the first successor. */
+    @Test
+    void shouldSurviveTwoReplacementsWithinANodeTimeout() {
+        assertThat(LongStream.range(FIRST, FIRST + 3 * SEEDS))
+                .filteredOn(seed -> !new LostPrimary(seed, 3).survivesTwoReplacements(5000))
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -93,9 +117,9 @@ class LostPrimaryTest {
             }
             for (long reuse : reuses) {
                 Failover reused = new LostPrimary(seed).crash(reuse, voter);
-                // A crash in the second of an election makes it fail, whatever has started it.
-                boolean isDisturbed =
-                        reused.voterStopped() > reused.failed() - 100 && reused.voterStopped() < reused.failed() + 1100;
+                // An election fails if a voter crashes between its report and its vote, also at a silent address.
+                boolean isDisturbed = reused.voterStopped() > Math.max(reuse, reused.failed() - VOTER_OUTAGE)
+                        && reused.voterStopped() < reused.failed() + 1100;
                 if (reused.failed() > silent.failed() + CHECK_PERIOD
                         || (!isDisturbed && reused.elected() > silent.elected() + CHECK_PERIOD + ELECTION_JITTER)) {
                     violations.add("seed " + seed + ", reuse at " + reuse + ": " + reused + ", silent: " + silent);
