@@ -79,6 +79,7 @@ abstract class ClusterContract {
         try (TestCluster cluster = builder().primaries(2).replicas(0).start()) {
             TestNode primary = cluster.primaryOf(KEY);
             NodeId id = primary.id();
+            String run = primary.info("run_id");
             cluster.node(0).shutDown();
             assertThat(cluster.node(0).isRunning()).isFalse();
             cluster.node(0).start();
@@ -90,6 +91,7 @@ abstract class ClusterContract {
             assertOwner(cluster, primary);
             assertThat(primary.call("TTL", KEY).longValue()).isPositive();
             assertThat(primary.text("CLUSTER", "MYID")).isEqualTo(id.toString());
+            assertThat(primary.info("run_id")).isNotEqualTo(run);
         }
     }
 

@@ -7,6 +7,7 @@ import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.nodes.text.NodesTextReader;
+import io.clusterwire.slot.NodeId;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -89,6 +90,30 @@ class RestartTest extends NodeFixture {
             assertThat(connect(node).call("CLUSTER NODES")).contains(node.id() + " " + expected + ":" + port + "@");
             assertThat(connect(node).call("CLUSTER SLOTS")).contains("[" + expected + ", :" + port + ",");
         }
+    }
+
+    /** A client repeats a scan if the run id has changed, because its cursor is no longer valid. */
+    @Test
+    void eachStartHasItsOwnRunId() throws Exception {
+        NettyNode first = serving(builder().folder(folder));
+        NodeId id = first.id();
+        String run = runId(first);
+        assertThat(run).matches("run_id:[0-9a-f]{40}").isEqualTo(runId(first));
+        first.kill();
+
+        NettyNode second = closing(builder().folder(folder).start());
+
+        assertThat(second.id()).isEqualTo(id);
+        assertThat(runId(second)).isNotEqualTo(run);
+    }
+
+    private String runId(NettyNode node) throws Exception {
+        return connect(node)
+                .call("INFO server")
+                .lines()
+                .filter(line -> line.startsWith("run_id:"))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
