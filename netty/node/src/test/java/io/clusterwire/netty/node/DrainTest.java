@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** An orderly end loses no confirmed write. */
 class DrainTest extends ShardFixture {
-    private static final String WARNING = "a replica has not caught up within 10000 ms, and may lack writes";
+    private static final String WARNING = "a replica has not caught up";
 
     private boolean drain() {
         return source.drain(new CompletableFuture<>()).join();
@@ -33,7 +33,7 @@ class DrainTest extends ShardFixture {
         copy.offset = 2;
         closed.join();
         assertThat(writer.read()).isEqualTo(PlainClient.CLOSED);
-        assertThat(log).noneMatch(line -> line.contains("has not caught up"));
+        assertThat(log).noneMatch(line -> line.contains(WARNING));
     }
 
     @Test
@@ -55,7 +55,10 @@ class DrainTest extends ShardFixture {
         assertThat(drain()).isTrue();
         assertThat(log)
                 .filteredOn(line -> line.contains(WARNING) && line.contains(REPLICA))
-                .hasSize(warnings);
+                .hasSize(warnings)
+                .allSatisfy(line -> assertThat(line)
+                        .contains("its last report (offset 1 of 2)", "is down")
+                        .doesNotContain("within"));
     }
 
     /** Connections to a host that is down stay open for long. */
@@ -125,6 +128,6 @@ class DrainTest extends ShardFixture {
     void theWaitIsBounded() throws Exception {
         from.offset = 2;
         source.close();
-        awaitLog(WARNING);
+        awaitLog(WARNING + " within 10000 ms, and may lack writes");
     }
 }
