@@ -2,6 +2,7 @@ package io.clusterwire.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.examples.node.LocalCluster;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -11,6 +12,15 @@ import java.net.Socket;
 import org.junit.jupiter.api.Test;
 
 class NodeCommandTest {
+    @Test
+    void shouldNameTheReleaseOfANodeThatIsItsOwnSeed() {
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text);
+        assertThat(Main.run(out, out, "node", "--help")).isZero();
+        assertThat(text.toString())
+                .containsIgnoringWhitespaces("its own seed follows " + LocalCluster.DEFAULTS.version());
+    }
+
     @Test
     void shouldSayHowToStartWhileTheSeedIsDown() throws IOException {
         try (Socket notListening = new Socket()) {
