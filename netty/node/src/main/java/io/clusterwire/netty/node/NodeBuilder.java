@@ -218,6 +218,9 @@ public final class NodeBuilder {
     /**
      * Sets the log. If the logger throws, the exception is printed to standard error, and the node goes on.
      *
+     * <p>{@code java.util.logging} drops lines while the JVM shuts down. If the logger uses it, as the default does
+     * without another logging backend, the warnings and errors of that time also go to standard error.
+     *
      * @param logger the default has the name of the class {@link NettyNode}
      * @return this builder
      */

@@ -94,7 +94,7 @@ class SmallProcessTest extends NodeFixture {
     }
 
     /** Maven runs the tests on the module path, with their classes patched into the module. */
-    private static String classPath() {
+    static String classPath() {
         return String.join(
                 File.pathSeparator,
                 System.getProperty("java.class.path"),

@@ -12,11 +12,13 @@ import org.jspecify.annotations.Nullable;
 /** The log of a node. Each line starts with its address. */
 public final class NodeLog {
     private final Logger logger;
+    private final boolean usesJdkLogging;
     private volatile String prefix = "";
     private long quietUntil = System.nanoTime();
 
     public NodeLog(Logger logger) {
         this.logger = logger;
+        usesJdkLogging = "java.logging".equals(logger.getClass().getModule().getName());
     }
 
     public void name(InetSocketAddress address) {
@@ -24,7 +26,12 @@ public final class NodeLog {
     }
 
     public void line(Level level, String line) {
-        write(() -> logger.log(level, prefix + line));
+        write(() -> {
+            logger.log(level, prefix + line);
+            if (level.getSeverity() >= Level.WARNING.getSeverity() && mayBeLost()) {
+                System.err.println(level + ": " + prefix + line);
+            }
+        });
     }
 
     /** Warns of something that peers repeat ten times a second: at most every ten seconds, and otherwise at the level DEBUG. */
@@ -37,7 +44,23 @@ public final class NodeLog {
     }
 
     public void error(String line, Throwable cause) {
-        write(() -> logger.log(Level.ERROR, prefix + line, cause));
+        write(() -> {
+            logger.log(Level.ERROR, prefix + line, cause);
+            if (mayBeLost()) {
+                System.err.println(Level.ERROR + ": " + prefix + line);
+                cause.printStackTrace();
+            }
+        });
+    }
+
+    /** The JDK's logging removes its handlers in a shutdown hook, which runs beside the one that closes the node. */
+    private boolean mayBeLost() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(Thread.currentThread()); // Only its exception shows a shutdown.
+            return false;
+        } catch (IllegalStateException shuttingDown) {
+            return usesJdkLogging;
+        }
     }
 
     @SuppressWarnings("CatchAndPrintStackTrace") // There is no other log.
