@@ -28,9 +28,9 @@ final class TextProgram {
             Pattern.compile("(?![-0-9.$ ]*[-0-9.$] *$|.*\\.\\.)[^*+\\[{]++|[0-9]++(?:\\.[0-9]++){1,3}\\.?"
                     + "|\\^? ++[*+]\\$?|@\\[0-9]\\\\?[*+]");
 
-    private static final Pattern SED_COMMAND = Pattern.compile(
-            "\\G(?:s(\\p{Punct})(?<old>.{0,200}?)\\1(?<new>.{0,200}?)(?<!\\\\)\\1g?"
-+ "|/(?<deleted>[^/]++)/d) *+(?:; *+|$)");
+    private static final Pattern SED_COMMAND =
+            Pattern.compile("\\G(?:s(\\p{Punct})(?<old>.{0,200}?)\\1(?<new>.{0,200}?)(?<!\\\\)\\1g?"
+                    + "|/(?<deleted>[^/]++)/d) *+(?:; *+|$)");
     private static final Pattern AWK_COPY = Pattern.compile(
             "1|NF|\\{ *+print(?:f?[^;{}?]{0,200}(?<!\\w\\()\\$0[^;{}?]*+)?[; ]*+(?:fflush\\(\\)[; ]*+)?}");
 
