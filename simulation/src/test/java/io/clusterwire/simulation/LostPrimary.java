@@ -166,6 +166,25 @@ final class LostPrimary {
         return failsWithin(reuse + 3 * TIMEOUT);
     }
 
+    /** Primary 1 misses the move, finds the new node, and is paused for its whole wait for another address. */
+    boolean failsAfterAPauseWithoutAddress() {
+        cluster.stop(0);
+        run(100);
+        cluster.block(1, 0);
+        cluster.block(0, 1);
+        leave();
+        cluster.start(0);
+        // Only primary 1 may miss the move, or a majority would.
+        await(() -> IntStream.range(2, shards)
+                .allMatch(voter -> primary.host.equals(primaryAt(voter).host())));
+        stranger.start(0);
+        long end = cluster.elapsed() + TIMEOUT / 3;
+        await(() -> cluster.elapsed() >= end || primaryAt(1).hasFlag(ClusterNode.NOADDR));
+        cluster.pause(1);
+        cluster.timeline.add(cluster.now() + TIMEOUT + 200, () -> cluster.resume(1));
+        return failsWithin(2 * TIMEOUT);
+    }
+
     /**
      * Pauses primary 2 for too short a time to be suspected. Then new nodes replace primaries 0 and 1.
      *
@@ -196,6 +215,10 @@ final class LostPrimary {
 
     private boolean isMarkedAsFailed() {
         return cluster.members().stream().anyMatch(node -> node.state().hasFailed(primary.id()));
+    }
+
+    private ClusterNode primaryAt(int observer) {
+        return cluster.node(observer).state().view().node(primary.id()).orElseThrow();
     }
 
     private void leave() {

@@ -24,8 +24,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  *   <li>The failover at a reused address is no later than at a silent one.
  * </ol>
  *
- * <p>The minority that misses the move of a primary is one node that is down, paused or isolated, one isolated shard, or
- * up to half of the primaries, cut off from that primary only. All nodes are cores: no vote is that of a Redis server.
+ * <p>The minority that misses the move of a primary is one node that is down, paused or isolated, one isolated shard,
+ * or up to half of the primaries, cut off from that primary only. All nodes are cores: no vote is that of a Redis
+ * server.
  */
 class LostPrimaryTest {
     private static final long FIRST = Long.getLong("simulation.first", 0);
@@ -40,8 +41,10 @@ class LostPrimaryTest {
     private static final int CHECK_PERIOD = TIMEOUT / 20 + 100;
     /** The random part of a replica's delay, and a tick. */
     private static final int ELECTION_JITTER = 600;
-    /** How long a restarting voter can be down, and then withholds its vote. */
-    private static final int VOTER_OUTAGE = 3000 + 2000;
+
+    private static LongStream seedsAnd(long... rare) {
+        return LongStream.concat(LongStream.of(rare), LongStream.range(FIRST, FIRST + 3 * SEEDS));
+    }
 
     private static long draw(long seed, int salt, int[] range) {
         return range[0] + Seeds.mix(seed, salt, range[0]) % (range[1] - range[0]);
@@ -97,6 +100,14 @@ class LostPrimaryTest {
                 .isEmpty();
     }
 
+    /** With the listed seeds, no frame that arrives during the pause names the primary. */
+    @Test
+    void shouldNotCountAPauseAsAWaitForAnAddress() {
+        assertThat(seedsAnd(167, 740, 782))
+                .filteredOn(seed -> new LostPrimary(seed, 5).failsAfterAPauseWithoutAddress())
+                .isEmpty();
+    }
+
     /** Of three primaries. The second failover needs the vote of the first successor. */
     @Test
     void shouldSurviveTwoReplacementsWithinANodeTimeout() {
@@ -109,7 +120,8 @@ class LostPrimaryTest {
     @EnumSource
     void shouldFailOverNoLaterThanWithASilentAddress(Voter voter) {
         List<String> violations = new ArrayList<>();
-        for (long seed = FIRST; seed < FIRST + 3 * SEEDS; seed++) {
+        // With these two seeds, a restarting voter stops after its report. With the second, it has also reconnected.
+        for (long seed : seedsAnd(31, 370).toArray()) {
             Failover silent = new LostPrimary(seed).crash(100L * TIMEOUT, voter);
             List<Long> reuses = new ArrayList<>(List.of(1L, silent.failed() - CHECK_PERIOD));
             for (int[] range : TIMES) {
@@ -117,9 +129,9 @@ class LostPrimaryTest {
             }
             for (long reuse : reuses) {
                 Failover reused = new LostPrimary(seed).crash(reuse, voter);
-                // An election fails if a voter crashes between its report and its vote, also at a silent address.
-                boolean isDisturbed = reused.voterStopped() > Math.max(reuse, reused.failed() - VOTER_OUTAGE)
-                        && reused.voterStopped() < reused.failed() + 1100;
+                // A crash in the second of an election makes it fail, whatever has started it.
+                boolean isDisturbed =
+                        reused.voterStopped() > reused.failed() - 100 && reused.voterStopped() < reused.failed() + 1100;
                 if (reused.failed() > silent.failed() + CHECK_PERIOD
                         || (!isDisturbed && reused.elected() > silent.elected() + CHECK_PERIOD + ELECTION_JITTER)) {
                     violations.add("seed " + seed + ", reuse at " + reuse + ": " + reused + ", silent: " + silent);

@@ -30,6 +30,11 @@ public final class FailureReports {
         }
     }
 
+    /** Returns the milliseconds since the report of a node; unspecified if it has made none. */
+    public int age(KnownNode reporter, long now) {
+        return reporter.index < times.length ? (int) now - times[reporter.index] : 0;
+    }
+
     /** Returns whether all reports have expired. */
     public boolean areOld(long now, long validity) {
         return count == 0 || now - latest > validity;
