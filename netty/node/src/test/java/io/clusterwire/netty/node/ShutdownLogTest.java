@@ -11,7 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The JDK's logging removes its handlers while a shutdown hook closes the node. To avoid that race, it has none here. */
+/**
+ * The JDK's logging removes its handlers while a shutdown hook closes the node. To avoid that race, it has none here.
+ */
 class ShutdownLogTest {
     @TempDir
     Path folder;
@@ -26,7 +28,7 @@ class ShutdownLogTest {
         public static void main(String[] arguments) throws IOException {
             NodeBuilder builder = switch (arguments[0]) {
                 case "default" -> NettyNode.builder(new Main());
-                case "named" -> NettyNode.builder(new Main()).logger(System.getLogger("named"));
+                case "named", "off" -> NettyNode.builder(new Main()).logger(System.getLogger(arguments[0]));
                 default -> new NodeFixture() {}.builder(new Main());
             };
             String primary = "a".repeat(40);
@@ -47,12 +49,19 @@ class ShutdownLogTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"default, hook, true", "named, hook, true", "own, hook, false", "default, main, false"})
+    @CsvSource({
+        "default, hook, true",
+        "named, hook, true",
+        "off, hook, false",
+        "own, hook, false",
+        "default, main, false"
+    })
     void shouldPrintOnlyWhatTheShutdownCanDrop(String logger, String closer, boolean prints) throws Exception {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
-                        "-Djava.util.logging.config.file=" + Files.createFile(folder.resolve("logging.properties")),
+                        "-Djava.util.logging.config.file="
+                                + Files.writeString(folder.resolve("logging.properties"), "off.level=OFF"),
                         "-cp",
                         SmallProcessTest.classPath(),
                         Main.class.getName(),

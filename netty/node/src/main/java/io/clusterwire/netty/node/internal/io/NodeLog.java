@@ -6,19 +6,27 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The log of a node. Each line starts with its address. */
 public final class NodeLog {
     private final Logger logger;
-    private final boolean usesJdkLogging;
+    /** The levels that also go to standard error during a shutdown, which resets the levels of the JDK's logging. */
+    private final List<Level> rescued;
+
     private volatile String prefix = "";
     private long quietUntil = System.nanoTime();
 
     public NodeLog(Logger logger) {
         this.logger = logger;
-        usesJdkLogging = "java.logging".equals(logger.getClass().getModule().getName());
+        boolean usesJdkLogging =
+                "java.logging".equals(logger.getClass().getModule().getName());
+        rescued = Stream.of(Level.WARNING, Level.ERROR)
+                .filter(level -> usesJdkLogging && logger.isLoggable(level))
+                .toList();
     }
 
     public void name(InetSocketAddress address) {
@@ -28,7 +36,7 @@ public final class NodeLog {
     public void line(Level level, String line) {
         write(() -> {
             logger.log(level, prefix + line);
-            if (level.getSeverity() >= Level.WARNING.getSeverity() && mayBeLost()) {
+            if (rescued.contains(level) && isShuttingDown()) {
                 System.err.println(level + ": " + prefix + line);
             }
         });
@@ -46,7 +54,7 @@ public final class NodeLog {
     public void error(String line, Throwable cause) {
         write(() -> {
             logger.log(Level.ERROR, prefix + line, cause);
-            if (mayBeLost()) {
+            if (rescued.contains(Level.ERROR) && isShuttingDown()) {
                 System.err.println(Level.ERROR + ": " + prefix + line);
                 cause.printStackTrace();
             }
@@ -54,12 +62,12 @@ public final class NodeLog {
     }
 
     /** The JDK's logging removes its handlers in a shutdown hook, which runs beside the one that closes the node. */
-    private boolean mayBeLost() {
+    private static boolean isShuttingDown() {
         try {
             Runtime.getRuntime().removeShutdownHook(Thread.currentThread()); // Only its exception shows a shutdown.
             return false;
         } catch (IllegalStateException shuttingDown) {
-            return usesJdkLogging;
+            return true;
         }
     }
 
