@@ -40,7 +40,10 @@ final class KeyStoreFallback {
         try {
             return awaitReady(builder.connect());
         } catch (ExecutionException e) {
-            if (!(e.getCause() instanceof ClientException failure) || failure.reason() != Reason.REFUSED_CONNECTION) {
+            // An error reply, such as WRONGPASS, has no cause. It shows that the handshake has succeeded.
+            if (!(e.getCause() instanceof ClientException failure)
+                    || failure.reason() != Reason.REFUSED_CONNECTION
+                    || rootCause(failure) instanceof ClientException) {
                 throw e;
             }
             builder.tls(tlsOfJvm(failure));
