@@ -120,12 +120,16 @@ class StaleAddressTest extends TestNode {
         assertThat(events()).containsOnlyOnce("FAIL");
     }
 
-    @Test
-    void shouldCountAReportFromBeforeTheReuse() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldCountAReportFromBeforeTheReuseIfItsSenderIsConnected(boolean isConnected) {
         connect(1);
+        if (isConnected) {
+            connect(2);
+        }
         report(2, 1);
         replace(1);
-        assertThat(flags()).contains(ClusterNode.FAIL);
+        assertThat(flags()).contains(isConnected ? ClusterNode.FAIL : ClusterNode.SUSPECTED);
     }
 
     @Test
