@@ -116,6 +116,7 @@ class EndOfLoopTest {
         ClusterClient client = clientWithoutConnection();
         created.complete(client);
         assertThat(waiting.get()).isInstanceOf(IllegalStateException.class);
+        client.close(); // Waits for the end. Until then, the client can still answer.
         assertThat(failure(client.counters()).reason()).isEqualTo(Reason.CLOSED);
     }
 }
