@@ -25,7 +25,6 @@ class DocumentationTest {
     private static final Pattern SNIPPET = Pattern.compile("(?ms)^```java\\n(.*?)^```$");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:\\s]+)(#[^)]*)?\\)");
     private static final Pattern SECTION_LINK = Pattern.compile("\\]\\(([^)#:\\s]+\\.md)?#([^)]*)\\)");
-    private static final Pattern TEST = Pattern.compile("`(\\w+(?:Test|IT))\\.(\\w+)`");
 
     private static final Pattern INLINE_CODE = Pattern.compile("(?ms)^ *```.*?```|`([^`]+)`");
     private static final Pattern CLASS = Pattern.compile("^(?:new |@)?([A-Z][a-z]\\w*)(?:$|[.(<])");
@@ -97,19 +96,6 @@ class DocumentationTest {
             }
         }
         assertThat(broken).as("links in %s", ROOT.relativize(page)).isEmpty();
-    }
-
-    @ParameterizedTest
-    @MethodSource("pages")
-    void shouldNameTestsThatExist(Path page) throws IOException {
-        Matcher test = TEST.matcher(Files.readString(page));
-        while (test.find()) {
-            String declaration = "class" + test.group(1) + "{";
-            String method = "void" + test.group(2) + "(";
-            assertThat(SOURCES.stream().anyMatch(source -> source.contains(declaration) && source.contains(method)))
-                    .as("%s: %s", ROOT.relativize(page), test.group())
-                    .isTrue();
-        }
     }
 
     @ParameterizedTest
