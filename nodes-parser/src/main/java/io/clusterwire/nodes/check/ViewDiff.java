@@ -115,7 +115,7 @@ public final class ViewDiff {
         Map<NodeId, ClusterNode> now = members(after);
         List<ClusterNode> joined = new ArrayList<>();
         List<Change> changes = new ArrayList<>();
-        boolean line = ViewFacts.hasLines(before.format()) && ViewFacts.hasLines(after.format());
+        boolean line = ViewFacts.isNodesText(before.format()) && ViewFacts.isNodesText(after.format());
         now.forEach((id, node) -> {
             ClusterNode earlier = then.remove(id);
             if (earlier != null) {

@@ -55,7 +55,7 @@ public final class MemberCheck {
         if (marked.size() > 1) {
             String message = marked.size() + " nodes have the flag myself: " + Findings.names(facts, marked) + ".";
             findings.add(ERROR, Finding.MANY_MYSELF, marked, SlotSet.EMPTY, message);
-        } else if (marked.isEmpty() && ViewFacts.hasLines(facts.format())) {
+        } else if (marked.isEmpty() && ViewFacts.isNodesText(facts.format())) {
             findings.add(INFO, Finding.NO_MYSELF, List.of(), SlotSet.EMPTY, "No line has the flag myself.");
         }
     }

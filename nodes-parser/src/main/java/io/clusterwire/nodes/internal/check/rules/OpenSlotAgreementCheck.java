@@ -63,7 +63,7 @@ public final class OpenSlotAgreementCheck {
 
     private void collect(ViewFacts facts) {
         for (ClusterNode node : facts.view.nodes()) {
-            if (node.isMyself() && ViewFacts.hasLines(facts.format())) {
+            if (node.isMyself() && ViewFacts.isNodesText(facts.format())) {
                 queried.add(node.id());
             }
             if (node.role() == NodeRole.REPLICA) {

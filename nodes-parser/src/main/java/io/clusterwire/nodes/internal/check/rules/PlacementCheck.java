@@ -82,7 +82,7 @@ public final class PlacementCheck {
                         && !facts.mayOmitMembers
                         && !facts.dump.lacksParts()
                         && (ViewFacts.showsReplicas(facts.format()) || facts.format() == TopologyFormat.SLOTS))
-                .sorted(Comparator.comparing((ViewFacts facts) -> !ViewFacts.hasLines(facts.format()))
+                .sorted(Comparator.comparing((ViewFacts facts) -> !ViewFacts.isNodesText(facts.format()))
                         .thenComparing(facts -> facts.format() == TopologyFormat.SLOTS)
                         .thenComparing(facts -> -facts.quorum.reachable.size()))
                 .filter(facts ->
