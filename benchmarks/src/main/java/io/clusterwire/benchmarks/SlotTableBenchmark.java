@@ -56,7 +56,7 @@ public class SlotTableBenchmark extends Timing {
         long period = TimeUnit.SECONDS.toNanos(1) / replacements;
         long next = System.nanoTime();
         while (!stop) {
-            table.draft().assign(SlotSet.ALL, "a").publish();
+            table.draft().assign(SlotSet.ALL, "a").publishAssigned();
             next += period;
             LockSupport.parkNanos(Math.max(0, next - System.nanoTime()));
         }
