@@ -11,6 +11,7 @@ import io.clusterwire.testing.Allocation;
 import io.netty.buffer.AbstractByteBufAllocator;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -18,9 +19,9 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The handlers allocate the messages that they pass on, and nothing else. */
 class HandlerAllocationTest {
@@ -28,22 +29,24 @@ class HandlerAllocationTest {
     private static volatile Object kept;
     private static volatile Object promised;
 
-    @Test
-    void shouldAllocateOnlyTheRequest() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldAllocateOnlyTheRequest(boolean direct) {
         long request = Allocation.bytesPerCall(() -> kept = RespRequest.of(new byte[3], new byte[3], new byte[5]));
-        assertThat(decoding(new RespRequestDecoder(), "*3\r\n$3\r\nSET\r\n$3\r\nkey\r\n$5\r\nvalue\r\n"))
+        assertThat(decoding(new RespRequestDecoder(), direct, "*3\r\n$3\r\nSET\r\n$3\r\nkey\r\n$5\r\nvalue\r\n"))
                 .isEqualTo(request);
         assertThat(kept).isEqualTo(RespRequest.of("SET", "key", "value"));
     }
 
-    @Test
-    void shouldAllocateOnlyTheReply() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldAllocateOnlyTheReply(boolean direct) {
         String wire = "$16\r\nvalue:0123456789\r\n";
         ByteBuf in = Unpooled.copiedBuffer(wire, US_ASCII);
         RespValueReader reader = new RespValueReader(push -> {});
         long reply = Allocation.bytesPerCall(() -> kept = reader.next(in.readerIndex(0)));
         kept = null;
-        assertThat(decoding(new RespReplyDecoder(), wire)).isEqualTo(reply);
+        assertThat(decoding(new RespReplyDecoder(), direct, wire)).isEqualTo(reply);
         assertThat(kept).isEqualTo(RespText.bulk("value:0123456789"));
     }
 
@@ -97,8 +100,9 @@ class HandlerAllocationTest {
     }
 
     /** Returns the bytes for each message of a pipeline. What a whole read allocates is rounded away. */
-    private static long decoding(ChannelHandler decoder, String message) {
-        ByteBuf in = Unpooled.copiedBuffer(message.repeat(MESSAGES), US_ASCII);
+    private static long decoding(ChannelHandler decoder, boolean direct, String message) {
+        ByteBuf in = direct ? new UnpooledByteBufAllocator(true, true).directBuffer() : Unpooled.buffer();
+        in.writeCharSequence(message.repeat(MESSAGES), US_ASCII);
         EmbeddedChannel channel = new EmbeddedChannel(decoder, new ChannelInboundHandlerAdapter() {
             @Override
             public void channelRead(ChannelHandlerContext context, Object decoded) {
