@@ -7,6 +7,12 @@ package io.clusterwire.client;
  *
  * <p>The cursor of HSCAN, SSCAN and ZSCAN is valid at one node only. These commands go to the primary, or under
  * {@link #REPLICA_ONLY} to the same replica while it is usable.
+ *
+ * <p>SCAN, DBSIZE, blocking reads and transactions go to primaries under each rule. A client can take a minute to
+ * notice a new replica.
+ *
+ * <p>During a key-by-key migration, a replica of Redis 6.2 to 8.8 or of Kvrocks can return null for a key that has
+ * moved. A replica of Valkey 9.1 redirects the read.
  */
 public enum ReadRule {
     /** The primary only. */

@@ -1,6 +1,10 @@
 package io.clusterwire.client;
 
-/** Which commands are sent again after their connection was lost, although a server may have executed them. */
+/**
+ * Which commands are sent again after their connection was lost, although a server may have executed them.
+ *
+ * <p>A write is not sent again while a command of the same client, such as BLPOP, blocks on its slot.
+ */
 public enum ResendRule {
     /** None. */
     NEVER,

@@ -62,6 +62,8 @@ public interface Store extends SlotKeys {
      * {@code LOADING}, and so do the subcommands of CLUSTER that servers refuse while they load. The node does not
      * {@link #drop} the slots that it loses until the load has ended, and as a replica it starts no election. Called
      * for each request, and at least every 100 milliseconds.
+     *
+     * <p>Resharding stops with an error while the store loads.
      */
     default boolean isLoading() {
         return false;
@@ -84,6 +86,9 @@ public interface Store extends SlotKeys {
      * <p>MIGRATE waits for the result as long as its timeout says, and the other commands wait without a limit. The
      * node logs a warning after two seconds. INFO persistence has {@code last_commit_status}, {@code pending_commits},
      * {@code oldest_pending_commit_ms} and {@code uncommitted_slots}.
+     *
+     * <p>The node does not see the commits of the store's own commands. Report their failure in {@link #info}. Fail
+     * their replies with a {@link CommandException}, because the node logs every other exception.
      *
      * @return completes, in any thread, when a crash can no longer undo these changes; at once by default
      */
