@@ -23,7 +23,7 @@ class ClientOptionsTableTest {
 
     @Test
     void shouldListEachOptionWithItsDefault() throws IOException {
-        Map<String, String> table = ROW.matcher(Files.readString(Path.of("../docs/client/options.md")))
+        Map<String, String> table = ROW.matcher(Files.readString(Path.of("../docs/client/production-settings.md")))
                 .results()
                 .collect(toMap(row -> row.group(1), row -> row.group(2).replace("`", "")));
 
