@@ -4,13 +4,13 @@ import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.check.Finding;
 import io.clusterwire.nodes.check.Finding.Severity;
 import io.clusterwire.nodes.internal.check.facts.Findings;
+import io.clusterwire.nodes.internal.check.facts.KnownIds;
 import io.clusterwire.nodes.internal.check.facts.ViewFacts;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,11 +30,12 @@ public final class OwnerAgreementCheck {
     private final boolean epochsMatter;
     private final Findings findings;
     private final NavigableSet<String> collisions = new TreeSet<>();
-    private final Map<String, NodeId> ids = new HashMap<>();
+    private final KnownIds ids;
     private final SlotSet.Builder disowned = SlotSet.builder();
 
     public OwnerAgreementCheck(List<ViewFacts> views, boolean epochsMatter, Findings findings) {
         this.views = views;
+        this.ids = new KnownIds(views);
         this.epochsMatter = epochsMatter;
         this.findings = findings;
     }
@@ -83,23 +84,12 @@ public final class OwnerAgreementCheck {
             for (int i = 0; i < node.slotRangeCount(); i++) {
                 for (int run = Arrays.binarySearch(bounds, node.firstSlot(i)); bounds[run] <= node.lastSlot(i); run++) {
                     if (owners[run] == null) {
-                        owners[run] = ViewFacts.lacksId(node) ? idAt(node) : node.id();
+                        owners[run] = ids.of(node);
                     }
                 }
             }
         }
         return owners;
-    }
-
-    /** The id that other views have for the address of an owner. */
-    private NodeId idAt(ClusterNode owner) {
-        if (ids.isEmpty()) {
-            views.stream()
-                    .flatMap(facts -> facts.view.nodes().stream().filter(node -> node.slotRangeCount() > 0))
-                    .sorted(Comparator.comparing(ViewFacts::lacksId))
-                    .forEach(node -> ids.putIfAbsent(node.host() + ":" + node.portOrTlsPort(), node.id()));
-        }
-        return ids.getOrDefault(owner.host() + ":" + owner.portOrTlsPort(), owner.id());
     }
 
     /** The slots that every owner named by a view denies in its own view: clients are redirected in a loop. */
