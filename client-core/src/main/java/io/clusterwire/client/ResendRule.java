@@ -3,7 +3,8 @@ package io.clusterwire.client;
 /**
  * Which commands are sent again after their connection was lost, although a server may have executed them.
  *
- * <p>A write is not sent again while a command of the same client, such as BLPOP, blocks on its slot.
+ * <p>Except under {@link #ALWAYS}, a write is not sent again while a command of the same client, such as BLPOP, blocks
+ * on its slot. That command may have taken what the write added.
  */
 public enum ResendRule {
     /** None. */
