@@ -54,6 +54,13 @@ class SlotTableAllocationTest {
         assertThat(table.get(0)).isEqualTo("a");
     }
 
+    @Test
+    void shouldCopyNoTableForFurtherRedirections() {
+        inOrder().publishAssigned();
+        table.reassign(7, "b");
+        assertThat(Allocation.bytesOf(() -> table.reassign(8, "b"))).isLessThan(SLOT_BITS);
+    }
+
     private SlotTable.Draft<String> inOrder() {
         return table.draft().assign(0, 8191, "a").assign(8192, 16383, "b");
     }

@@ -144,6 +144,18 @@ class SlotTableTest {
     }
 
     @Test
+    void shouldNotShowLaterRedirectionsInADraftAfterPublishAssigned() {
+        for (String before : new String[] {"a", "b"}) {
+            table.draft().assign(SlotSet.ALL, before).publish();
+            SlotTable.Draft<String> draft = table.draft().assign(SlotSet.ALL, "a");
+            draft.publishAssigned();
+            table.reassign(7, "c");
+            assertThat(table.get(7)).isEqualTo("c");
+            assertThat(draft.get(7)).isEqualTo("a");
+        }
+    }
+
+    @Test
     void shouldNotChangeSnapshots() {
         table.draft().assign(SlotSet.ALL, "a").publish();
         SlotTable.Snapshot<String> before = table.snapshot();
