@@ -6,6 +6,7 @@ import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.nodes.TopologyFormat;
 import io.clusterwire.slot.SlotSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -13,7 +14,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** Primary 0 leaves its address, and a new node can take it. Two objects with the same arguments run alike. */
+/**
+ * Primary 0 leaves its address, alone or with other primaries, and a new node can take it. Two objects with the same
+ * arguments run alike.
+ */
 final class LostPrimary {
     /** The default. The fixed delays of pings and elections are small beside it. */
     static final int TIMEOUT = 15_000;
@@ -45,6 +49,7 @@ final class LostPrimary {
 
     private final Random random;
     private final int shards;
+    private final int timeout;
     private final ServerVersion release;
     private final Cluster cluster;
     private final Cluster stranger;
@@ -55,19 +60,23 @@ final class LostPrimary {
     }
 
     LostPrimary(long seed, int shards) {
+        this(seed, shards, ReusedAddressesTest.RELEASES, TIMEOUT);
+    }
+
+    LostPrimary(long seed, int shards, List<String> releases, int timeout) {
+        this.timeout = timeout;
         this.shards = shards;
         random = new Random(Seeds.mix(seed, 1));
-        List<String> releases = ReusedAddressesTest.RELEASES;
         release = ServerVersion.parse(releases.get(random.nextInt(releases.size())));
         cluster = Simulation.of(shards, 1)
                 .seed(seed)
                 .release(release)
-                .nodeTimeout(TIMEOUT)
+                .nodeTimeout(timeout)
                 .latency(1, 20)
                 .start();
         primary = cluster.node(0);
         stranger = newNode("11.0.0.1");
-        run(2 * TIMEOUT + random.nextInt(TIMEOUT));
+        run(2L * timeout + random.nextInt(timeout));
     }
 
     /** Returns a cluster of one stopped node in the same network. */
@@ -92,11 +101,11 @@ final class LostPrimary {
         long crash = cluster.elapsed();
         leave();
         cluster.timeline.add(cluster.now() + reuse, () -> stranger.start(0));
-        long voterStopped = voter == Voter.RESTARTS ? random.nextInt(TIMEOUT) : Long.MAX_VALUE;
+        long voterStopped = voter == Voter.RESTARTS ? random.nextInt(timeout) : Long.MAX_VALUE;
         if (voter == Voter.PAUSES) {
-            long pause = cluster.now() + random.nextInt(TIMEOUT / 2);
+            long pause = cluster.now() + random.nextInt(timeout / 2);
             cluster.timeline.add(pause, () -> cluster.pause(1));
-            cluster.timeline.add(pause + 1 + random.nextInt(TIMEOUT / 2), () -> cluster.resume(1));
+            cluster.timeline.add(pause + 1 + random.nextInt(timeout / 2), () -> cluster.resume(1));
         } else if (voter == Voter.RESTARTS) {
             long stop = cluster.now() + voterStopped;
             String host = random.nextBoolean() ? cluster.node(1).host : "11.0.0.3";
@@ -135,11 +144,11 @@ final class LostPrimary {
             cluster.heal();
             // TCP retransmits with a backoff, so the primary's connection can be the last to arrive.
             IntStream.of(away).forEach(node -> cluster.block(0, node));
-            cluster.timeline.add(cluster.now() + random.nextInt(TIMEOUT / 2), cluster::heal);
+            cluster.timeline.add(cluster.now() + random.nextInt(timeout / 2), cluster::heal);
             cluster.start(observer);
             cluster.resume(observer);
         });
-        return failsWithin(Math.max(absent, reuse) + 3 * TIMEOUT);
+        return failsWithin(Math.max(absent, reuse) + 3L * timeout);
     }
 
     /**
@@ -163,7 +172,7 @@ final class LostPrimary {
         cluster.start(0);
         cluster.timeline.add(cluster.now() + reuse, () -> stranger.start(0));
         cluster.timeline.add(cluster.now() + absent, cluster::heal);
-        return failsWithin(reuse + 3 * TIMEOUT);
+        return failsWithin(reuse + 3L * timeout);
     }
 
     /** Primary 1 misses the move, finds the new node, and is paused for its whole wait for another address. */
@@ -178,11 +187,11 @@ final class LostPrimary {
         await(() -> IntStream.range(2, shards)
                 .allMatch(voter -> primary.host.equals(primaryAt(voter).host())));
         stranger.start(0);
-        long end = cluster.elapsed() + TIMEOUT / 3;
+        long end = cluster.elapsed() + timeout / 3;
         await(() -> cluster.elapsed() >= end || primaryAt(1).hasFlag(ClusterNode.NOADDR));
         cluster.pause(1);
-        cluster.timeline.add(cluster.now() + TIMEOUT + 200, () -> cluster.resume(1));
-        return failsWithin(2 * TIMEOUT);
+        cluster.timeline.add(cluster.now() + timeout + 200, () -> cluster.resume(1));
+        return failsWithin(2L * timeout);
     }
 
     /**
@@ -193,9 +202,9 @@ final class LostPrimary {
      */
     boolean survivesTwoReplacements(long interval) {
         cluster.pause(2);
-        run(TIMEOUT / 5);
+        run(timeout / 5);
         cluster.resume(2);
-        run(random.nextInt(TIMEOUT / 5));
+        run(random.nextInt(timeout / 5));
         leave();
         stranger.start(0);
         run(interval);
@@ -203,18 +212,76 @@ final class LostPrimary {
         second.node(0).moveTo(cluster.node(1).host);
         cluster.node(1).moveTo("11.0.0.3");
         second.start(0);
-        run(6 * TIMEOUT);
+        run(6L * timeout);
         return cluster.node(shards).isPrimary() && cluster.node(shards + 1).isPrimary();
     }
 
-    private boolean failsWithin(long millis) {
-        long end = cluster.elapsed() + millis;
-        await(() -> cluster.elapsed() >= end || isMarkedAsFailed());
-        return isMarkedAsFailed();
+    /**
+     * Crashes the first primaries together. A second later, new nodes get their addresses.
+     *
+     * @param spread the most milliseconds between the starts of two new nodes
+     * @return whether all their replicas are elected before a failed election would be repeated
+     */
+    boolean failsOverTogether(int count, int spread) {
+        List<Cluster> strangers = leaveTogether(count);
+        run(1000);
+        for (Cluster next : strangers) {
+            next.start(0);
+            run(random.nextInt(spread + 1));
+        }
+        return happensWithin(
+                2L * timeout,
+                () -> cluster.nodes().subList(shards, shards + count).stream().allMatch(SimulatedNode::isPrimary));
     }
 
-    private boolean isMarkedAsFailed() {
-        return cluster.members().stream().anyMatch(node -> node.state().hasFailed(primary.id()));
+    /**
+     * Restarts the first primaries at new addresses. A second later, new nodes get the former ones.
+     *
+     * @param cutOff the number of other shards that cannot reach the new addresses
+     * @return whether any node has marked one of these primaries as failed
+     */
+    boolean failsAfterMovingTogether(int count, int cutOff) {
+        List<Cluster> strangers = leaveTogether(count);
+        run(100);
+        for (int moved = 0; moved < count; moved++) {
+            for (int shard = count; shard < count + cutOff; shard++) {
+                for (int observer : new int[] {shard, shards + shard}) {
+                    cluster.block(observer, moved);
+                    cluster.block(moved, observer);
+                }
+            }
+            cluster.start(moved);
+        }
+        run(1000);
+        strangers.forEach(next -> next.start(0));
+        return happensWithin(
+                2L * timeout, () -> cluster.nodes().subList(0, count).stream().anyMatch(this::isMarkedAsFailed));
+    }
+
+    /** Stops the first primaries, and returns a stopped new node at each of their former addresses. */
+    private List<Cluster> leaveTogether(int count) {
+        List<Cluster> strangers = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            Cluster next = newNode("11.0.1." + i);
+            next.node(0).moveTo(cluster.node(i).host);
+            cluster.node(i).moveTo("11.0.2." + i);
+            strangers.add(next);
+        }
+        return strangers;
+    }
+
+    private boolean failsWithin(long millis) {
+        return happensWithin(millis, () -> isMarkedAsFailed(primary));
+    }
+
+    private boolean happensWithin(long millis, BooleanSupplier condition) {
+        long end = cluster.elapsed() + millis;
+        await(() -> cluster.elapsed() >= end || condition.getAsBoolean());
+        return condition.getAsBoolean();
+    }
+
+    private boolean isMarkedAsFailed(SimulatedNode member) {
+        return cluster.members().stream().anyMatch(node -> node.state().hasFailed(member.id()));
     }
 
     private ClusterNode primaryAt(int observer) {
@@ -227,7 +294,7 @@ final class LostPrimary {
     }
 
     private long await(BooleanSupplier condition) {
-        long end = cluster.elapsed() + 10 * TIMEOUT;
+        long end = cluster.elapsed() + 10L * timeout;
         while (!condition.getAsBoolean()) {
             if (cluster.elapsed() > end) {
                 throw new AssertionError("no failover with the seed " + cluster.seed);

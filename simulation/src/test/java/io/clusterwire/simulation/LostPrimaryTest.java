@@ -100,6 +100,16 @@ class LostPrimaryTest {
                 .isEmpty();
     }
 
+    /** A short node timeout leaves time for few random samples. With the listed seeds, they all omit a primary. */
+    @ParameterizedTest
+    @CsvSource({"1, 7, 5000, 84", "3, 5, 2000, 31"})
+    void shouldNotFailMovedPrimariesThatRandomGossipOmits(int moved, int cutOff, int timeout, long rareSeed) {
+        assertThat(seedsAnd(rareSeed))
+                .filteredOn(seed -> new LostPrimary(seed, 16, ReusedAddressesTest.RELEASES, timeout)
+                        .failsAfterMovingTogether(moved, cutOff))
+                .isEmpty();
+    }
+
     /** With the listed seeds, no frame that arrives during the pause names the primary. */
     @Test
     void shouldNotCountAPauseAsAWaitForAnAddress() {
@@ -114,6 +124,20 @@ class LostPrimaryTest {
         assertThat(LongStream.range(FIRST, FIRST + 3 * SEEDS))
                 .filteredOn(seed -> !new LostPrimary(seed, 3).survivesTwoReplacements(5000))
                 .isEmpty();
+    }
+
+    /**
+     * In Valkey 9.1, the best replica can request votes at once, and no refusal tells it of split votes. Random delays
+     * cannot exclude a split, so a long search accepts one in 100 runs.
+     */
+    @ParameterizedTest
+    @CsvSource({"6, 2, 0", "6, 2, 1000", "7, 3, 0"})
+    void shouldRarelySplitTheVotesWhenPrimariesAreReplacedTogether(int shards, int replaced, int spread) {
+        long runs = 10 * SEEDS;
+        assertThat(LongStream.range(FIRST, FIRST + runs))
+                .filteredOn(seed -> !new LostPrimary(seed, shards, List.of("valkey-9.1.0"), TIMEOUT)
+                        .failsOverTogether(replaced, spread))
+                .hasSizeLessThanOrEqualTo((int) (runs / 100));
     }
 
     @ParameterizedTest
