@@ -18,17 +18,23 @@ public final class ShellFilter {
     /** A longer command is not parsed, and each of its pipes counts as a filter. */
     public static final int LONGEST = 32_768;
 
+    /** The source of a listing: {@code cluster nodes} or {@code nodes-7000.conf}, but not {@code redis.conf}. */
     private static final Pattern REQUEST = Pattern.compile(
             "(?i)cluster ++(?:nodes|slots|shards|links)|--cluster |redis-trib|(?<!redis|valkey)[.]conf\\b");
+    /** The start of {@code nodes=$(redis-cli cluster nodes)}. */
     private static final Pattern ASSIGNMENT = Pattern.compile("\\w++=");
+    /** Output to a file: {@code > nodes.txt}, but neither {@code 2>/dev/null} nor {@code >&2}. */
     private static final Pattern TO_FILE = Pattern.compile("(?<! 2)>(?!&)");
+    /** The start of a definition: {@code ask() { ... }} or {@code function ask}. */
     private static final Pattern FUNCTION = Pattern.compile("\\(\\) ?\\{|function \\w");
+    /** A loop that prints each line: {@code | while read line; do echo "$host $line"; done}. */
     private static final Pattern ECHO_LOOP =
             Pattern.compile("\\| *+while (?:IFS= )?read (?:-r )?\\w++; *+do (?:echo|printf) [^;|&%#]*+; *+done");
+
     private static final Set<String> GROUP_ENDS = Set.of("done", ")", "}", "fi", "esac", "end");
     private static final Set<String> LOOPS = Set.of("for", "while", "do", "xargs", "parallel");
     private static final Set<String> ECHOES = Set.of("echo", "printf");
-    /** Other words with which a command asks several nodes, asks repeatedly, or reads several files. */
+    /** Other words for several nodes, requests or files: {@code pdsh}, {@code -r}, {@code nodes-*.conf}. */
     private static final Pattern SEVERAL =
             Pattern.compile("pdsh|pssh|ansible|find|call|-[a-z]?r[a-z]?|.*(?:[*?]|\\{.*[.,]).*");
 
@@ -42,7 +48,8 @@ public final class ShellFilter {
     private final @Nullable Command filter;
 
     private final TextProgram program;
-    private final boolean hasOtherFilters;
+    /** Whether another listing of the command can have passed through a filter other than {@link #filter}. */
+    private final boolean mayHaveSecondFilter;
 
     /** Reads a command, or the lines of a loop. {@code line} is the number of its first line. */
     public ShellFilter(String command, int line) {
@@ -50,9 +57,9 @@ public final class ShellFilter {
         this.line = line;
         REQUEST.matcher(text).results().forEach(request -> requests.set(request.start()));
         repeats = requests.cardinality() > 1;
-        filter = find(new Span(0, text.length()), 0);
+        filter = scan(new Span(0, text.length()), 0);
         program = new TextProgram(filter == null ? List.of() : filter.words());
-        hasOtherFilters = requests.cardinality() > 1 && (readsFiles() || text.indexOf('|') < text.lastIndexOf('|'));
+        mayHaveSecondFilter = requests.cardinality() > 1 && (readsFiles() || text.indexOf('|') < text.lastIndexOf('|'));
     }
 
     public boolean canRemoveNodes() {
@@ -81,7 +88,7 @@ public final class ShellFilter {
 
     /** False if the filter would have removed this line of a node.  */
     public boolean canPrint(String node) {
-        return hasOtherFilters || program.canPrint(node);
+        return mayHaveSecondFilter || program.canPrint(node);
     }
 
     /** The problem of a listing that has passed through the filter. */
@@ -95,22 +102,24 @@ public final class ShellFilter {
         return new Problem(code, number, "", Passwords.quote(found), "the whole output");
     }
 
-    private @Nullable Command find(Span span, int depth) {
+    /** Returns the first filter in a span, and sets {@link #repeats} if it passes a loop or several sources. */
+    private @Nullable Command scan(Span span, int depth) {
         if (text.length() > LONGEST || depth > ShellParser.MAX_DEPTH) {
             int pipe = text.indexOf('|', Math.max(span.from(), requests.nextSetBit(0)));
             repeats = true;
             return pipe < 0 ? null : new Command(new Span(pipe, pipe), List.of(), List.of());
         }
         List<List<Command>> pipelines = ShellParser.pipelines(text, span);
-        // Unless a pipeline asks for the listing and prints it, any can print it: from a file, a variable or a
-        // function.
-        boolean isKnown = !FUNCTION.matcher(text).region(span.from(), span.to()).find()
-                && pipelines.stream().anyMatch(this::printsListing);
+        // If no pipeline asks for the listing and prints it, any can print it from a file, a variable or a function.
+        boolean printsDirectly =
+                !FUNCTION.matcher(text).region(span.from(), span.to()).find()
+                        && pipelines.stream().anyMatch(this::printsListing);
         for (List<Command> pipeline : pipelines) {
             repeats |= pipeline.stream().anyMatch(command -> hasAny(command, LOOPS));
-            boolean counts = !isKnown || canPrintListing(pipeline) || endsGroupWithListing(pipeline.get(0));
+            boolean mayCarryListing =
+                    !printsDirectly || canPrintListing(pipeline) || endsGroupWithListing(pipeline.get(0));
             boolean isBeforeRequest = pipeline.get(pipeline.size() - 1).span().to() <= requests.nextSetBit(0);
-            Command found = counts && !isBeforeRequest ? inPipeline(pipeline, depth) : null;
+            Command found = mayCarryListing && !isBeforeRequest ? inPipeline(pipeline, depth) : null;
             if (found != null) {
                 return found;
             }
@@ -123,7 +132,7 @@ public final class ShellFilter {
         return canPrintListing(pipeline)
                 && !new TextProgram(pipeline.get(pipeline.size() - 1).words()).printsNoLines()
                 && pipeline.stream()
-                        .anyMatch(command -> mentionsClient(command)
+                        .anyMatch(command -> mayContainClient(command)
                                 || (hasAny(command, Set.of("cat", "cluster")) && !echoesRequest(command)));
     }
 
@@ -144,11 +153,12 @@ public final class ShellFilter {
     private boolean echoesRequest(Command command) {
         return hasAny(command, ECHOES)
                 && lastRequest(command.span()) >= 0
-                && !mentionsClient(command)
+                && !mayContainClient(command)
                 && !text.substring(command.span().from(), command.span().to()).contains("$(");
     }
 
-    private static boolean mentionsClient(Command command) {
+    /** Unlike {@link #runsClient}, also true within quotes: {@code ssh host "redis-cli cluster nodes"}. */
+    private static boolean mayContainClient(Command command) {
         return command.words().stream().anyMatch(word -> word.contains("-cli"));
     }
 
@@ -184,7 +194,7 @@ public final class ShellFilter {
 
     /** Whether a command takes hosts, files or requests from its pipe, and prints the listing itself. */
     private boolean isSource(Command command, boolean readsListing) {
-        return hasClient(command)
+        return runsClient(command)
                 || (hasAny(command, LOOPS)
                         && (!readsListing
                                 || command.words().contains("cat")
@@ -201,17 +211,17 @@ public final class ShellFilter {
                 .dropWhile(word -> !TextProgram.isSelector(word))
                 .toList();
         List<String> before = command.words().subList(0, command.words().size() - call.size());
-        if (call.size() > 1 && !hasClient(command) && Collections.disjoint(before, Set.of("echo", "for", "cat"))) {
+        if (call.size() > 1 && !runsClient(command) && Collections.disjoint(before, Set.of("echo", "for", "cat"))) {
             TextProgram reader = new TextProgram(call);
             return reader.keepsNodes() || reader.printsNoLines() ? null : new Command(command.span(), call, List.of());
         }
         int request = lastRequest(command.span());
         for (Span quoted : command.quoted()) {
             boolean isCommand = request >= 0
-                    ? lastRequest(quoted) == request || (lastRequest(quoted) >= 0 && !hasClient(command))
+                    ? lastRequest(quoted) == request || (lastRequest(quoted) >= 0 && !runsClient(command))
                     : !command.words().contains("for")
                             && text.substring(quoted.from(), quoted.to()).contains("|");
-            Command found = isCommand ? find(quoted, depth + 1) : null;
+            Command found = isCommand ? scan(quoted, depth + 1) : null;
             if (found != null) {
                 return found;
             }
@@ -225,7 +235,8 @@ public final class ShellFilter {
         return request >= span.from() ? request : -1;
     }
 
-    private static boolean hasClient(Command command) {
+    /** Whether a word of the command itself is a client: {@code kubectl exec pod -- redis-cli cluster nodes}. */
+    private static boolean runsClient(Command command) {
         return command.words().stream()
                 .anyMatch(word -> !ClientOptions.program(word).isEmpty());
     }
