@@ -10,27 +10,40 @@ import java.util.stream.Stream;
 /** What a program does to the lines of a listing. An unknown program, option or script can remove nodes. */
 final class TextProgram {
     private static final Set<String> WRAPPERS = Set.of("sudo", "stdbuf", "command", "env", "busybox");
+    /** Programs that usually select lines or fields, as in {@code grep master}. */
     private static final Pattern SELECTORS = Pattern.compile("[efz]?grep|rg|head|tail|[gm]?awk|g?sed|cut");
+    /** Programs that keep each node, as in {@code column -t}. */
     private static final Pattern COPIERS = Pattern.compile("cat|tac|tee|less|more|bat|column|nl|ts|tr|expand|fold|pr|pv"
             + "|paste|strings|dos2unix|json_pp|pbcopy|xclip|xsel|wl-copy|clip|batcat|iconv|clusterwire");
+    /** A word that is no operand: {@code 2>&1} or {@code >nodes.txt}. */
     private static final Pattern REDIRECTION = Pattern.compile("[12]?[<>](?:&[12]|>?[\\w/$.-]*+)");
+    /** What can follow the name of a program: the end of {@code grep.exe}, or of {@code sort:} in a sentence. */
     private static final Pattern AFTER_NAME = Pattern.compile("(?:[.]exe|[`'\":,.*]{1,3})$");
+    /** A flag by which lines are selected, as in {@code grep -v slave}. */
     private static final Pattern FLAG = Pattern.compile("myself|master|slave|fail|handshake|noaddr");
 
-    /** A regular expression that matches each line of a node. */
+    /** A regular expression that matches each line of a node, as in {@code grep .} or {@code grep connected}. */
     private static final Pattern ANY_LINE = Pattern.compile("[.^$]?|\\.\\*|connected");
-    /** A regular expression for empty lines or comments, or with a word of a message that no reply has. */
+    /**
+     * A regular expression for empty lines or comments, or with a word of a message that no reply has: {@code ^$},
+     * {@code ^#}, {@code ^Warning}.
+     */
     private static final Pattern OTHER_LINE = Pattern.compile("\\^(?:#|(?:(?: |\\\\s)\\*)?\\$)"
             + "|(?i)[\\w ^.*:'-]{0,99}"
             + "(?:warn|password|defaulted|vars|epoch|could not|connection|refused|terminated)[\\w $.*:'-]*+");
-    /** A regular expression that matches no slots: a text without repetitions, blanks, or the bus port. */
+    /**
+     * A regular expression that matches no slots: a text without repetitions ({@code myself,}), blanks ({@code ^ *}),
+     * or the bus port (<code>&#64;[0-9]*</code>).
+     */
     private static final Pattern NO_SLOTS =
             Pattern.compile("(?![-0-9.$ ]*[-0-9.$] *$|.*\\.\\.)[^*+\\[{]++|[0-9]++(?:\\.[0-9]++){1,3}\\.?"
                     + "|\\^? ++[*+]\\$?|@\\[0-9]\\\\?[*+]");
 
+    /** The next substitution or deletion of a script: {@code s/old/new/g;} or {@code /^Warning/d}. */
     private static final Pattern SED_COMMAND =
             Pattern.compile("\\G(?:s(\\p{Punct})(?<old>.{0,200}?)\\1(?<new>.{0,200}?)(?<!\\\\)\\1g?"
                     + "|/(?<deleted>[^/]++)/d) *+(?:; *+|$)");
+    /** A script that prints each whole line: {@code NF} or {@code {print host, $0}}. */
     private static final Pattern AWK_COPY = Pattern.compile(
             "1|NF|\\{ *+print(?:f?[^;{}?]{0,200}(?<!\\w\\()\\$0[^;{}?]*+)?[; ]*+(?:fflush\\(\\)[; ]*+)?}");
 
