@@ -59,6 +59,9 @@ class ExcerptQuorumTest {
         String loop = "$ for h in a b c; do redis-cli -h $h cluster nodes | grep fail; done\n";
 
         assertThat(state(loop + suspected(B + C + A))).isNotEqualTo(State.DOWN);
+        assertThat(state(loop.replace("fail", "disconnected")
+                        + suspected(B + C + A).replace("connected", "disconnected")))
+                .isNotEqualTo(State.DOWN);
     }
 
     private static String suspected(String lines) {
