@@ -21,8 +21,8 @@ class SlotTableAllocationTest {
 
     @Test
     void shouldAllocateOnlyTheDraftForRangesInOrder() {
-        assertThat(Allocation.bytesPerCall(() -> inOrder().publish())).isLessThan(DRAFT);
-        assertThat(Allocation.bytesPerCall(() -> inOrder().publishAssigned())).isLessThan(DRAFT);
+        assertThat(Allocation.leastBytesOf(() -> inOrder().publish())).isLessThan(DRAFT);
+        assertThat(Allocation.leastBytesOf(() -> inOrder().publishAssigned())).isLessThan(DRAFT);
     }
 
     @Test
@@ -66,7 +66,7 @@ class SlotTableAllocationTest {
     }
 
     private long refresh(Consumer<SlotTable.Draft<String>> reply) {
-        return Allocation.bytesPerCall(() -> {
+        return Allocation.leastBytesOf(() -> {
             SlotTable.Draft<String> draft = table.draft();
             reply.accept(draft);
             draft.publishAssigned();

@@ -30,6 +30,18 @@ public final class Allocation {
         return best / calls;
     }
 
+    /**
+     * Returns the bytes of the cheapest of a few calls. This is much quicker than {@link #bytesPerCall}, but the
+     * operation need not get compiled.
+     */
+    public static long leastBytesOf(Runnable operation) {
+        long least = Long.MAX_VALUE;
+        for (int call = 0; call < 20; call++) {
+            least = Math.min(least, bytesOf(operation));
+        }
+        return least;
+    }
+
     /** Returns the bytes that the current thread allocates while {@code operation} runs once. */
     public static long bytesOf(Runnable operation) {
         // Without a working counter, every allocation test would pass.
