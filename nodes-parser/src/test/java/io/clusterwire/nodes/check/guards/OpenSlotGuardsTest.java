@@ -1,0 +1,153 @@
+package io.clusterwire.nodes.check.guards;
+
+import static io.clusterwire.nodes.check.Finding.OPEN_SLOT;
+import static io.clusterwire.nodes.check.Finding.STRANDED_KEYS;
+import static io.clusterwire.nodes.check.guards.Checks.actions;
+import static io.clusterwire.nodes.check.guards.Checks.commands;
+import static io.clusterwire.nodes.check.guards.Checks.diagnose;
+import static io.clusterwire.nodes.check.guards.Listing.HEALTHY;
+import static io.clusterwire.nodes.check.guards.Listing.address;
+import static io.clusterwire.nodes.check.guards.Listing.id;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** SETSLOT at a wrong node, or with a wrong owner, hides or deletes the keys of a slot. */
+class OpenSlotGuardsTest {
+    /** Node 5 has replaced node 2. */
+    private static final Listing PROMOTED =
+            HEALTHY.primary(5, "100-199").primary(2, "").failed(2);
+
+    @Test
+    void shouldNotMoveASlotBecauseAToolReportsItsStateAtAReplica() {
+        String replica = "[WARNING] Node 10.0.0.4:7004 has slots in importing state 150.\n";
+
+        assertThat(commands(OPEN_SLOT, HEALTHY.checked() + replica)).isEmpty();
+    }
+
+    @Test
+    void shouldNotMoveASlotFromOrToAnUnknownNode() {
+        String warning = "[WARNING] Node %s has slots in migrating state 5.\n";
+
+        assertThat(commands(OPEN_SLOT, HEALTHY.checked() + warning.formatted(address(1))))
+                .isEmpty();
+        assertThat(commands(OPEN_SLOT, HEALTHY.checked() + warning.formatted(address(9))))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldNotMoveASlotFromOrToAnUnreachableNode() {
+        assertThat(commands(OPEN_SLOT, HEALTHY.suspected(2).migrating(1, 5, 2).at(1)))
+                .isEmpty();
+        assertThat(commands(OPEN_SLOT, HEALTHY.suspected(2).importing(1, 150, 2).at(1)))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldNotSendSetSlotToANodeWithoutAnAddress() {
+        Listing unknown = HEALTHY.host(1, "");
+
+        assertThat(commands(OPEN_SLOT, unknown.importing(1, 150, 2).savedBy(1))).isEmpty();
+        assertThat(commands(OPEN_SLOT, unknown.migrating(1, 5, 2).savedBy(1))).isEmpty();
+        assertThat(commands(OPEN_SLOT, unknown.migrating(1, 5, 2).suspected(2).savedBy(1)))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldNotMoveASlotToATargetThatHasBecomeAReplica() {
+        assertThat(actions(PROMOTED.replica(2, 5).migrating(1, 5, 2).at(1))).containsExactly("finish_move 1 5 5");
+    }
+
+    @Test
+    void shouldNotMoveASlotFromANodeToItself() {
+        assertThat(commands(OPEN_SLOT, HEALTHY.migrating(1, 5, 4).at(1)))
+                .containsExactly("1 CLUSTER SETSLOT 5 STABLE # outage");
+        assertThat(commands(OPEN_SLOT, HEALTHY.migrating(1, 150, 4).at(1))).isEmpty();
+    }
+
+    @Test
+    void shouldNotLeaveKeysAtTheSourceIfTheTargetTookTheSlotAndFailed() {
+        assertThat(actions(PROMOTED.migrating(1, 150, 2).at(1))).startsWith("finish_move 1 5 150");
+    }
+
+    @Test
+    void shouldNotGuessTheSuccessorOfAFailedTarget() {
+        assertThat(commands(
+                        OPEN_SLOT,
+                        PROMOTED.primary(5, "101-199").migrating(1, 100, 2).at(1)))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldNotTakeKeysFromAFormerOwner() {
+        assertThat(actions(HEALTHY.importing(1, 150, 3).at(1))).containsExactly("finish_move 2 1 150");
+        assertThat(actions(HEALTHY.failed(2).importing(1, 150, 2).at(1), PROMOTED.at(5)))
+                .contains("finish_move 5 1 150");
+    }
+
+    @Test
+    void shouldNotTakeKeysFromAnOwnerThatHasBecomeAReplica() {
+        String stale =
+                HEALTHY.primary(5, "").importing(1, 150, 2).at(1).replace("17002 master -", "17002 slave " + id(5));
+
+        assertThat(actions(stale, PROMOTED.replica(2, 5).at(5))).contains("finish_move 5 1 150");
+    }
+
+    @Test
+    void shouldNotTakeKeysFromARivalOfAHealthyOwner() {
+        Listing rival = HEALTHY.primary(2, "100-198").primary(3, "199-16383");
+
+        assertThat(actions(HEALTHY.importing(1, 199, 2).at(1), rival.at(3))).containsExactly("finish_move 2 1 199");
+    }
+
+    @Test
+    void shouldNotLoseTheSourceOfASlotWithoutAnOwner() {
+        assertThat(actions(HEALTHY.primary(2, "101-199").importing(1, 100, 2).at(1)))
+                .containsExactly("finish_move 2 1 100");
+    }
+
+    @Test
+    void shouldNotMoveASlotTwiceIfViewsNameDifferentSources() {
+        Listing moved = HEALTHY.primary(2, "100-198").primary(3, "199-16383");
+
+        assertThat(actions(
+                        moved.migrating(3, 199, 1).at(3),
+                        HEALTHY.importing(1, 199, 2).at(1)))
+                .containsExactly("finish_move 3 1 199");
+    }
+
+    @Test
+    void shouldNotHideTheRiskOfCancellingAMoveInAHarmlessAction() {
+        assertThat(diagnose(HEALTHY.importing(1, 5, 2).migrating(1, 7, 4).at(1)).actions())
+                .extracting(action -> action.arguments().get(1) + " " + action.risk())
+                .containsExactlyInAnyOrder("5 none", "7 outage");
+    }
+
+    @Test
+    void shouldNotMoveASlotToANodeThatIsNoPrimary() {
+        assertThat(commands(OPEN_SLOT, HEALTHY.orphan(7).importing(7, 5, 1).at(7)))
+                .isEmpty();
+        assertThat(commands(OPEN_SLOT, HEALTHY.importing(5, 5, 1).at(5).replace("myself,slave", "myself")))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldNotMoveKeysFromANodeWithoutAnAddress() {
+        Listing unknown = HEALTHY.host(1, "");
+
+        assertThat(commands(STRANDED_KEYS, unknown.flag(1, "myself").excerpt() + "stranded_keys:9\n"))
+                .isEmpty();
+        assertThat(actions(
+                        unknown.importing(1, 150, 2).savedBy(1),
+                        HEALTHY.migrating(2, 150, 3).at(2)))
+                .containsExactly("finish_move 2 3 150");
+    }
+
+    @Test
+    void shouldNotMoveASlotToTwoTargets() {
+        String checked = HEALTHY.checked() + "[WARNING] Node 10.0.0.1:7001 has slots in importing state 150,151.\n";
+
+        assertThat(actions(HEALTHY.migrating(2, 150, 3).at(2), checked))
+                .containsExactly("withdraw 1 150", "finish_move 2 3 150", "finish_move 2 1 151", "gather 1");
+    }
+}

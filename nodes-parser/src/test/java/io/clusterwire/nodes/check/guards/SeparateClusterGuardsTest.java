@@ -1,0 +1,92 @@
+package io.clusterwire.nodes.check.guards;
+
+import static io.clusterwire.nodes.check.Finding.FAILED_PRIMARY;
+import static io.clusterwire.nodes.check.Finding.MEMBER_MISSING;
+import static io.clusterwire.nodes.check.Finding.SEPARATE_CLUSTERS;
+import static io.clusterwire.nodes.check.guards.Checks.actions;
+import static io.clusterwire.nodes.check.guards.Checks.codes;
+import static io.clusterwire.nodes.check.guards.Checks.commands;
+import static io.clusterwire.nodes.check.guards.Listing.EMPTY;
+import static io.clusterwire.nodes.check.guards.Listing.HEALTHY;
+import static io.clusterwire.nodes.check.guards.Listing.alone;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** Views of two clusters must not be compared, and views of one cluster must not be repaired apart. */
+class SeparateClusterGuardsTest {
+    private static final Listing OTHER =
+            EMPTY.primary(11, "0-99").primary(12, "100-199").primary(13, "200-16383");
+    private static final Listing FAILED = HEALTHY.failed(2);
+
+    @Test
+    void shouldNotMergeClustersThatBothLackSlots() {
+        String one = HEALTHY.primary(1, "1-99").at(1);
+        String other = OTHER.primary(11, "1-99").at(11);
+        String both = HEALTHY.primary(11, "").excerpt();
+
+        assertThat(codes(one, other)).contains(SEPARATE_CLUSTERS);
+        assertThat(actions(one, other)).isEmpty();
+        assertThat(actions(both, one, other))
+                .as("beside an excerpt with nodes of both")
+                .isEmpty();
+    }
+
+    @Test
+    void shouldNotMergeClustersThatListOneNodeInCommon() {
+        assertThat(commands(MEMBER_MISSING, HEALTHY.at(1), OTHER.replica(6, 11).at(11)))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldNotMergeAClusterWithAnIncompleteOneThatListsOneOfItsNodes() {
+        String incomplete = OTHER.without(13).replica(6, 11).at(11);
+
+        assertThat(commands(MEMBER_MISSING, HEALTHY.at(1), incomplete)).isEmpty();
+        assertThat(commands(MEMBER_MISSING, incomplete, HEALTHY.at(1))).isEmpty();
+    }
+
+    @Test
+    void shouldNotSendAStrayNodeToTheOtherCluster() {
+        assertThat(actions(OTHER.at(11), FAILED.atAddressOf(2, 7).without(5).at(1), alone(7, "150")))
+                .containsExactly("restore 7 1 id2 100-199", "forget 1 id2");
+    }
+
+    @Test
+    void shouldNotOverlookARunningPrimaryWhoseViewIsAnExcerpt() {
+        assertThat(commands(
+                        FAILED_PRIMARY,
+                        OTHER.at(11),
+                        FAILED.at(1),
+                        HEALTHY.without(1).at(2)))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldNotRepairWhatMayBeAPartOfARawReply() {
+        assertThat(commands(
+                        FAILED_PRIMARY,
+                        FAILED.without(3, 6).rawShards(),
+                        HEALTHY.without(1, 2, 4, 5).rawShards()))
+                .isEmpty();
+        assertThat(actions(FAILED.rawShards(), OTHER.rawShards())).containsExactly("promote id2 FORCE - 5");
+    }
+
+    @Test
+    void shouldNotMeetANodeWhoseRawReplyLooksLikeOneMoreShard() {
+        String joined = HEALTHY.rawShards() + EMPTY.primary(7, "").rawShards();
+
+        assertThat(commands(MEMBER_MISSING, HEALTHY.at(1), HEALTHY.rawShards(), joined))
+                .isEmpty();
+        assertThat(actions(
+                        HEALTHY.at(1), HEALTHY.shards(), HEALTHY.primary(7, "").shards()))
+                .containsExactly("meet 1 7");
+    }
+
+    @Test
+    void shouldNotRepairRawRepliesWhoseBordersAreUnknown() {
+        String joined = FAILED.rawShards() + EMPTY.primary(7, "").rawShards() + FAILED.rawShards();
+
+        assertThat(commands(FAILED_PRIMARY, joined)).isEmpty();
+    }
+}
