@@ -1,8 +1,10 @@
 package io.clusterwire.nodes.check.guards;
 
+import static io.clusterwire.nodes.check.Finding.EXTRACT;
 import static io.clusterwire.nodes.check.Finding.FAILED_PRIMARY;
 import static io.clusterwire.nodes.check.Finding.MEMBER_MISSING;
 import static io.clusterwire.nodes.check.Finding.SEPARATE_CLUSTERS;
+import static io.clusterwire.nodes.check.Finding.STRAY_NODE;
 import static io.clusterwire.nodes.check.guards.Checks.actions;
 import static io.clusterwire.nodes.check.guards.Checks.codes;
 import static io.clusterwire.nodes.check.guards.Checks.commands;
@@ -11,6 +13,14 @@ import static io.clusterwire.nodes.check.guards.Listing.HEALTHY;
 import static io.clusterwire.nodes.check.guards.Listing.alone;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.TopologyFormat;
+import io.clusterwire.nodes.check.CheckReport;
+import io.clusterwire.nodes.check.ClusterCheck;
+import io.clusterwire.nodes.check.Finding;
+import io.clusterwire.nodes.text.NodesTextReader;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Views of two clusters must not be compared, and views of one cluster must not be repaired apart. */
@@ -88,5 +98,94 @@ class SeparateClusterGuardsTest {
         String joined = FAILED.rawShards() + EMPTY.primary(7, "").rawShards() + FAILED.rawShards();
 
         assertThat(commands(FAILED_PRIMARY, joined)).isEmpty();
+    }
+
+    @Test
+    void shouldNotMergeClustersThroughTheLogOfAClient() {
+        Map<String, ClusterView> views = new LinkedHashMap<>();
+        views.put("client", HEALTHY.primary(11, "").view(TopologyFormat.CLIENT));
+        views.put(
+                "one",
+                NodesTextReader.NODES_CONF.parse(HEALTHY.primary(1, "1-99").savedBy(1)));
+        views.put(
+                "other",
+                NodesTextReader.NODES_CONF.parse(OTHER.primary(11, "1-99").savedBy(11)));
+        CheckReport report = ClusterCheck.standard().check(views);
+
+        assertThat(report.findings()).extracting(Finding::code).contains(SEPARATE_CLUSTERS);
+        assertThat(commands(MEMBER_MISSING, report)).isEmpty();
+    }
+
+    @Test
+    void shouldNotMergeClustersThroughAViewWithoutOwners() {
+        String both = EMPTY.primary(1, "").primary(11, "").shards();
+
+        assertThat(codes(both, HEALTHY.at(1), OTHER.at(11))).contains(SEPARATE_CLUSTERS);
+    }
+
+    @Test
+    void shouldNotSendANewNodeToAClusterOfWhichThereIsOnlyAReply() {
+        assertThat(actions(OTHER.slots(), HEALTHY.at(1), alone(7, "")))
+                .contains("meet 7 1")
+                .doesNotContain("meet 7 11");
+    }
+
+    @Test
+    void shouldNotLeaveSlotsDownBecauseTheInputHasASecondCluster() {
+        Listing gap = FAILED.primary(1, "1-99");
+
+        assertThat(actions(gap.at(1), OTHER.at(11))).containsExactly("promote id2 FORCE - 5");
+        assertThat(actions(gap.shards(), OTHER.at(11))).startsWith("promote id2 FORCE - 5");
+    }
+
+    @Test
+    void shouldNotLeaveSlotsDownBecauseTheOnlyReplyIsRaw() {
+        assertThat(actions(FAILED.primary(1, "1-99").rawShards())).containsExactly("promote id2 FORCE - 5");
+    }
+
+    @Test
+    void shouldNotLeaveSlotsDownBecauseANodeKnowsFewOwners() {
+        assertThat(actions(FAILED.at(1), HEALTHY.without(2, 3, 5, 6).at(4))).contains("promote id2 FORCE - 5");
+    }
+
+    @Test
+    void shouldNotTakeTheRawReplyOfANewNodeForTheSizeOfTheCluster() {
+        assertThat(actions(FAILED.rawShards(), EMPTY.primary(7, "").rawShards()))
+                .containsExactly("promote id2 FORCE - 5");
+    }
+
+    @Test
+    void shouldNotDistrustALargerRawReplyThatHasAHeading() {
+        assertThat(actions(
+                        HEALTHY.at(1),
+                        HEALTHY.rawShards(),
+                        "== 10.0.0.2:7002 ==\n" + HEALTHY.primary(7, "").rawShards()))
+                .containsExactly("meet 1 7");
+    }
+
+    @Test
+    void shouldNotMergeClustersThroughANodeThatWasResetAndMoved() {
+        String beforeAndAfter = OTHER.replica(7, 11).at(11) + OTHER.at(11);
+
+        assertThat(codes(beforeAndAfter, HEALTHY.atAddressOf(5, 7).at(1), alone(7, "")))
+                .contains(SEPARATE_CLUSTERS, STRAY_NODE)
+                .doesNotContain(MEMBER_MISSING);
+    }
+
+    @Test
+    void shouldNotMergeClustersWithACommonNodeIfANewNodeComesFirst() {
+        assertThat(commands(
+                        MEMBER_MISSING,
+                        alone(7, ""),
+                        HEALTHY.at(1),
+                        OTHER.replica(6, 11).at(11)))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldNotMissTheReplicasOfAnotherCluster() {
+        assertThat(codes(HEALTHY.at(1), EMPTY.replica(14, 11).at(14)))
+                .contains(EXTRACT)
+                .doesNotContain(MEMBER_MISSING);
     }
 }
