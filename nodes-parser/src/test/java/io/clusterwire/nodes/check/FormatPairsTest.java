@@ -121,6 +121,25 @@ class FormatPairsTest {
     }
 
     @Test
+    void shouldNotJoinAClusterThatHasNoSlotsYet() {
+        String forming = text(VALKEY, "second", "nodes")
+                .replaceAll("connected .*", "connected")
+                .replaceAll("slave \\w{40}", "master -");
+
+        assertThat(commands(check(text(VALKEY, "first", "nodes"), forming))).isEmpty();
+    }
+
+    @Test
+    void shouldNotAssignSlotsThatClusterInfoCountsBecauseOfAnotherCluster() {
+        String gap = "cluster_state:fail\ncluster_slots_assigned:16001\ncluster_known_nodes:6\n"
+                + text(VALKEY, "first", "nodes").replace("-16383", "-16000");
+        String info = "cluster_state:ok\ncluster_slots_assigned:16384\ncluster_slots_ok:16384\n";
+
+        assertThat(commands(check(gap))).anyMatch(command -> command.contains("ADDSLOTS"));
+        assertThat(commands(check(gap, info, text(VALKEY, "second", "nodes")))).isEmpty();
+    }
+
+    @Test
     void shouldNotMissThePrimariesOfASummaryInTheSameText() {
         CheckReport report = check("$ valkey-cli --cluster info 127.0.0.1:21101\n" + text(VALKEY, "first", "summary")
                 + "$ valkey-cli -p 21101 cluster nodes\n" + text(VALKEY, "first", "nodes"));
