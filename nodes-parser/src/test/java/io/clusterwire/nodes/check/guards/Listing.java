@@ -175,7 +175,16 @@ final class Listing {
 
     /** CLUSTER SHARDS as redis-cli prints it into a pipe: one value in each line, and no mark at its end. */
     String rawShards() {
-        return shards().replace("\r", "").replace("*0\n", "\n").replaceAll("(?m)^([*$]\\d+\n|:)", "");
+        return raw(shards());
+    }
+
+    /** CLUSTER SLOTS in the same form. */
+    String rawSlots() {
+        return raw(slots());
+    }
+
+    private static String raw(String resp) {
+        return resp.replace("\r", "").replace("*0\n", "\n").replaceAll("(?m)^([*$]\\d+\n|:)", "");
     }
 
     /** Servers hide a replica whose offset is 0, or call it loading. */
