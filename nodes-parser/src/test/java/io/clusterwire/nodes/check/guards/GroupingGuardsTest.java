@@ -29,6 +29,22 @@ class GroupingGuardsTest {
     }
 
     @Test
+    void shouldNotGiveAllSlotsToAStrayNodeBesideAnEmptyNode() {
+        assertThat(assignments(EMPTY.primary(7, "150").checked() + NOT_COVERED, HEALTHY.at(1), alone(8, "")))
+                .isZero();
+    }
+
+    @Test
+    void shouldNotMergeClustersOfTwoShardsBetweenWhichAPrimaryHasMoved() {
+        Listing moved = EMPTY.primary(2, "100-16383");
+
+        assertThat(actions(
+                        moved.primary(1, "0-99").at(1),
+                        moved.primary(11, "0-99").at(11)))
+                .isEmpty();
+    }
+
+    @Test
     void shouldNotAssignACountedSlotBecauseClusterInfoWasFiltered() {
         assertThat(assignments(GAP.shards(), "$ redis-cli cluster info | grep cluster_s\n" + ALL_ASSIGNED))
                 .isZero();
