@@ -7,11 +7,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RespRequestReaderTest {
     private final RespRequestReader reader = new RespRequestReader();
@@ -158,6 +162,24 @@ class RespRequestReaderTest {
     void shouldAcceptGreatestInlineLimitAtAnyIndex() {
         RespRequestReader unlimited = new RespRequestReader(RespLimits.DEFAULT.withInline(Integer.MAX_VALUE));
         assertThat(unlimited.next(bytes("xPING\n").skipBytes(1))).isEqualTo(1);
+    }
+
+    /** A channel keeps its place in an unfinished write in the buffer's own NIO view. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 8, 63, 64, 65, 1024, 1025})
+    @Tag("released-behaviour")
+    void shouldCopyArgumentsWhileAChannelWritesTheRequest(int length) {
+        String value = "0123456789".repeat(103).substring(0, length);
+        ByteBuf in = new UnpooledByteBufAllocator(true, true).directBuffer(); // A leak detector would hide the view.
+        in.writeCharSequence("*2\r\n$4\r\nECHO\r\n$" + length + "\r\n" + value + "\r\n", US_ASCII);
+        ByteBuffer unsent = in.internalNioBuffer(3, in.writerIndex() - 3);
+        ByteBuffer expected = unsent.duplicate();
+
+        assertThat(reader.next(in)).isEqualTo(2);
+        assertThat(reader.copyArguments(in)[1]).asString(US_ASCII).isEqualTo(value);
+
+        assertThat(unsent).isEqualTo(expected);
+        in.release();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.clusterwire.nodes.reply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterwire.nodes.Captures;
 import io.clusterwire.nodes.ClusterView;
@@ -19,7 +20,10 @@ import io.clusterwire.slot.SlotTable;
 import io.clusterwire.testing.BufferShape;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.buffer.UnpooledUnsafeDirectByteBuf;
 import java.lang.ref.WeakReference;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -71,6 +75,24 @@ class SlotTableReaderTest {
         Map<String, byte[]> captures = Corpus.matching(".*/states/.*-slots\\..*\\.bin");
         assertThat(captures).hasSizeGreaterThan(200);
         captures.forEach((path, reply) -> assertSame(read(reply), ReplyReader.SLOTS.read(Captures.value(reply))));
+    }
+
+    /** A channel keeps its place in an unfinished write in the buffer's own NIO view. */
+    @Test
+    @Tag("released-behaviour")
+    void shouldReadAReplyWhileAChannelWritesIt() {
+        ByteBuf in = new UnpooledByteBufAllocator(true, true).directBuffer(); // A leak detector would hide the view.
+        assumeTrue(in instanceof UnpooledUnsafeDirectByteBuf, "without Unsafe, Netty's own reads move that view");
+        in.writeBytes(written(NodesTextReader.NODES.parse(ID + " 10.0.0.7:6379@16379 master - 0 0 1 connected 0-99")));
+        ByteBuffer unsent = in.internalNioBuffer(3, in.writerIndex() - 3);
+        ByteBuffer expected = unsent.duplicate();
+        SlotTableReader<List<SlotEntry.Node>> reader = new SlotTableReader<>(nodes -> nodes);
+        reader.begin(new SlotTable<List<SlotEntry.Node>>().draft());
+
+        assertThat(reader.read(in)).isTrue();
+
+        assertThat(unsent).isEqualTo(expected);
+        in.release();
     }
 
     @Test
