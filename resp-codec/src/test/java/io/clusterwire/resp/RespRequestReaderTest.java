@@ -166,7 +166,7 @@ class RespRequestReaderTest {
 
     /** A channel keeps its place in an unfinished write in the buffer's own NIO view. */
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 8, 63, 64, 65, 1024, 1025})
+    @ValueSource(ints = {0, 1, 8, 31, 32, 33, 1024, 1025})
     @Tag("released-behaviour")
     void shouldCopyArgumentsWhileAChannelWritesTheRequest(int length) {
         String value = "0123456789".repeat(103).substring(0, length);
