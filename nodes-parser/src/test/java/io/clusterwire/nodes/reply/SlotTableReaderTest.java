@@ -19,6 +19,7 @@ import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotTable;
 import io.clusterwire.testing.BufferShape;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.buffer.UnpooledUnsafeDirectByteBuf;
@@ -93,6 +94,35 @@ class SlotTableReaderTest {
 
         assertThat(unsent).isEqualTo(expected);
         in.release();
+    }
+
+    /** Netty's own {@code readBytes} leaves the view of some buffers alone, such as the default ones of Netty 4.2. */
+    @Test
+    @Tag("released-behaviour")
+    void shouldRefreshWhileAChannelWritesTheReply() {
+        ByteBuf buffer = ByteBufAllocator.DEFAULT.directBuffer();
+        try {
+            assertRefreshMovesNoView(buffer.unwrap() == null ? buffer : buffer.unwrap()); // A leak detector hides it.
+        } finally {
+            buffer.release();
+        }
+    }
+
+    private static void assertRefreshMovesNoView(ByteBuf in) {
+        in.writeBytes(written(NodesTextReader.NODES.parse(ID + " 10.0.0.7:6379@16379 master - 0 0 1 connected 0-99")));
+        SlotTable<List<SlotEntry.Node>> table = new SlotTable<>();
+        SlotTableReader<List<SlotEntry.Node>> reader = new SlotTableReader<>(nodes -> nodes);
+        reader.begin(table.draft());
+        assertThat(reader.read(in)).isTrue();
+        ByteBuffer unsent = in.internalNioBuffer(3, in.writerIndex() - 3);
+        ByteBuffer expected = unsent.duplicate();
+        in.readerIndex(0).readBytes(new byte[in.writerIndex()]);
+        assumeTrue(unsent.equals(expected), "Netty's own reads move the view of this buffer");
+
+        reader.begin(table.draft());
+        assertThat(reader.read(in.readerIndex(0))).isTrue();
+
+        assertThat(unsent).isEqualTo(expected);
     }
 
     @Test
