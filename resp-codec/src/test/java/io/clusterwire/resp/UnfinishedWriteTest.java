@@ -45,9 +45,43 @@ class UnfinishedWriteTest {
                 () -> assertThatThrownBy(() -> reader.read(in, RECORD)).isInstanceOf(IllegalStateException.class));
     }
 
+    @Test
+    void shouldReadAnErrorThatWaitsToBeWritten() {
+        whileWaiting(
+                "-MOVED 1 a:123\r\n",
+                () -> assertThatThrownBy(() -> reader.read(in, ReplyDecoder.STRING))
+                        .isInstanceOf(ErrorReplyException.class));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 20, 21, 40})
+    void shouldReadARecordThatWaitsToBeWritten(int length) {
+        String reply = "*2\r\n+" + "x".repeat(length) + "\r\n:7\r\n";
+        whileWaiting(reply, () -> assertThat(reader.read(in, RECORD)).isEqualTo(7));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 32, 33})
+    void shouldReadARareValueThatWaitsToBeWritten(int length) {
+        String text = "x".repeat(length);
+        RespValueReader values = new RespValueReader(push -> {});
+        whileWaiting(
+                "=" + (4 + length) + "\r\ntxt:" + text + "\r\n",
+                () -> assertThat(values.next(in)).isEqualTo(RespText.verbatim("txt", text)));
+    }
+
     private void whileWriting(String reply, Runnable read) {
-        in.clear().writeCharSequence(reply + "+OK\r\n".repeat(20), US_ASCII);
-        ByteBuffer unsent = in.internalNioBuffer(3, in.writerIndex() - 3);
+        assertViewStays(reply, 20, 3, read);
+    }
+
+    /** A reader copies a short buffer whole, so it sets the view to the range that the channel has yet to write. */
+    private void whileWaiting(String reply, Runnable read) {
+        assertViewStays(reply, 1, 0, read);
+    }
+
+    private void assertViewStays(String reply, int followingReplies, int sent, Runnable read) {
+        in.clear().writeCharSequence(reply + "+OK\r\n".repeat(followingReplies), US_ASCII);
+        ByteBuffer unsent = in.internalNioBuffer(sent, in.writerIndex() - sent);
         ByteBuffer expected = unsent.duplicate();
 
         read.run();

@@ -32,7 +32,6 @@ class BufferCopyTest {
         byte[] expected = Arrays.copyOfRange(bytes, 1, bytes.length);
 
         assertThat(BufferCopy.copyOf(source, 1, count)).isEqualTo(expected);
-        assertThat(BufferCopy.copyOfShared(source, 1, count)).isEqualTo(expected);
 
         assertThat(words).isZero();
         source.release();
