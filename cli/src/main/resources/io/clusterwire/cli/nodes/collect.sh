@@ -1,6 +1,8 @@
 queue=''
 queued=' '
 collected=' '
+# The id of the first node that answers. It tells the views of this run from those of another.
+first_node=''
 # The address under which the dump shows the replies of the node that is being visited.
 shown_as=''
 
@@ -119,7 +121,8 @@ visit() {
     find_route "$id" "$1" "$listing"
     set -- "$route"
     watch_node "$id@$1" "$listing" "$shown_as"
-    probes=''
+    probes='' first_node=${first_node:-$id}
+    note first_node "$first_node"
     call_unless_hung "$1" INFO server && case $reply in
         *valkey_version:*) note server valkey ;;
         *redis_version:*) note server redis ;;
@@ -142,7 +145,7 @@ visit() {
             availability-zone?*) printf '%s> CONFIG GET availability-zone\n%s\n' "$shown_as" "$reply" ;;
         esac
     fi
-    [ -z "$probes" ] || printf '%s> INFO probes\n# Probes%s\n' "$shown_as" "$probes"
+    printf '%s> INFO probes\n# Probes%s\n' "$shown_as" "$probes"
     say
 }
 
