@@ -70,13 +70,24 @@ introduce() {
     await "${1#*@} has met ${2#*@}" knows "$1" "$2"
 }
 
-# require_no_other_cluster NODE MEMBER: stops if the node knows other nodes, and none of them is in the cluster of the member.
+# unlisted_nodes LINES LISTING: the lines of the nodes that the listing lacks.
+unlisted_nodes() {
+    printf '%s\n' "$2" - "$1" | awk '$0 == "-" { second = 1; next } !second { known[$1] } second && !($1 in known)'
+}
+
+# require_no_other_cluster NODE MEMBER: stops if the node knows other nodes, and they are not the cluster of the member.
+# Two clusters can both list a node that has moved. Then a slot has two owners, and neither listing has both.
 require_no_other_cluster() {
     look "$2"
-    cluster=$(field 1 "$view")
+    cluster=$view
     look "$1"
-    others=$(say "$view" | awk '$3 !~ /myself|handshake/ { print $1 }')
-    [ -z "$others" ] || say "$others" | grep -qxF "$cluster" || stop "${1#*@} is a member of another cluster"
+    others=$(say "$view" | awk '$3 !~ /myself|handshake/')
+    [ -n "$others" ] || return 0
+    unknown=$(unlisted_nodes "$others" "$cluster")
+    disputed=$(slots_of "$(owned "$unknown")" in "$(owned "$(unlisted_nodes "$cluster" "$view")")")
+    if [ "$unknown" = "$others" ] || [ -n "$disputed" ]; then
+        stop "${1#*@} is a member of another cluster"
+    fi
 }
 
 # join_cluster NODE MEMBER: lets the node meet the member, and waits until it knows all healthy members.
