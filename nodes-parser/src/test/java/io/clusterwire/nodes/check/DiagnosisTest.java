@@ -141,7 +141,7 @@ class DiagnosisTest {
     void shouldNeverMakeASecondClusterOrMergeTwo() throws IOException {
         assertThat(actions(diagnose(alone(7, "5500")))).isEmpty();
         assertThat(actions(diagnose(alone(7, "5500"), alone(8, "17")))).isEmpty();
-        assertThat(actions(diagnose(HEALTHY, alone(7, "5500")))).containsExactly("rejoin 7 1 5461");
+        assertThat(actions(diagnose(HEALTHY, alone(7, "5500")))).isEmpty();
         assertThat(actions(diagnose(HEALTHY + lost(8, "master", 0, ""), alone(7, "0-16383"))))
                 .containsExactly("if gone: forget 1 i");
     }

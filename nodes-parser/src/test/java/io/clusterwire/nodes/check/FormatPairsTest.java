@@ -54,10 +54,13 @@ class FormatPairsTest {
     void shouldReportViewsThatDisagreeAboutAnOwner() {
         List<String> withOwners = new ArrayList<>(FORMATS);
         withOwners.removeAll(List.of("summary", "grep-slave"));
+        List<String> later = SERVERS.stream()
+                .map(server -> text(server, "first-after-failover", "collected"))
+                .toList();
         forEachPair(withOwners, "first-after-failover", (one, other) -> {
-            // Of several views of one node only the last counts, and a collected dump has a view of each node.
-            boolean isReplaced = other.startsWith("# clusterwire nodes collect")
-                    && OWN_LINE.matcher(one).find();
+            // Of several views of one node only the newest counts, and a collected dump has a view of each node.
+            boolean isReplaced = (later.contains(other) && OWN_LINE.matcher(one).find())
+                    || (later.contains(one) && OWN_LINE.matcher(other).find());
 
             assertThat(codes(check(one, other)).contains(Finding.SLOT_OWNER_DIFFERS))
                     .isEqualTo(!isReplaced);

@@ -52,7 +52,10 @@ class RepairsTest {
                 + REPLICAS);
 
         assertThat(repair(report, Finding.FAILED_PRIMARY))
-                .containsExactly("5 -p 7005 INFO keyspace # none", "5 -p 7005 CLUSTER FAILOVER FORCE # data-loss");
+                .containsExactly(
+                        "5 -p 7005 INFO replication # none",
+                        "5 -p 7005 INFO keyspace # none",
+                        "5 -p 7005 CLUSTER FAILOVER FORCE # data-loss");
     }
 
     @Test
@@ -80,7 +83,10 @@ class RepairsTest {
                 + REPLICAS);
 
         assertThat(repair(report, Finding.QUORUM_LOST))
-                .containsExactly("5 -p 7005 INFO keyspace # none", "5 -p 7005 CLUSTER FAILOVER TAKEOVER # data-loss");
+                .containsExactly(
+                        "5 -p 7005 INFO replication # none",
+                        "5 -p 7005 INFO keyspace # none",
+                        "5 -p 7005 CLUSTER FAILOVER TAKEOVER # data-loss");
         assertThat(repair(report, Finding.FAILED_PRIMARY))
                 .as("FORCE has no effect without a majority")
                 .isEmpty();
@@ -246,7 +252,10 @@ class RepairsTest {
                 line(1, "master", 0, "0-8191") + line(2, "myself,master", 0, "8192-16383"));
 
         assertThat(repair(report, Finding.ADDRESS_DIFFERS))
-                .containsExactly("2 -p 7002 CLUSTER MYID # none", "1 -p 7001 CLUSTER MEET 10.0.0.2 7002 # data-loss");
+                .containsExactly(
+                        "2 -p 7002 CLUSTER MYID # none",
+                        "2 -p 7002 CLUSTER NODES # none",
+                        "1 -p 7001 CLUSTER MEET 10.0.0.2 7002 # data-loss");
     }
 
     @ParameterizedTest

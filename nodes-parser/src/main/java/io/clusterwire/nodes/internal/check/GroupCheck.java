@@ -7,9 +7,11 @@ import io.clusterwire.nodes.check.Finding;
 import io.clusterwire.nodes.internal.check.facts.Changes;
 import io.clusterwire.nodes.internal.check.facts.FindingCopy;
 import io.clusterwire.nodes.internal.check.facts.Findings;
+import io.clusterwire.nodes.internal.check.facts.UnplacedViews;
 import io.clusterwire.nodes.internal.check.facts.ViewFacts;
 import io.clusterwire.nodes.internal.check.facts.ViewGroup;
 import io.clusterwire.nodes.internal.check.repairs.PlacementRepair;
+import io.clusterwire.nodes.internal.check.repairs.Premises;
 import io.clusterwire.nodes.internal.check.repairs.Repair;
 import io.clusterwire.nodes.internal.check.repairs.Repairs;
 import io.clusterwire.nodes.internal.check.rules.AgreementCheck;
@@ -54,6 +56,7 @@ public final class GroupCheck {
 
     private final Set<ViewFacts> current;
     private final Changes changes;
+    private final Premises premises;
 
     /**
      * What the checks of one cluster have found.
@@ -64,8 +67,9 @@ public final class GroupCheck {
      */
     public record Result(List<Finding> checks, List<Finding> viewChecks, List<Diagnosis.Action> actions) {}
 
-    public GroupCheck(ViewGroup group, boolean epochsMatter) {
+    public GroupCheck(ViewGroup group, UnplacedViews unplaced, boolean epochsMatter) {
         this.group = group;
+        premises = new Premises(group, unplaced);
         showsReplicas = group.current.stream()
                 .anyMatch(facts -> ViewFacts.showsReplicas(facts.format()) && !facts.forbidsRepair());
         queriedApart = UniquenessCheck.wereQueriedApart(group.current);
@@ -98,7 +102,7 @@ public final class GroupCheck {
             placement.run(findings(placement.facts));
         }
         addUnexplainedTroubles();
-        Repairs repairs = new Repairs(group, replication, changes, spreading(placement));
+        Repairs repairs = new Repairs(group, premises, replication, changes, spreading(placement));
         // Last, because refused writes explain no line of trouble and prevent no repair.
         Stream.concat(group.current.stream(), group.gone.stream())
                 .distinct()
@@ -112,7 +116,7 @@ public final class GroupCheck {
 
     private void checkEachView() {
         changes.report(between);
-        group.strays.forEach(stray -> stray.report(between));
+        group.strays.forEach(stray -> stray.report(between, premises.belongs(stray)));
         group.views.forEach(facts -> found.put(facts, detached.contains(facts) ? new Findings() : checkOne(facts)));
     }
 

@@ -179,6 +179,7 @@ class FailoverGuardsTest {
     @Test
     void shouldNotRepeatAFailoverForAViewThatCannotReachTheReplica() {
         assertThat(commands(FAILED_PRIMARY, FAILED.at(1), FAILED.suspected(5).at(3)))
-                .containsExactly("5 INFO keyspace # none", "5 CLUSTER FAILOVER FORCE # data-loss");
+                .containsExactly(
+                        "5 INFO replication # none", "5 INFO keyspace # none", "5 CLUSTER FAILOVER FORCE # data-loss");
     }
 }

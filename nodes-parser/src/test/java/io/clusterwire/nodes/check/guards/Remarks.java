@@ -22,6 +22,11 @@ final class Remarks {
         return "cluster_state:fail\ncluster_slots_assigned:" + slots + "\n";
     }
 
+    /** The view is from the run of the collect script that began at this node. */
+    static String collectedFrom(int node) {
+        return "# Probes\nfirst_node:" + Listing.id(node) + "\n";
+    }
+
     static String unreachable(int node) {
         return "Could not connect to Redis at " + address(node) + ": Connection refused\n";
     }

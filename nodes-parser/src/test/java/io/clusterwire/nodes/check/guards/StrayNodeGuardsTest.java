@@ -7,6 +7,7 @@ import static io.clusterwire.nodes.check.guards.Checks.commands;
 import static io.clusterwire.nodes.check.guards.Listing.EMPTY;
 import static io.clusterwire.nodes.check.guards.Listing.HEALTHY;
 import static io.clusterwire.nodes.check.guards.Listing.alone;
+import static io.clusterwire.nodes.check.guards.Remarks.collectedFrom;
 import static io.clusterwire.nodes.check.guards.Remarks.keys;
 import static io.clusterwire.nodes.check.guards.Remarks.replication;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -44,7 +45,8 @@ class StrayNodeGuardsTest {
         Listing forgotten = HEALTHY.without(2, 5);
 
         assertThat(actions(forgotten.at(1), WITH_KEYS)).containsExactly("meet 1 7");
-        assertThat(commands(STRAY_NODE, forgotten.at(1), alone(7, "150 200"))).isEmpty();
+        assertThat(commands(STRAY_NODE, forgotten.at(1) + collectedFrom(1), alone(7, "150 200") + collectedFrom(1)))
+                .isEmpty();
         assertThat(commands(STRAY_NODE, forgotten.orphan(5).at(1), WITH_KEYS)).isEmpty();
     }
 
@@ -61,7 +63,11 @@ class StrayNodeGuardsTest {
 
     @Test
     void shouldNotReplaceAnOwnerThatPrintedAView() {
-        assertThat(commands(STRAY_NODE, HEALTHY.suspected(2).at(1), HEALTHY.at(2), WITH_KEYS))
+        assertThat(commands(
+                        STRAY_NODE,
+                        HEALTHY.suspected(2).at(1),
+                        HEALTHY.at(2) + collectedFrom(2),
+                        WITH_KEYS + collectedFrom(2)))
                 .isEmpty();
     }
 
@@ -103,9 +109,13 @@ class StrayNodeGuardsTest {
     void shouldNotPromoteAReplicaWithoutComparingTheKeys() {
         assertThat(commands(NO_ADDRESS, LOST_PRIMARY.at(1), WITH_KEYS))
                 .containsExactly(
-                        "7 INFO keyspace # none", "5 INFO keyspace # none", "5 CLUSTER FAILOVER FORCE # data-loss");
+                        "5 CLUSTER NODES # none",
+                        "7 INFO keyspace # none",
+                        "5 INFO keyspace # none",
+                        "5 CLUSTER FAILOVER FORCE # data-loss");
         assertThat(commands(NO_ADDRESS, LOST_PRIMARY.at(1), WITHOUT_KEYS))
-                .containsExactly("5 INFO keyspace # none", "5 CLUSTER FAILOVER FORCE # data-loss");
+                .containsExactly(
+                        "5 CLUSTER NODES # none", "5 INFO keyspace # none", "5 CLUSTER FAILOVER FORCE # data-loss");
     }
 
     @Test
@@ -151,9 +161,13 @@ class StrayNodeGuardsTest {
 
     @Test
     void shouldNotLetAStrayNodeWinSlotsFromAPrimaryWithEpochZero() {
-        assertThat(commands(STRAY_NODE, HEALTHY.epoch(1, 0).epoch(4, 0).at(1), WITH_KEYS))
+        assertThat(commands(
+                        STRAY_NODE,
+                        HEALTHY.epoch(1, 0).epoch(4, 0).at(1) + collectedFrom(1),
+                        WITH_KEYS + collectedFrom(1)))
                 .containsExactly(
                         "7 CLUSTER MYID # none",
+                        "7 CLUSTER NODES # none",
                         "1 CLUSTER BUMPEPOCH # outage",
                         "7 CLUSTER MEET 10.0.0.2 7002 # data-loss",
                         "7 CLUSTER REPLICATE id2 # outage");
@@ -165,7 +179,7 @@ class StrayNodeGuardsTest {
                 .as("it claims no slot")
                 .isNotEmpty()
                 .noneMatch(command -> command.contains("BUMPEPOCH"));
-        assertThat(commands(STRAY_NODE, HEALTHY.checked(), WITH_KEYS))
+        assertThat(commands(STRAY_NODE, HEALTHY.atAddressOf(5, 7).checked(), WITH_KEYS))
                 .as("the text has no epochs")
                 .isNotEmpty()
                 .noneMatch(command -> command.contains("BUMPEPOCH"));
@@ -176,6 +190,8 @@ class StrayNodeGuardsTest {
         assertThat(commands(STRAY_NODE, LOST_SHARD.at(1), alone(7, "5 100-198")))
                 .startsWith(
                         "7 CLUSTER MYID # none",
+                        "7 CLUSTER NODES # none",
+                        "1 CLUSTER NODES # none",
                         "7 CLUSTER DELSLOTS 5 # data-loss",
                         "7 CLUSTER ADDSLOTS 199 # data-loss",
                         "7 CLUSTER SET-CONFIG-EPOCH 7 # data-loss",
@@ -188,7 +204,11 @@ class StrayNodeGuardsTest {
                         STRAY_NODE,
                         LOST_SHARD.at(1),
                         EMPTY.primary(7, "100-199").at(7)))
-                .startsWith("7 CLUSTER MYID # none", "7 CLUSTER MEET 10.0.0.1 7001 # data-loss");
+                .startsWith(
+                        "7 CLUSTER MYID # none",
+                        "7 CLUSTER NODES # none",
+                        "1 CLUSTER NODES # none",
+                        "7 CLUSTER MEET 10.0.0.1 7001 # data-loss");
     }
 
     @Test

@@ -28,6 +28,7 @@ final class FailoverRepair {
             "If this lists no keys, the replica has copied its empty primary, and the keys are gone: restore a backup, or go on with empty slots.";
     private static final String COMPARE =
             "Compare the keys of the stray node and of the replica. If the stray node has more, stop, and use the script of --repair.";
+    private static final String OFFSETS = "Compare slave_repl_offset: promote the replica with the greatest one.";
     private static final String FORCE =
             "Only if no replica was promoted within a few node timeouts. Loses the writes that this replica has not"
                     + " received.";
@@ -37,12 +38,14 @@ final class FailoverRepair {
 
     private final ViewFacts facts;
     private final Set<NodeId> alive;
+    private final Premises premises;
     private final ReplicationCheck replication;
     /** Whether a majority can vote. A voter without an address cannot, although Redis never marks it as failed. */
     private final boolean majority;
 
     /** Repairs for one view; nodes that are {@code alive} have printed a view themselves. */
-    FailoverRepair(ViewFacts facts, Set<NodeId> alive, ReplicationCheck replication) {
+    FailoverRepair(ViewFacts facts, Set<NodeId> alive, Premises premises, ReplicationCheck replication) {
+        this.premises = premises;
         this.replication = replication;
         long silent = facts.view.nodes().stream()
                 .filter(node -> node.hasFlag(ClusterNode.NOADDR) && facts.quorum.reachable.contains(node.id()))
@@ -99,11 +102,13 @@ final class FailoverRepair {
         }
         if (facts.format() == TopologyFormat.CLUSTER_CHECK) {
             return facts.unlisted.stream()
+                    .filter(primary -> !alive.contains(primary))
                     .flatMap(primary -> promote(replicas(primary), false, null).stream())
                     .toList();
         }
         List<NodeCli> orphans = reachable(facts.view.nodes().stream()
                 .filter(node -> node.role() == NodeRole.REPLICA && node.primaryId() == null)
+                .filter(node -> !premises.hasRunningPrimary(node))
                 .toList());
         return promote(orphans, true, null);
     }
@@ -126,17 +131,27 @@ final class FailoverRepair {
                 .toList();
     }
 
+    /** The read-only steps that test whether the primary is down, and which replica has the newest data. */
+    private List<RepairStep> questions(List<NodeCli> replicas, boolean isPrimaryStray) {
+        NodeCli best = replicas.get(0);
+        if (!isPrimaryStray && !premises.mayCopyAnotherNode(facts, best.node)) {
+            String further = replicas.size() > 1 ? " " + OFFSETS : "";
+            return replicas.stream()
+                    .map(replica -> Premises.askForLink(replica, further))
+                    .toList();
+        }
+        List<RepairStep> steps = new ArrayList<>(List.of(Premises.askForPrimary(best)));
+        if (replicas.size() > 1) {
+            replicas.forEach(replica -> steps.add(replica.step(Risk.NONE, OFFSETS, "INFO replication")));
+        }
+        return steps;
+    }
+
     private List<Repair> promote(List<NodeCli> replicas, boolean takeover, @Nullable NodeCli stray) {
         if (replicas.isEmpty()) {
             return List.of();
         }
-        List<RepairStep> steps = new ArrayList<>();
-        if (replicas.size() > 1) {
-            for (NodeCli replica : replicas) {
-                String compare = "Compare slave_repl_offset: promote the replica with the greatest one.";
-                steps.add(replica.step(Risk.NONE, compare, "INFO replication"));
-            }
-        }
+        List<RepairStep> steps = new ArrayList<>(questions(replicas, stray != null));
         NodeCli best = replicas.get(0);
         String how = takeover ? "TAKEOVER" : "FORCE";
         String stale = replication.isUnsynced(best.id()) ? " This replica is not synchronised." : "";

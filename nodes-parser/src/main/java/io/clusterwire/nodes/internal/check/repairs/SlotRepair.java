@@ -61,8 +61,9 @@ final class SlotRepair {
         }
         steps.add(primary.step(
                 Risk.DATA_LOSS,
-                "Send this to the node that has the keys; to this one only if none has any. If the former owner is"
-                        + " started later, the keys of one side are lost: look for it and for its replicas first."
+                "Send this to the node that has the keys; to this one only if none has any. This assumes that the"
+                        + " former owner is gone. If it was only forgotten, or is started later, the keys of one side"
+                        + " are lost: look for it and for its replicas first."
                         + HIDDEN,
                 "CLUSTER ADDSLOTS " + NodeCli.shellWords(slots)));
         String summary = "Give " + Findings.slots(slots) + " to the primary that has the keys; without keys to "
