@@ -3,6 +3,7 @@ package io.clusterwire.cli.nodes;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.dump.Observation;
+import io.clusterwire.nodes.internal.check.facts.ViewTimes;
 import io.clusterwire.nodes.plan.SlotPlan;
 import io.clusterwire.slot.NodeId;
 import java.util.ArrayList;
@@ -22,8 +23,12 @@ final class MemoryForecast {
     private final Map<NodeId, Map<String, String>> usage = new HashMap<>();
 
     MemoryForecast(Collection<Observation> observations) {
+        ViewTimes times =
+                new ViewTimes(observations.stream().filter(each -> !each.usage().isEmpty()));
         for (Observation each : observations) {
-            each.dump().view().flatMap(ClusterView::myself).ifPresent(node -> usage.put(node.id(), each.usage()));
+            if (!times.isSuperseded(each)) {
+                each.dump().view().flatMap(ClusterView::myself).ifPresent(node -> usage.put(node.id(), each.usage()));
+            }
         }
     }
 

@@ -6,6 +6,7 @@ import io.clusterwire.nodes.check.CheckReport;
 import io.clusterwire.nodes.check.Finding;
 import io.clusterwire.nodes.check.Finding.Severity;
 import io.clusterwire.nodes.dump.Observation;
+import io.clusterwire.nodes.internal.check.facts.ViewTimes;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
@@ -29,8 +30,9 @@ final class ProbeCheck {
 
     static CheckReport extend(CheckReport report, Collection<Observation> observations) {
         Map<NodeId, Observation> latest = new LinkedHashMap<>();
+        ViewTimes times = new ViewTimes(observations.stream());
         observations.stream()
-                .filter(each -> !each.isOutdated())
+                .filter(each -> !each.isOutdated() && !times.isSuperseded(each))
                 .forEach(each ->
                         each.dump().view().flatMap(ClusterView::myself).ifPresent(node -> latest.put(node.id(), each)));
         // A stray node is no member of the cluster.

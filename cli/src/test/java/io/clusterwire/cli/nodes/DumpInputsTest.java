@@ -114,6 +114,18 @@ class DumpInputsTest {
     }
 
     @Test
+    void usesTheNewerViewOfANodeInEitherOrder() throws IOException {
+        String older = view(1).replace(" 0 0 ", " 0 1000 ").replace("10.0.0.3:", "10.0.9.3:");
+        String newer = view(1).replace(" 0 0 ", " 0 2000 ");
+        for (String text : List.of(older + "\n" + newer, newer + "\n" + older)) {
+            Path dump = Files.writeString(folder.resolve("views.txt"), text);
+
+            assertThat(CliRun.of("slot", "foo", "--nodes", dump.toString()).out())
+                    .contains("10.0.0.3:7000");
+        }
+    }
+
+    @Test
     void shouldChooseNeitherAStrayNodeNorAnOlderView() throws IOException {
         String newer = view(2).replace("2 connected 5461-10922", "9 connected 5461-13000")
                 .replace("10923-", "13001-");
