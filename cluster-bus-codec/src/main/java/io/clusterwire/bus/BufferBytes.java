@@ -26,7 +26,7 @@ final class BufferBytes {
     }
 
     /** Copies from a buffer that no other thread uses, so that its cached view is free. Derived buffers cache none. */
-    static void getExclusively(ByteBuf source, int index, byte[] target, int count) {
+    static void getViaInternalView(ByteBuf source, int index, byte[] target, int count) {
         if (!UNSAFE && source.isDirect() && source.isContiguous() && source.unwrap() == null) {
             source.internalNioBuffer(index, count).get(target, 0, count);
         } else if (UNSAFE || count > MAX_FRAME_BY_WORDS) {

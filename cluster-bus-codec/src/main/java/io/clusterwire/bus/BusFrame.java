@@ -107,7 +107,7 @@ public final class BusFrame {
         byte[] target = length <= copy.length ? copy : new byte[Math.max(length, MIN_COPY)];
         copy = length <= MAX_KEPT_COPY ? target : copy;
         if (exclusive) {
-            BufferBytes.getExclusively(buf, index, target, length);
+            BufferBytes.getViaInternalView(buf, index, target, length);
         } else {
             BufferBytes.get(buf, index, target, 0, length);
         }

@@ -103,7 +103,7 @@ abstract class ScalarReader extends LineReader {
         if (doubleText.length < count) {
             doubleText = new byte[Math.max(count, 2 * doubleText.length)];
         }
-        BufferCopy.read(in, from, doubleText, count);
+        BufferCopy.getViaInternalView(in, from, doubleText, count);
         number = DoubleParser.parse(doubleText, 0, count);
         return number != DoubleParser.INVALID;
     }
