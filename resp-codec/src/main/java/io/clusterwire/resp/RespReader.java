@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p><b>Incomplete input.</b> {@link #next} moves the reader index of the buffer to the end of the token that it returns, and does not read
- * it. If the token is incomplete it returns {@link RespType#NEED_MORE} and consumes nothing. Call it again when more bytes have arrived, with the
- * same buffer or with another one that continues the stream at its reader index.
+ * <p><b>Incomplete input.</b> {@link #next} moves the reader index of the buffer to the end of the token that it
+ * returns. If the token is incomplete, it returns {@link RespType#NEED_MORE} and consumes nothing. Call it again when
+ * more bytes have arrived, with the same buffer or with another one that continues the stream at its reader index.
  *
  * <p><b>Nesting.</b> The children of an aggregate follow its header. A counted aggregate has no end token; {@link #endsItem()} returns whether
  * a reply is complete. Redis up to 7.0 sends pushes inside the reply of EXEC: they are not children of that reply, and {@link #isOutOfBand()}
@@ -212,8 +212,11 @@ public final class RespReader extends ReplyReader {
     }
 
     /**
-     * Returns the length of the reply or push at the reader index, so that it can be sliced off. Nothing is consumed: the next call of any
-     * method expects the reader index after the item once its length is known, and at the same position of the stream before.
+     * Returns the length of the reply or push at the reader index, so that it can be sliced off.
+     *
+     * <p>If this method returns a length, the reader has passed the item. Advance the reader index by that length
+     * before the next call, for example with {@link ByteBuf#readSlice}. If it returns -1, keep all unread bytes: the
+     * next call expects the reader index at the same position of the stream.
      *
      * @param in the bytes; its reader index stays
      * @return length in bytes, or -1 if more bytes are needed
