@@ -4,7 +4,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledUnsafeHeapByteBuf;
 
-/** Copies bytes out of buffers, avoiding the NIO view that Netty allocates for each copy from direct memory if it runs without Unsafe. */
+/**
+ * Copies bytes out of buffers, avoiding the NIO view that Netty allocates for each copy from direct memory if it runs
+ * without Unsafe. Only {@link #getViaInternalView} uses the internal NIO view of a source.
+ */
 final class BufferBytes {
     /** For more bytes, copying by words costs much more than a view. */
     private static final int MAX_BY_WORDS = 1024;
@@ -25,9 +28,13 @@ final class BufferBytes {
         }
     }
 
-    /** Copies from a buffer that no other thread uses, so that its cached view is free. Derived buffers cache none. */
+    /**
+     * Uses the buffer's internal NIO view only if nothing else has retained the buffer, because a channel, or a thread
+     * that writes a slice to a file, moves that view too. The reference count of a wrapper or a composite does not show
+     * all owners of its memory.
+     */
     static void getViaInternalView(ByteBuf source, int index, byte[] target, int count) {
-        if (!UNSAFE && source.isDirect() && source.isContiguous() && source.unwrap() == null) {
+        if (!UNSAFE && source.isDirect() && source.isContiguous() && source.unwrap() == null && source.refCnt() == 1) {
             source.internalNioBuffer(index, count).get(target, 0, count);
         } else if (UNSAFE || count > MAX_FRAME_BY_WORDS) {
             source.getBytes(index, target, 0, count);

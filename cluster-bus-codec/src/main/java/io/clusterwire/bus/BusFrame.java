@@ -74,7 +74,7 @@ public final class BusFrame {
         return wrap(buf, index, available, receiver, false);
     }
 
-    /** With {@code exclusive}, no other thread uses the buffer. */
+    /** With {@code exclusive}, another thread uses the buffer only if it has retained it. */
     int wrap(ByteBuf buf, int index, int available, BusReceiver receiver, boolean exclusive) {
         clear();
         Objects.checkFromIndexSize(index, available, buf.writerIndex());

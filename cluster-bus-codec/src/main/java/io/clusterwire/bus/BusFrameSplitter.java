@@ -20,8 +20,11 @@ import io.netty.buffer.ByteBuf;
  * <p>An incomplete frame stays in the buffer and costs each call no more than a look at its first 14 bytes. The next
  * call can bring another buffer, if that starts with the bytes that were left. Allocates nothing. Not thread-safe.
  *
- * <p>Netty without Unsafe (4.2 on JDK 25) allocates a view to copy a frame of more than 16 KiB from a slice or composite
- * of direct memory. The JVM option {@code --sun-misc-unsafe-memory-access=allow} avoids that.
+ * <p>A channel or another thread may read a retained slice or duplicate of the buffer while the splitter continues.
+ *
+ * <p>Netty without Unsafe (4.2 on JDK 25) allocates a view to copy a frame of more than 16 KiB from direct memory, if
+ * the buffer is a slice or a composite, or if something else has retained it. The JVM option
+ * {@code --sun-misc-unsafe-memory-access=allow} avoids that.
  */
 public final class BusFrameSplitter {
     private final BusReceiver receiver;

@@ -43,6 +43,11 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Ownership.</b> Buffers are neither kept nor released. Accessors describe the last token, until the next call; those that do not match its type
  * return an unspecified value.
  *
+ * <p><b>Shared buffers.</b> The reader uses the {@linkplain ByteBuf#internalNioBuffer internal NIO view} of a buffer
+ * only while nothing else has retained that buffer. So a channel or another thread may read a
+ * {@link ByteBuf#retainedSlice()} or {@link ByteBuf#retainedDuplicate()} while the reader continues. A slice that is
+ * not retained has no such protection.
+ *
  * <p><b>Errors.</b> {@link RespException} for malformed bytes and exceeded limits. The reader then throws it again until {@link #reset()}.
  *
  * <p>Not thread-safe. Source: RESP3 specification 1.6, and replies of servers from Redis 3.0 to Valkey 9.1.
