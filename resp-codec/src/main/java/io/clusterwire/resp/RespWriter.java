@@ -33,6 +33,9 @@ import java.util.List;
  * change. Text is written as UTF-8, an unpaired surrogate as {@code ?}. Nothing is allocated apart from
  * the array of a command that is given at once. Not thread-safe; reusable.
  *
+ * <p>Other threads may read a buffer that is the source of a payload. They must not use the destination, or a slice of
+ * it, during a write: like {@link ByteBuf#writeBytes(byte[])}, a write can use its internal NIO view, or grow it.
+ *
  * <p>Netty without Unsafe (4.2 on JDK 25) allocates a view to copy a payload of more than 1024 bytes from direct memory.
  * The JVM option {@code --sun-misc-unsafe-memory-access=allow} avoids that.
  */
