@@ -1,8 +1,10 @@
 package io.clusterwire.testkit.internal.backend;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -12,6 +14,8 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class NettyVersionsTest {
@@ -45,6 +49,17 @@ class NettyVersionsTest {
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContainingAll(
                         "4.1 and 4.2", "netty-buffer=4.1.137.Final", "netty-resolver-dns=4.2.18.Final", "netty-bom");
+    }
+
+    /** On Windows, the other tests fail if a jar stays open, because their folder cannot be deleted. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void noJarStaysOpen() throws IOException {
+        check("io.netty", "4.1.118.Final");
+
+        for (File descriptor : new File("/proc/self/fd").listFiles()) {
+            assertThat(descriptor.getCanonicalPath()).doesNotStartWith(folder.toRealPath() + "/");
+        }
     }
 
     @Test
