@@ -10,6 +10,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Locale;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.Scope;
@@ -53,7 +54,7 @@ public class ClientCoreBenchmark extends Timing {
         for (int i = 0; i < commands.length; i++) {
             commands[i] = Unpooled.buffer();
             RespWriter writer = new RespWriter();
-            writer.wrap(commands[i]).command(2).argument("GET").argument("key:%012d".formatted(i));
+            writer.wrap(commands[i]).command(2).argument("GET").argument(String.format(Locale.ROOT, "key:%012d", i));
         }
     }
 

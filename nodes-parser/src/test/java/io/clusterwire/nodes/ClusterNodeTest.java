@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.util.DefaultLocale;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -108,6 +109,7 @@ class ClusterNodeTest {
     }
 
     @Test
+    @DefaultLocale("ar-EG") // has other digits
     void shouldNameTheCharacterThatALineCannotHave() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> node().hostname("ab=c"))

@@ -12,6 +12,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.util.DefaultLocale;
 
 class NodeIdTest {
     private static final String TEXT = "07c37dfeb235213a872192d90877d0cd55635b91";
@@ -120,6 +121,7 @@ class NodeIdTest {
     }
 
     @Test
+    @DefaultLocale("ar-EG") // has other digits
     void shouldRejectWideCharactersAndIndexesOutOfRange() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> NodeId.parse("a\u0100"))

@@ -48,7 +48,8 @@ final class BarChart {
             }
         }
         return """
-            <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %d %d" width="%d" role="img" aria-label="%s: time by library">
+            <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %s %s" width="%s" role="img" \
+            aria-label="%s: time by library">
             <style>
             text { font: 12px sans-serif; fill: #24292f }
             path { fill: none; stroke: #24292f }
@@ -68,6 +69,6 @@ final class BarChart {
     }
 
     private static void text(StringBuilder out, String kind, int x, int y, String text) {
-        out.append(String.format("<text class=\"%s\" x=\"%d\" y=\"%d\">%s</text>%n", kind, x, y, text));
+        out.append(String.format("<text class=\"%s\" x=\"%s\" y=\"%s\">%s</text>%n", kind, x, y, text));
     }
 }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -85,7 +86,7 @@ public final class QuickRun {
             lines.writeBytes(key);
         }
         System.err.printf(
-                "Measuring %d keys of %s, %d bytes on average.%n", keys.size(), file, lines.size() / keys.size() - 1);
+                "Measuring %s keys of %s, %s bytes on average.%n", keys.size(), file, lines.size() / keys.size() - 1);
         return Files.write(Comparison.temporaryFile(), lines.toByteArray());
     }
 
@@ -137,7 +138,12 @@ public final class QuickRun {
         long left = Math.round(
                 steps.stream().skip(step).mapToDouble(Comparison::seconds).sum());
         System.err.printf(
+                Locale.ROOT,
                 "[%d/%d, about %d min %02d s left] %s%n",
-                step + 1, steps.size(), left / 60, left % 60, steps.get(step));
+                step + 1,
+                steps.size(),
+                left / 60,
+                left % 60,
+                steps.get(step));
     }
 }
