@@ -3,119 +3,24 @@ package io.clusterwire.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.cli.CliRun;
-import io.clusterwire.cli.console.ExitStatus;
 import io.clusterwire.testing.Programs;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The printed scripts against a mock of redis-cli, for states that servers do not stay in. Node {@code <a>} is at port 1, {@code <b>} at 2. */
+/** The printed scripts against a mock of redis-cli, for states that servers do not stay in. */
 @EnabledOnOs({OS.LINUX, OS.MAC})
 @Tag("long")
-class ScriptsTest {
-    private static final String HEALTHY = """
-        <a> 127.0.0.1:1@11 myself,master - 0 0 1 connected 0-9
-        <b> 127.0.0.2:2@12 master - 0 0 2 connected 10-19
-        <c> 127.0.0.3:3@13 master - 0 0 3 connected 20-16383
-        <d> 127.0.0.4:4@14 slave <b> 0 0 2 connected
-        """;
-    private static final String FAILED = HEALTHY.replace("@12 master", "@12 master,fail");
-    private static final String OPEN = HEALTHY.replace("0-9", "0-9 [0->-<b>]");
-    private static final String STRAY = "\n<e> 127.0.0.5:5@15 myself,master - 0 0 0 connected 12\n";
-    private static final String SECOND_REPLICA = "<f> 127.0.0.6:6@16 slave <b> 0 0 2 connected\n";
-    private static final String ONE_MISSING = "cluster_state:fail\ncluster_slots_assigned:16383\n";
-    private static final String DOWN = "2*) echo refused >&2; exit 1;;";
-
-    @TempDir
-    private Path folder;
-
-    private static String ids(String text) {
-        return Pattern.compile("<([a-f])>")
-                .matcher(text)
-                .replaceAll(id -> id.group(1).repeat(40));
-    }
-
-    /** The case for a node's INFO with these fields. */
-    private static String info(int port, String fields) {
-        return port + "\\ INFO) printf '%s\\n' used_memory:1000 " + fields + ";;";
-    }
-
-    private static CliRun nodes(String dump, String arguments, String cli) {
-        String[] words = Stream.concat(Stream.of(("nodes " + arguments).split(" ")), Stream.of("--cli", cli))
-                .toArray(String[]::new);
-        return CliRun.with(ids(dump).getBytes(StandardCharsets.UTF_8), words);
-    }
-
-    private static String repair(String dump) {
-        return nodes(dump, "check --repair", "sh mock").out();
-    }
-
-    private static String plan(String dump) {
-        return nodes(dump, "plan --from aa --to bb --slots 2 --format commands", "sh mock")
-                .out();
-    }
-
-    /** Runs a script against nodes with this view and five keys; {@code replies} are cases for the port and the command. */
-    private CliRun run(String script, String view, String replies, String... arguments) throws Exception {
-        Files.writeString(folder.resolve("view"), ids(view.replace("myself,", "")));
-        Files.writeString(folder.resolve("calls"), "");
-        Files.writeString(folder.resolve("script"), script);
-        Files.writeString(folder.resolve("mock"), ids("""
-            shift 3
-            if [ "$2" = --no-raw ]; then
-                while read -r line; do sh mock -h host -p "$1" $line; done
-                exit
-            fi
-            printf '%%s\\n' "$*" >> calls
-            case "$*" in
-            *rehearsal*) echo ERR syntax error;;
-            %s
-            5*NODES) echo '%s';;
-            *NODES) sed "/@1$1 /!s/ \\[.*//; s/@1$1 /&myself,/" view;;
-            *keyspace) printf '# Keyspace\\r\\ndb0:keys=5,expires=0\\r\\n';;
-            ?\\ INFO) printf 'redis_version:7.2.0\\r\\nused_memory:1000\\r\\ndb0:keys=5,expires=0\\r\\n';;
-            *CLUSTER\\ INFO) printf 'cluster_state:ok\\r\\ncluster_current_epoch:3\\r\\n';;
-            *replication) echo slave_repl_offset:7;;
-            *GETSLOTMIGRATIONS | *STATUS\\ ALL) echo;;
-            *visible*) echo 0,0;;
-            *GETKEYSINSLOT*) echo '(empty array)';;
-            *PING | *SETSLOT* | *SELECT\\ ?) echo OK;;
-            *) echo ERR unknown subcommand;;
-            esac
-            """.formatted(replies, STRAY.strip())));
-        return execute(
-                Stream.concat(Stream.of("sh", "script"), Stream.of(arguments)).toList());
-    }
-
-    private CliRun execute(List<String> command) throws Exception {
-        Process process = new ProcessBuilder(command)
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new CliRun(process.waitFor(), said, "");
-    }
-
-    private List<String> changes() throws IOException {
-        return Files.readAllLines(folder.resolve("calls")).stream()
-                .filter(call -> call.matches(". CLUSTER (?!NODES|INFO|SHARDS|GET|MIGRAT|.*rehearsal).*"))
-                .toList();
-    }
-
+class ScriptsTest extends MockedScripts {
     static Stream<Arguments> changedClusters() {
         String alone = FAILED.replace("slave <b>", "slave <a>");
         String replicaDown = HEALTHY.replace("slave", "slave,fail");
@@ -313,16 +218,6 @@ class ScriptsTest {
                 .contains(reason == null ? List.of("ERR atomic") : List.of("key by key: ", reason, "ERR each key"));
     }
 
-    @ParameterizedTest
-    @CsvSource({"--gone, 0, Nothing was changed", "--allow=outage, 1, needs --allow data-loss", "--allow, 64, usage"})
-    void shouldTakeNoRiskThatIsNotAllowed(String argument, int status, String text) throws Exception {
-        CliRun run = run(repair(FAILED), FAILED, DOWN, argument);
-
-        assertThat(run.out()).contains(text);
-        assertThat(run.status()).isEqualTo(status);
-        assertThat(changes()).isEmpty();
-    }
-
     @Test
     void shouldShowItsStepsFirstAndOnlyTheFunctionsThatTheyUse() {
         String script = repair(
@@ -333,17 +228,6 @@ class ScriptsTest {
                 .anyMatch(line -> line.startsWith("step outage "));
         assertThat(script).contains("forget() {").doesNotContain("move_keys", "inspect", "redis.call");
         assertThat(repair(OPEN)).contains("# Can send: CLUSTER SETSLOT, DEL, MIGRATE\n");
-    }
-
-    @Test
-    void shouldSayFirstWhetherItActs() throws Exception {
-        assertThat(repair(OPEN))
-                .startsWith("#!/bin/sh\n# Without --allow, this script is a dry run")
-                .contains("# Step 1\n");
-        assertThat(plan(HEALTHY).lines().limit(3)).contains("# Without --dry-run, this script acts at once.");
-        assertThat(run(repair(OPEN), OPEN, "").out()).startsWith("This is a dry run");
-        assertThat(run(plan(HEALTHY), HEALTHY, DOWN, "--dry-run").out()).startsWith("This is a dry run");
-        assertThat(run(plan(HEALTHY), HEALTHY, DOWN).out()).startsWith("This is not a dry run");
     }
 
     @Test
@@ -457,33 +341,6 @@ class ScriptsTest {
         }
 
         assertThat(execute(command)).isEqualTo(new CliRun(0, "", ""));
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        valkey-cli --tls --cacert "my ca.pem"    | valkey-cli --tls --cacert 'my ca.pem'
-        redis-cli --user ops -a 'my hunter2'     | redis-cli --user ops -a "$REDISCLI_AUTH"
-        REDISCLI_AUTH=hunter2 redis-cli          | env REDISCLI_AUTH="$REDISCLI_AUTH" redis-cli
-        kubectl exec -it -n db pod -- redis-cli  | kubectl exec -i -n db pod -- redis-cli
-        ~/bin/cli $(id);                         | ~/bin/cli '$(id);'
-        redis-cli -u redis://ops:hunter2@host    |
-        sh -c 'redis-cli -a hunter2 "$@"' sh     |
-        redis-cli --pass=hunter2                 |
-        redis-cli -a 'hunter2                    |
-        ssh host redis-cli                       |
-        """)
-    void shouldUseTheCommandEverywhereAndPrintNoPassword(String given, String printed) {
-        for (String command :
-                List.of("check", "check --repair", "collect", "plan --force --to aa --slots 1 --format commands")) {
-            CliRun run = nodes(FAILED, command, given);
-
-            assertThat(run.out() + run.err()).doesNotContain("hunter2");
-            if (printed == null) {
-                assertThat(run.status()).isEqualTo(ExitStatus.USAGE);
-            } else {
-                assertThat(run.out()).contains(" " + printed + " ");
-            }
-        }
     }
 
     @ParameterizedTest

@@ -1,0 +1,64 @@
+package io.clusterwire.cli.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.cli.CliRun;
+import io.clusterwire.cli.console.ExitStatus;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The printed scripts act only with the operator's permission, and contain no password. */
+@EnabledOnOs({OS.LINUX, OS.MAC})
+class ScriptSafetyTest extends MockedScripts {
+    @ParameterizedTest
+    @CsvSource({"--gone, 0, Nothing was changed", "--allow=outage, 1, needs --allow data-loss", "--allow, 64, usage"})
+    void shouldTakeNoRiskThatIsNotAllowed(String argument, int status, String text) throws Exception {
+        CliRun run = run(repair(FAILED), FAILED, DOWN, argument);
+
+        assertThat(run.out()).contains(text);
+        assertThat(run.status()).isEqualTo(status);
+        assertThat(changes()).isEmpty();
+    }
+
+    @Test
+    void shouldSayFirstWhetherItActs() throws Exception {
+        assertThat(repair(OPEN))
+                .startsWith("#!/bin/sh\n# Without --allow, this script is a dry run")
+                .contains("# Step 1\n");
+        assertThat(plan(HEALTHY).lines().limit(3)).contains("# Without --dry-run, this script acts at once.");
+        assertThat(run(repair(OPEN), OPEN, "").out()).startsWith("This is a dry run");
+        assertThat(run(plan(HEALTHY), HEALTHY, DOWN, "--dry-run").out()).startsWith("This is a dry run");
+        assertThat(run(plan(HEALTHY), HEALTHY, DOWN).out()).startsWith("This is not a dry run");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        valkey-cli --tls --cacert "my ca.pem"    | valkey-cli --tls --cacert 'my ca.pem'
+        redis-cli --user ops -a 'my hunter2'     | redis-cli --user ops -a "$REDISCLI_AUTH"
+        REDISCLI_AUTH=hunter2 redis-cli          | env REDISCLI_AUTH="$REDISCLI_AUTH" redis-cli
+        kubectl exec -it -n db pod -- redis-cli  | kubectl exec -i -n db pod -- redis-cli
+        ~/bin/cli $(id);                         | ~/bin/cli '$(id);'
+        redis-cli -u redis://ops:hunter2@host    |
+        sh -c 'redis-cli -a hunter2 "$@"' sh     |
+        redis-cli --pass=hunter2                 |
+        redis-cli -a 'hunter2                    |
+        ssh host redis-cli                       |
+        """)
+    void shouldUseTheCommandEverywhereAndPrintNoPassword(String given, String printed) {
+        for (String command :
+                List.of("check", "check --repair", "collect", "plan --force --to aa --slots 1 --format commands")) {
+            CliRun run = nodes(FAILED, command, given);
+
+            assertThat(run.out() + run.err()).doesNotContain("hunter2");
+            if (printed == null) {
+                assertThat(run.status()).isEqualTo(ExitStatus.USAGE);
+            } else {
+                assertThat(run.out()).contains(" " + printed + " ");
+            }
+        }
+    }
+}
