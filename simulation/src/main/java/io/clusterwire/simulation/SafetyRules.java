@@ -3,11 +3,15 @@ package io.clusterwire.simulation;
 import io.clusterwire.bus.BusFrame;
 import io.clusterwire.bus.BusReceiver;
 import io.clusterwire.node.NodeState;
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.NodeId;
 import io.netty.buffer.ByteBuf;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  *   <li>the epochs that a running node knows never decrease, and its own config epoch is not above the current epoch
  *   <li>a replica owns no slots, and no node replicates itself
  * </ul>
+ *
+ * <p>The majority is that of the primaries with slots at the start, so a core with a wrong view cannot lower it. Once
+ * an operator has added or removed such a primary, nodes can rightly disagree, and the winner's view counts. After a
+ * hard reset, a node is a new member.
  */
 final class SafetyRules {
     private final Cluster cluster;
@@ -30,19 +38,47 @@ final class SafetyRules {
     /** By node: its primary at the last check. */
     private final @Nullable NodeId[] primaries;
 
-    private final Map<Long, Map<Integer, Integer>> votes = new HashMap<>();
+    private final Map<Long, Map<NodeId, Integer>> votes = new HashMap<>();
     private final Map<Long, Integer> winners = new HashMap<>();
 
     /** By node: whether an operator has forced an election since it has this primary. */
     private final boolean[] forced;
 
-    SafetyRules(Cluster cluster, int size) {
+    private final int initialVoters;
+    private boolean hasOperatorChangedVoters;
+
+    SafetyRules(Cluster cluster, ClusterView members) {
         this.cluster = cluster;
+        initialVoters = voters(members).size();
+        int size = members.nodes().size();
         currentEpoch = new long[size];
         lastVoteEpoch = new long[size];
         sentVoteEpoch = new long[size];
         primaries = new NodeId[size];
         forced = new boolean[size];
+    }
+
+    static Set<NodeId> votersKnownTo(SimulatedNode node) {
+        return voters(node.state().view());
+    }
+
+    private static Set<NodeId> voters(ClusterView view) {
+        return view.nodes().stream()
+                .filter(member -> member.slotCount() > 0)
+                .map(ClusterNode::id)
+                .collect(Collectors.toSet());
+    }
+
+    /** Called after an operator may have changed the members or the owners of slots at a node. */
+    void reconfigured(SimulatedNode node, Set<NodeId> votersBefore) {
+        hasOperatorChangedVoters |= !votersKnownTo(node).equals(votersBefore);
+    }
+
+    /** A hard reset sets the epochs to 0, as at servers. */
+    void wasHardReset(SimulatedNode node) {
+        currentEpoch[node.index] = 0;
+        lastVoteEpoch[node.index] = 0;
+        sentVoteEpoch[node.index] = 0;
     }
 
     /** Called after a command of an operator: TAKEOVER needs no votes, and neither it nor FORCE needs data. */
@@ -71,9 +107,12 @@ final class SafetyRules {
     void votes(SimulatedNode node, SimulatedNode candidate, ByteBuf bytes) {
         BusFrame frame = new BusFrame();
         frame.wrap(bytes, 0, bytes.readableBytes(), BusReceiver.STRICT);
-        long epoch = frame.currentEpoch();
+        votes(node, candidate, frame.currentEpoch());
+    }
+
+    void votes(SimulatedNode node, SimulatedNode candidate, long epoch) {
         sentVoteEpoch[node.index] = node.state().lastVoteEpoch();
-        Integer earlier = votes.computeIfAbsent(epoch, any -> new HashMap<>()).put(node.index, candidate.index);
+        Integer earlier = votes.computeIfAbsent(epoch, any -> new HashMap<>()).put(node.id(), candidate.index);
         if (earlier != null && earlier != candidate.index) {
             fail(
                     "one vote in an epoch",
@@ -122,7 +161,6 @@ final class SafetyRules {
     }
 
     private void checkWinner(SimulatedNode node, long epoch) {
-
         Integer other = winners.put(epoch, node.index);
         if (other != null) {
             fail("an epoch is won once", node, "won epoch " + epoch + ", which node " + other + " had won before");
@@ -130,7 +168,8 @@ final class SafetyRules {
         long won = votes.getOrDefault(epoch, Map.of()).values().stream()
                 .filter(candidate -> candidate == node.index)
                 .count();
-        int needed = cluster.voters() / 2 + 1;
+        int voters = hasOperatorChangedVoters ? votersKnownTo(node).size() : initialVoters;
+        int needed = voters / 2 + 1;
         if (won < needed) {
             fail("winners have a majority", node, "won epoch " + epoch + " with " + won + " votes of " + needed);
         }
