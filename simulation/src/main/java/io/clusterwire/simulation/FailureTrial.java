@@ -3,6 +3,8 @@ package io.clusterwire.simulation;
 import io.clusterwire.slot.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
@@ -15,6 +17,9 @@ import java.util.stream.Collectors;
  * FailureReport report = FailureTrial.run(Simulation.of(3, 1).seed(42), List.of(cluster -> Set.of(0)));
  * System.out.println(report.recoveredAfterMillis());
  * }</pre>
+ *
+ * <p>No replica migrates before the first loss. If a shard with slots has only one running node at that time, none
+ * migrates later either: migration has not helped that shard, so it may be off in the real cluster.
  */
 public final class FailureTrial {
     private static final int POLL_MILLIS = 5;
@@ -49,6 +54,7 @@ public final class FailureTrial {
     }
 
     private FailureReport run(List<Function<Cluster, Set<Integer>>> losses) {
+        avoidMigrationTo(cluster.members().stream().map(SimulatedNode::id).collect(Collectors.toUnmodifiableSet()));
         advance(START_MILLIS + nodeTimeout);
         Set<NodeId> replicas = cluster.nodes().stream()
                 .filter(node -> !node.isPrimary())
@@ -70,6 +76,9 @@ public final class FailureTrial {
         double bytesPerFrame =
                 (double) (network.encodedBytes - encodedBytes) / Math.max(1, network.encodedFrames - encodedFrames);
 
+        if (!hasShardOfOneNode()) {
+            avoidMigrationTo(Set.of());
+        }
         for (int i = 0; i < losses.size(); i++) {
             if (i > 0) {
                 advance(SETTLE_MILLIS + nodeTimeout);
@@ -87,6 +96,19 @@ public final class FailureTrial {
                 promoted,
                 framesPerSecond,
                 framesPerSecond * bytesPerFrame);
+    }
+
+    private void avoidMigrationTo(Set<NodeId> primaries) {
+        cluster.members().forEach(node -> node.core().avoidMigrationTo(primaries));
+    }
+
+    private boolean hasShardOfOneNode() {
+        Map<NodeId, Long> sizes = cluster.members().stream()
+                .filter(SimulatedNode::isRunning)
+                .map(node -> Objects.requireNonNullElse(node.state().primary(), node.id()))
+                .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
+        return cluster.members().stream()
+                .anyMatch(node -> !node.state().slots().isEmpty() && sizes.getOrDefault(node.id(), 0L) == 1);
     }
 
     private void advance(long millis) {
