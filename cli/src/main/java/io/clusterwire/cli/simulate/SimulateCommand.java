@@ -12,7 +12,6 @@ import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.simulation.Cluster;
 import io.clusterwire.simulation.FailureReport;
-import io.clusterwire.simulation.FailureTrial;
 import io.clusterwire.simulation.Simulation;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,6 +117,7 @@ public final class SimulateCommand implements Callable<Integer> {
         List<List<Loss>> losses =
                 losses(view == null ? Loss.Targets.of(primaries(), size) : Loss.Targets.of(view, zones.byHost()));
 
+        MigrationNotes migration = new MigrationNotes();
         List<FailureReport> reports = new Runs(runs, size, Runtime.getRuntime().maxMemory())
                 .execute(terminal, (number, progress) -> {
                     Simulation simulation = view == null ? Simulation.of(primaries(), replicas()) : Simulation.of(view);
@@ -126,16 +126,18 @@ public final class SimulateCommand implements Callable<Integer> {
                             .nodeTimeout(nodeTimeout)
                             .release(release)
                             .progress(progress);
-                    return FailureTrial.run(simulation, choices(losses, seed + number));
+                    return migration.run(simulation, choices(losses, seed + number));
                 });
         FailureSummary summary = new FailureSummary(reports, !fail.isEmpty());
         if (format == Format.json) {
+            migration.lines(runs).forEach(terminal::complain);
             summary.json(seed, terminal.out());
         } else {
             terminal.out()
                     .line(FailureSummary.describe(view, size, nodeTimeout, release) + "; " + Counted.of(runs, "run")
                             + ", seed " + seed);
             summary.text(view, terminal.out());
+            migration.lines(runs).forEach(line -> terminal.out().line("note: " + line));
         }
         terminal.out().flush();
         boolean recovered = fail.isEmpty() || summary.recovered() == runs;

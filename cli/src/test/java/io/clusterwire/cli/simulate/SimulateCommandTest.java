@@ -16,6 +16,12 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -119,6 +125,57 @@ class SimulateCommandTest {
         JsonNode first = new ObjectMapper().readTree(run.lines()[0]);
         assertThat(first.get("recoveredAfterMillis").isNull()).isTrue();
         assertThat(first.get("slotsDown").asInt()).isEqualTo(5461);
+    }
+
+    /** The dump with further replicas, on the hosts 10.0.1.1, 10.0.1.2 and so on. */
+    private static String withReplicasOfLines(int... lines) {
+        StringBuilder text = new StringBuilder(DUMP);
+        for (int i = 1; i <= lines.length; i++) {
+            String primary = DUMP.lines().toList().get(lines[i - 1]).substring(0, 40);
+            text.append(String.valueOf(i).repeat(40) + " 10.0.1." + i + ":6379@16379 slave " + primary
+                    + " 0 0 0 connected\n");
+        }
+        return text.toString();
+    }
+
+    @Test
+    void shouldSayWhenOnlyAMigratedReplicaSavesARun() throws IOException {
+        String text = withReplicasOfLines(2, 2, 3);
+        String note = "3 of 3 runs recovered only because a replica migrated";
+
+        CliRun run = simulateText(text, "--fail", PRIMARY, "--then", REPLICA);
+        assertThat(run.status()).isZero();
+        assertThat(run.out()).contains(note, "cluster-allow-replica-migration");
+
+        CliRun json = simulateText(text, "--fail", REPLICA, "--then", PRIMARY, "--format", "json");
+        assertThat(json.lines()).hasSize(4);
+        assertThat(json.err()).contains(note);
+
+        CliRun unneeded = simulateText(text, "--fail", PRIMARY, "--then", "10.0.0.3");
+        assertThat(unneeded.status()).isZero();
+        assertThat(unneeded.out()).doesNotContain("migrat");
+    }
+
+    @Test
+    void shouldSayWhenMigrationIsNotSimulated() throws IOException {
+        String text = withReplicasOfLines(2, 2);
+
+        CliRun run = simulateText(text, "--fail", REPLICA, "--then", PRIMARY);
+        assertThat(run.out()).contains("again in 0 of 3 runs", "migration is not simulated", "pessimistic");
+        assertThat(simulateText(text, "--fail", PRIMARY).out()).doesNotContain("migrat");
+    }
+
+    @Test
+    void shouldPrintTheSameForAnyOrderOfTheLines() throws IOException {
+        List<String> lines = new ArrayList<>(withReplicasOfLines(2, 2).lines().toList());
+        Set<String> outputs = new HashSet<>();
+        for (int seed = 0; seed < 3; seed++) {
+            Collections.shuffle(lines, new Random(seed));
+            outputs.add(simulateText(String.join("\n", lines) + "\n", "--fail", "primaries:1")
+                    .out());
+        }
+
+        assertThat(outputs).singleElement().asString().contains("of 3 runs");
     }
 
     @Test
