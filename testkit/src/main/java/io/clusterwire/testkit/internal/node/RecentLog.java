@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.ResourceBundle;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +70,7 @@ public final class RecentLog implements Logger {
 
     @Override
     public void log(Level level, @Nullable ResourceBundle bundle, String format, Object @Nullable ... parameters) {
-        log(level, bundle, parameters == null ? format : MessageFormat.format(format, parameters), (Throwable) null);
+        String text = parameters == null ? format : new MessageFormat(format, Locale.ROOT).format(parameters);
+        log(level, bundle, text, (Throwable) null);
     }
 }
