@@ -98,6 +98,17 @@ class LifetimeTest extends NodeFixture {
     }
 
     @Test
+    void shouldSaveAfterATaskHasInterruptedItsThread() throws IOException {
+        NettyNode node = closing(builder().folder(folder).start());
+        node.call(core -> {
+            Thread.currentThread().interrupt();
+            core.commands().saveConfig(System.currentTimeMillis());
+            return true;
+        });
+        assertThat(connect(node).call("CLUSTER SAVECONFIG")).isEqualTo("+OK");
+    }
+
+    @Test
     void shouldReportAStoreThatCannotSave() throws IOException {
         NettyNode node = builder(new TestStore() {
                     @Override

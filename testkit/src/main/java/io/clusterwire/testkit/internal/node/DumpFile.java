@@ -1,22 +1,22 @@
 package io.clusterwire.testkit.internal.node;
 
 import io.clusterwire.netty.node.internal.rdb.RdbException;
+import io.clusterwire.netty.node.internal.rdb.SavedFiles;
 import io.clusterwire.testkit.internal.data.SnapshotReader;
 import io.clusterwire.testkit.internal.data.SnapshotWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.EOFException;
+import java.io.FileOutputStream;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The dump.rdb of a node. */
+/** The dump.rdb of a node. It is read and written with streams, because an interrupt would close a FileChannel. */
 final class DumpFile {
     private static final String NAME = "dump.rdb";
     private static final int PART = 1 << 20;
@@ -37,13 +37,13 @@ final class DumpFile {
         Path file = folder.resolve(NAME);
         SnapshotReader reader = new SnapshotReader();
         ByteBuf part = Unpooled.buffer();
-        try (FileChannel in = FileChannel.open(file)) {
+        try (InputStream in = Files.newInputStream(file)) {
             do {
                 if (part.discardReadBytes().writeBytes(in, Math.max(PART, part.readableBytes())) < 0) {
-                    throw new EOFException("incomplete after " + in.size() + " bytes");
+                    throw new EOFException("incomplete after " + Files.size(file) + " bytes");
                 }
             } while (!reader.read(part));
-            if (part.isReadable() || in.position() < in.size()) {
+            if (part.isReadable() || in.read() >= 0) {
                 throw new IOException("bytes after the end of the snapshot");
             }
         } catch (IOException | RdbException e) {
@@ -62,30 +62,22 @@ final class DumpFile {
         Path temporary = folder.resolve(NAME + ".tmp");
         try {
             write(snapshot.get(), temporary);
-            Files.move(temporary, folder.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
-            // The new name is in the directory, which Windows does not let a program open.
-            if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-                try (FileChannel directory = FileChannel.open(folder)) {
-                    directory.force(true);
-                }
-            }
+            SavedFiles.rename(temporary, folder.resolve(NAME));
+            SavedFiles.syncFolder(folder);
         } catch (IOException e) {
             throw new IOException("cannot write " + folder.resolve(NAME) + ": " + e, e);
         }
     }
 
     private static void write(SnapshotWriter snapshot, Path file) throws IOException {
-        try (FileChannel out = FileChannel.open(
-                file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
+        try (FileOutputStream out = new FileOutputStream(file.toFile())) {
             ByteBuf part = Unpooled.buffer();
             boolean isLast;
             do {
                 isLast = snapshot.write(part.clear(), PART);
-                while (part.isReadable()) {
-                    part.readBytes(out, part.readableBytes());
-                }
+                part.readBytes(out, part.readableBytes());
             } while (!isLast);
-            out.force(true);
+            out.getFD().sync();
         }
     }
 }

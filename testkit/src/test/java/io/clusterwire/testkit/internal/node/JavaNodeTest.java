@@ -10,12 +10,17 @@ import io.clusterwire.netty.node.NettyNode;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.testing.PlainClient;
+import io.clusterwire.testkit.internal.data.SnapshotReader;
+import io.clusterwire.testkit.internal.data.SnapshotWriter;
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -24,6 +29,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tag {b} belongs to slot 3300 of node 0. */
@@ -105,6 +112,55 @@ class JavaNodeTest {
         assertThat(client.call("SET b 1")).isEqualTo("+OK");
         assertThatThrownBy(nodes.get(0)::close).hasMessageContaining("dump.rdb");
         assertThat(log).filteredOn(line -> line.contains("dump.rdb")).hasSize(3);
+    }
+
+    @Test
+    void shouldEndBeforeItSendsAVoteThatItCannotSave() throws Exception {
+        form(1, 1);
+        PlainClient replica = connect(1);
+        await(() -> !replica.call("CLUSTER NODES").contains("disconnected"));
+        // In the node's thread, so that no save is in progress.
+        boolean isBlocked =
+                host(0).call(core -> folder.resolve("nodes.conf.tmp").toFile().mkdir());
+        assertThat(isBlocked).isTrue();
+
+        assertThat(replica.call("CLUSTER FAILOVER FORCE")).isEqualTo("+OK");
+
+        assertThatThrownBy(host(0).ended()::join).hasMessageContaining("cannot write");
+        await(() -> host(1).call(core -> core.state().links().isEmpty()));
+        assertThat(replica.call("CLUSTER INFO")).doesNotContain("auth-ack_received");
+        assertThat(replica.call("CLUSTER NODES")).contains("myself,slave");
+    }
+
+    @Test
+    void shouldWriteAndReadASnapshotInAnInterruptedThread() throws IOException {
+        form(1, 0).call("SET b 1");
+        nodes.get(0).close();
+        DumpFile file = new DumpFile(folder);
+        SnapshotReader saved = file.read();
+        Thread.currentThread().interrupt();
+        try {
+            file.write(() -> new SnapshotWriter(saved.keyspace(), "a".repeat(40), 0));
+            assertThat(file.read().keyspace().get(new byte[] {'b'}).value())
+                    .asString()
+                    .isEqualTo("1");
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.WINDOWS)
+    void shouldWaitForAReaderBeforeItGivesUpASave() throws IOException {
+        PlainClient client = form(1, 0);
+        assertThat(client.call("SAVE")).isEqualTo("+OK");
+        try (InputStream reader = new FileInputStream(folder.resolve("dump.rdb").toFile())) {
+            assertThat(reader.read()).isNotNegative();
+            long start = System.nanoTime();
+            assertThat(client.call("SAVE")).startsWith("-ERR dump.rdb");
+            assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(500));
+        }
+        assertThat(client.call("SAVE")).isEqualTo("+OK");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.clusterwire.netty.node.internal.io;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.clusterwire.netty.node.internal.rdb.SavedFiles;
 import io.clusterwire.node.NodeCore;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.TopologyException;
@@ -15,7 +16,6 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
@@ -134,7 +134,7 @@ public final class NodeFolder {
     /** Records the slots of other nodes whose keys a restart must not delete. The file exists only while there are some. */
     public void saveKept(SlotSet slots) throws IOException {
         if (folder != null && slots.isEmpty()) {
-            Files.deleteIfExists(folder.resolve(KEPT));
+            SavedFiles.deleteIfExists(folder.resolve(KEPT));
         } else if (folder != null) {
             replace(folder, KEPT, (slots + "\n").getBytes(ISO_8859_1), true);
         }
@@ -181,13 +181,9 @@ public final class NodeFolder {
                     StandardOpenOption.CREATE,
                     StandardOpenOption.TRUNCATE_EXISTING,
                     StandardOpenOption.SYNC);
-            Files.move(temporary, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-            // The new name is in the directory, which Windows does not let a program open.
-            if (isDurable
-                    && folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-                try (FileChannel directory = FileChannel.open(folder)) {
-                    directory.force(true);
-                }
+            SavedFiles.rename(temporary, folder.resolve(name));
+            if (isDurable) {
+                SavedFiles.syncFolder(folder);
             }
         } catch (IOException e) {
             throw new IOException("cannot write " + folder.resolve(name) + ": " + e, e);

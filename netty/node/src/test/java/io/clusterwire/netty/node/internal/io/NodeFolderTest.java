@@ -1,0 +1,62 @@
+package io.clusterwire.netty.node.internal.io;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.clusterwire.slot.SlotSet;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class NodeFolderTest {
+    @TempDir
+    Path path;
+
+    private NodeFolder folder;
+
+    @BeforeEach
+    void lock() throws IOException {
+        folder = NodeFolder.lock(path);
+    }
+
+    @AfterEach
+    void unlock() throws IOException {
+        Thread.interrupted();
+        folder.unlock();
+    }
+
+    @Test
+    void shouldSaveAndReadInAnInterruptedThread() throws IOException {
+        Thread.currentThread().interrupt();
+        folder.saveKept(SlotSet.of(1));
+
+        assertThat(folder.kept()).isEqualTo(SlotSet.of(1));
+        assertThat(Thread.interrupted()).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnabledOnOs(OS.WINDOWS)
+    @ValueSource(booleans = {false, true})
+    void shouldWaitForAReaderBeforeItGivesUp(boolean deletes) throws IOException {
+        SlotSet next = deletes ? SlotSet.EMPTY : SlotSet.of(2);
+        folder.saveKept(SlotSet.of(1));
+        Thread.currentThread().interrupt();
+        try (InputStream reader = new FileInputStream(path.resolve("kept-slots").toFile())) {
+            assertThat(reader.read()).isNotNegative();
+            long start = System.nanoTime();
+            assertThatThrownBy(() -> folder.saveKept(next)).isInstanceOf(IOException.class);
+            assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(500));
+        }
+        assertThat(folder.kept()).isEqualTo(SlotSet.of(1));
+    }
+}
