@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -40,6 +39,18 @@ final class DataFolder {
 
     /** Opens the database, which it first creates or imports if necessary. */
     Database open() throws IOException {
+        // A logger may have left the node's thread interrupted, which would close each FileChannel.
+        boolean isInterrupted = Thread.interrupted();
+        try {
+            return installAndOpen();
+        } finally {
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private Database installAndOpen() throws IOException {
         SqliteLibrary.load(folder);
         if (Files.notExists(data.path())) {
             install();
@@ -133,7 +144,7 @@ final class DataFolder {
     }
 
     private void rename(Path from, Path to) throws IOException {
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        AtomicRename.rename(from, to);
         syncFolder();
     }
 

@@ -9,13 +9,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterwire.netty.node.StoredValue;
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +48,32 @@ class DataFolderTest {
     void shouldOpenTheSavedSample() throws IOException {
         assertOpensAsSample(folder);
         assertThat(Folders.files(folder)).containsOnlyKeys("data.db", "data.version");
+    }
+
+    @Test
+    void shouldCreateADatabaseInAnInterruptedThread() throws IOException {
+        Thread.currentThread().interrupt();
+        try {
+            new DataFolder(other).open().close();
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
+        }
+        assertThat(Folders.files(other)).containsKeys("data.db", "data.version");
+    }
+
+    @ParameterizedTest
+    @EnabledOnOs(OS.WINDOWS)
+    @ValueSource(strings = {"data.version", "data.db.new"})
+    void shouldWaitForAReaderBeforeItGivesUpARename(String name) throws IOException {
+        assertOpensAsSample(folder); // Loads SQLite, which must not count as waiting.
+        Files.move(data, folder.resolve("data.db.new"));
+        try (InputStream reader = new FileInputStream(folder.resolve(name).toFile())) {
+            assertThat(reader.read()).isNotNegative();
+            long start = System.nanoTime();
+            assertThatThrownBy(new DataFolder(folder)::open).hasMessageContaining("cannot create");
+            assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(500));
+        }
+        assertOpensAsSample(folder);
     }
 
     @ParameterizedTest
