@@ -61,7 +61,11 @@ public final class ExtensionType {
     private ExtensionType() {}
 
     private static @Nullable Entry[] byType(Family family) {
-        @Nullable Entry[] byType = new Entry[REPLICA_PRIORITY + 1];
+        int highest = 0;
+        for (Entry entry : ENTRIES) {
+            highest = Math.max(highest, entry.type);
+        }
+        @Nullable Entry[] byType = new Entry[highest + 1];
         for (Entry entry : ENTRIES) {
             if (entry.family == null || entry.family == family) {
                 byType[entry.type] = entry;

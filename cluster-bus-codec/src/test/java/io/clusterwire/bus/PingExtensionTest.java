@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import io.clusterwire.slot.NodeId;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +16,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PingExtensionTest {
-    private static final int NEXT_TYPE = ExtensionType.REPLICA_PRIORITY + 1;
+    private static final int NEXT_TYPE = highestConstant() + 1;
     private static final NodeId SECRET = Frames.OTHER;
+
+    private static int highestConstant() {
+        int highest = 0;
+        for (Field constant : ExtensionType.class.getFields()) {
+            try {
+                highest = Math.max(highest, constant.getInt(null));
+            } catch (IllegalAccessException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+        return highest;
+    }
 
     private static byte[] pong(int flags, Consumer<PingWriter> extensions) {
         ByteBuf out = Unpooled.buffer();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.ExtensionType;
+import io.clusterwire.bus.Family;
 import io.clusterwire.node.TestCluster.Host;
 import io.clusterwire.node.internal.state.Announcements;
 import io.clusterwire.nodes.ServerVersion;
@@ -13,8 +14,10 @@ import io.clusterwire.nodes.text.NodesTextReader;
 import io.clusterwire.nodes.text.NodesTextWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What nodes announce about themselves, and published messages. */
@@ -74,6 +77,33 @@ class AnnouncementsTest {
                 "the priority is gone",
                 5000,
                 () -> peer.member(host).texts().get(ExtensionType.REPLICA_PRIORITY) == null);
+    }
+
+    static IntStream announcedTypes() {
+        return IntStream.range(0, 1 << 16)
+                .filter(type -> ExtensionType.nameOf(type, Family.VALKEY) != null)
+                .filter(type -> type != ExtensionType.FORGOTTEN_NODE && type != ExtensionType.SHARD_ID);
+    }
+
+    /** Fails if a row of {@code ExtensionType} lacks its row in {@code ViewBuilder} or {@code AuxFields}. */
+    @ParameterizedTest
+    @MethodSource("announcedTypes")
+    void shouldSpreadAndSaveEachKnownType(int type) {
+        ServerVersion future = ServerVersion.valkey(99, 0, 0);
+        TestCluster cluster = TestCluster.of(future, 2, 0, TestCluster::fast);
+        Host host = cluster.host(0);
+        Host peer = cluster.host(1);
+        host.reconfigure(options -> options.announce(type, "7"));
+        cluster.await(
+                "the peer has the value",
+                5000,
+                () -> "7".equals(peer.member(host).texts().get(type)));
+
+        ByteBuf file = Unpooled.buffer();
+        NodesTextWriter.writeConf(peer.core.state().view(), future, file);
+        NodeCore restored =
+                NodeCore.restore(peer.options, NodesTextReader.NODES_CONF.parse(file.toString(UTF_8)), 1, cluster.now);
+        assertThat(restored.parts.table.find(host.id()).texts().get(type)).isEqualTo("7");
     }
 
     @Test

@@ -18,27 +18,17 @@ public final class AuxFields {
     /** The first release that has a field; without a family, both have it. */
     private record Since(@Nullable Family family, int major, int minor) {}
 
-    private static final Map<String, Since> FIELDS = Map.of(
-            AVAILABILITY_ZONE,
-            new Since(Family.VALKEY, 9, 1),
-            "replica-priority",
-            new Since(Family.VALKEY, 9, 2),
-            "client-tls-port",
-            new Since(Family.VALKEY, 9, 0),
-            "client-tcp-port",
-            new Since(Family.VALKEY, 9, 0),
-            "client-ipv6",
-            new Since(Family.VALKEY, 8, 0),
-            "client-ipv4",
-            new Since(Family.VALKEY, 8, 0),
-            "tls-port",
-            new Since(null, 7, 2),
-            "tcp-port",
-            new Since(null, 7, 2),
-            "nodename",
-            new Since(null, 7, 2),
-            "shard-id",
-            new Since(null, 7, 2));
+    private static final Map<String, Since> FIELDS = Map.ofEntries(
+            Map.entry(AVAILABILITY_ZONE, new Since(Family.VALKEY, 9, 1)),
+            Map.entry("replica-priority", new Since(Family.VALKEY, 9, 2)),
+            Map.entry("client-tls-port", new Since(Family.VALKEY, 9, 0)),
+            Map.entry("client-tcp-port", new Since(Family.VALKEY, 9, 0)),
+            Map.entry("client-ipv6", new Since(Family.VALKEY, 8, 0)),
+            Map.entry("client-ipv4", new Since(Family.VALKEY, 8, 0)),
+            Map.entry("tls-port", new Since(null, 7, 2)),
+            Map.entry("tcp-port", new Since(null, 7, 2)),
+            Map.entry("nodename", new Since(null, 7, 2)),
+            Map.entry("shard-id", new Since(null, 7, 2)));
 
     private AuxFields() {}
 

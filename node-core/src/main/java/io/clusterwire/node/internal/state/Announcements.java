@@ -1,17 +1,27 @@
 package io.clusterwire.node.internal.state;
 
 import io.clusterwire.bus.ExtensionType;
+import io.clusterwire.bus.Family;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** What a node announces about itself in ping extensions: texts and, as decimal text, ports and its priority. Immutable, indexed by extension type. */
 public final class Announcements {
-    public static final Announcements NONE = new Announcements(new String[ExtensionType.REPLICA_PRIORITY + 1]);
+    public static final Announcements NONE = new Announcements(new String[countTypes()]);
 
     private final @Nullable String[] byType;
 
     private Announcements(@Nullable String[] byType) {
         this.byType = byType;
+    }
+
+    /** Servers number their extension types from 0, without gaps. */
+    private static int countTypes() {
+        int count = 0;
+        while (ExtensionType.nameOf(count, Family.VALKEY) != null) {
+            count++;
+        }
+        return count;
     }
 
     public static boolean holds(int type) {
@@ -22,7 +32,8 @@ public final class Announcements {
     }
 
     public static boolean isPort(int type) {
-        return type == ExtensionType.CLIENT_PORT || type == ExtensionType.CLIENT_TLS_PORT;
+        String name = ExtensionType.nameOf(type, Family.VALKEY);
+        return name != null && name.endsWith("-port");
     }
 
     /** Returns whether a text can be written to nodes.conf and to replies. Names for people may also contain characters beyond ASCII. */
