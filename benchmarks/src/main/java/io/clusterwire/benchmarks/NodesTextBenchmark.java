@@ -9,11 +9,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.Warmup;
 import org.redisson.client.protocol.decoder.ClusterNodesDecoder;
 import org.redisson.cluster.ClusterNodeInfo;
 import org.springframework.data.redis.connection.RedisClusterNode;
@@ -21,6 +23,8 @@ import org.springframework.data.redis.connection.convert.Converters;
 
 /** Parses a CLUSTER NODES text into values. Libraries that take a String get one that exists already. */
 @State(Scope.Thread)
+// With 1000 nodes, the time still falls after the warm-up of Timing.
+@Warmup(iterations = 20, time = 500, timeUnit = TimeUnit.MILLISECONDS)
 public class NodesTextBenchmark extends Timing {
     /** Nodes of the cluster. */
     @Param({"6", "100", "1000"})
