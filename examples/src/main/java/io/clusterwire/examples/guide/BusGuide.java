@@ -1,28 +1,46 @@
 package io.clusterwire.examples.guide;
 
-import io.clusterwire.bus.BusFrame;
-import io.clusterwire.bus.BusFrameSplitter;
-import io.clusterwire.bus.BusFrameWriter;
-import io.clusterwire.bus.BusLayout;
-import io.clusterwire.bus.BusMessageType;
-import io.clusterwire.bus.BusReceiver;
-import io.clusterwire.bus.BusVerdict;
-import io.clusterwire.bus.ExtensionType;
-import io.clusterwire.bus.GossipTemplate;
-import io.clusterwire.bus.HeaderTemplate;
-import io.clusterwire.bus.NodeFlags;
-import io.clusterwire.bus.PingWriter;
-import io.clusterwire.slot.NodeId;
-import io.clusterwire.slot.SlotSet;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import java.io.IOException;
-import java.io.PrintStream;
-import java.net.Socket;
+import io.clusterwire.bus.*;
+import io.clusterwire.slot.*;
+import io.netty.buffer.*;
+import java.io.*;
+import java.net.*;
+import java.util.*;
 
 /** The code of <em>The cluster bus</em>. */
 final class BusGuide {
     private BusGuide() {}
+
+    static void readFrame() {
+        String hex = "52436d62000000210001000080040000" // "RCmb", length 33, version 1, type PUBLISH
+                + "00000004000000056e65777368656c6c6f"; // lengths 4 and 5, "news", "hello"
+        ByteBuf in = Unpooled.wrappedBuffer(HexFormat.of().parseHex(hex));
+        BusFrameSplitter splitter = new BusFrameSplitter(BusReceiver.STRICT);
+        BusFrame frame = new BusFrame();
+        if (splitter.next(in, frame) == BusVerdict.ACCEPT) {
+            System.out.println(frame);
+            System.out.println(frame.body().channel() + ": " + frame.body().message());
+        }
+    }
+
+    static void printContent(BusFrame frame, PrintStream log) {
+        if (BusMessageType.isPing(frame.messageType())) { // PING, PONG or MEET
+            log.println(frame.sender() + " on port " + frame.port() + " has slots " + frame.slots());
+            for (int i = 0; i < frame.gossipCount(); i++) {
+                GossipEntry entry = frame.gossip(i);
+                boolean suspected = (entry.flags() & NodeFlags.PFAIL) != 0;
+                log.println(entry.node() + " at " + entry.ip() + ":" + entry.port() + ", suspected: " + suspected);
+            }
+            PingExtension extension = frame.extensions();
+            while (extension.next()) {
+                if (extension.type() == ExtensionType.HOSTNAME) {
+                    log.println("hostname " + extension.text());
+                }
+            }
+        } else if (frame.messageType() == BusMessageType.FAIL) {
+            log.println(frame.body().failedNode() + " has failed");
+        }
+    }
 
     static void printFrames(Socket socket, PrintStream log) throws IOException {
         BusFrameSplitter splitter = new BusFrameSplitter(BusReceiver.STRICT);

@@ -1,65 +1,51 @@
 package io.clusterwire.examples.guide;
 
-import static io.clusterwire.resp.ReplyDecoder.LONG;
-import static io.clusterwire.resp.ReplyDecoder.STRING;
-import static io.clusterwire.resp.ReplyDecoder.VALUE;
-import static io.clusterwire.resp.ReplyDecoder.listOf;
-import static io.clusterwire.resp.ReplyDecoder.mapOf;
-import static io.clusterwire.resp.ReplyDecoder.tupleOf;
-import static java.util.Objects.requireNonNull;
-import static java.util.Objects.requireNonNullElse;
+import static io.clusterwire.resp.ReplyDecoder.*;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.clusterwire.resp.ErrorReply;
-import io.clusterwire.resp.HelloRequest;
-import io.clusterwire.resp.ReplyDecoder;
-import io.clusterwire.resp.ReplyStream;
-import io.clusterwire.resp.RespLimits;
-import io.clusterwire.resp.RespReader;
-import io.clusterwire.resp.RespRequestReader;
-import io.clusterwire.resp.RespScalar;
-import io.clusterwire.resp.RespType;
-import io.clusterwire.resp.RespValue;
-import io.clusterwire.resp.RespValueReader;
-import io.clusterwire.resp.RespWriter;
-import io.clusterwire.resp.command.CommandCursor;
-import io.clusterwire.resp.command.CommandTable;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import java.io.IOException;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.Map;
+import io.clusterwire.resp.*;
+import io.clusterwire.resp.command.*;
+import io.netty.buffer.*;
+import java.io.*;
+import java.net.*;
+import java.nio.file.*;
+import java.util.*;
+import java.util.function.*;
+import javax.net.ssl.*;
 import org.jspecify.annotations.Nullable;
 
 /** The code of <em>Read and write RESP</em>. */
 final class RespGuide {
     private RespGuide() {}
 
-    static @Nullable String greeting(Socket socket) throws IOException {
-        ReplyStream replies = new ReplyStream(socket.getInputStream());
-        RespWriter.writeCommand(socket.getOutputStream(), "GET", "greeting");
-        String greeting = replies.read(ReplyDecoder.STRING); // null if the key does not exist
-        return greeting;
+    static void readStream() throws IOException {
+        InputStream input = new ByteArrayInputStream("$5\r\nhello\r\n:42\r\n".getBytes(UTF_8));
+        ReplyStream replies = new ReplyStream(input);
+        System.out.println(replies.read(ReplyDecoder.STRING));
+        System.out.println(replies.read(ReplyDecoder.LONG));
     }
 
-    static void pipeline(Socket socket, ReplyStream replies, List<String> keys, List<RespValue> values)
-            throws IOException {
+    static @Nullable String greeting(Socket socket, ReplyStream replies) throws IOException {
+        RespWriter.writeCommand(socket.getOutputStream(), "GET", "greeting");
+        return replies.read(ReplyDecoder.STRING); // null if the key does not exist
+    }
+
+    static List<RespValue> pipeline(Socket socket, ReplyStream replies, List<String> keys) throws IOException {
         ByteBuf out = Unpooled.buffer();
         RespWriter writer = new RespWriter().wrap(out);
         keys.forEach(key -> writer.command("GET", key));
         out.readBytes(socket.getOutputStream(), out.readableBytes()); // one write
+        List<RespValue> values = new ArrayList<>();
         for (int i = 0; i < keys.size(); i++) {
             values.add(replies.read()); // an error is a value, so no reply stays unread
         }
+        return values;
     }
 
-    static @Nullable Map<String, @Nullable Double> scores(byte[] reply) {
-        ReplyDecoder<Map<String, @Nullable Double>> scores =
-                ReplyDecoder.mapOf(ReplyDecoder.STRING, ReplyDecoder.DOUBLE);
-        Map<String, @Nullable Double> byMember =
-                scores.decode(reply); // one whole reply: a byte[], ByteBuffer or RespValue
-        return byMember;
+    static void decode() {
+        byte[] bytes = "*2\r\n$3\r\nAda\r\n$3\r\n1.5\r\n".getBytes(UTF_8);
+        ReplyDecoder<Map<String, @Nullable Double>> scores = mapOf(STRING, DOUBLE);
+        System.out.println(scores.decode(bytes)); // one whole reply: a byte[], ByteBuffer or RespValue
     }
 
     record Page(@Nullable String cursor, @Nullable List<@Nullable String> keys) {}
@@ -75,16 +61,19 @@ final class RespGuide {
     static ReplyDecoder<StreamInfo> streamInfo() {
         return mapOf(STRING, VALUE)
                 .map(fields -> new StreamInfo(
-                        LONG.decode(requireNonNull(fields.get("length"))),
-                        LONG.decode(requireNonNullElse(fields.get("entries-added"), RespScalar.NULL))));
+                        LONG.decode(Objects.requireNonNull(fields.get("length"))),
+                        LONG.decode(Objects.requireNonNullElse(fields.get("entries-added"), RespScalar.NULL))));
     }
 
-    static int values(RespReader reader, ByteBuf in, List<byte @Nullable []> values) {
-        int count = 0;
-        while (reader.tryRead(in, ReplyDecoder.BYTES, values::add)) {
-            count++;
+    static void readBuffer() {
+        ByteBuf in = Unpooled.copiedBuffer("$5\r\nhello\r\n$-1\r\n$5\r\nwor", UTF_8);
+        RespReader reader = new RespReader();
+        List<@Nullable String> values = new ArrayList<>();
+        while (reader.tryRead(in, STRING, values::add)) {
+            System.out.println(values);
         }
-        return count;
+        in.writeCharSequence("ld\r\n", UTF_8); // the rest of the third reply arrives
+        System.out.println(reader.read(in, STRING));
     }
 
     static ByteBuf commands() {
@@ -96,46 +85,91 @@ final class RespGuide {
         return out;
     }
 
-    static void replies(ByteBuf in, List<RespValue> replies, List<RespValue> pushes, List<String> codes) {
-        RespValueReader reader = new RespValueReader(pushes::add);
+    static void readValues() {
+        ByteBuf in = Unpooled.copiedBuffer(">1\r\n+news\r\n$5\r\nhello\r\n-MOVED 1 a:6379\r\n$3\r\nab", UTF_8);
+        RespValueReader reader = new RespValueReader(push -> System.out.println("push " + push));
         for (RespValue reply = reader.next(in); reply != null; reply = reader.next(in)) {
-            ErrorReply error = ErrorReply.of(reply);
-            if (error == null) {
-                replies.add(reply);
-            } else {
-                codes.add(error.code()); // MOVED, WRONGTYPE …
-            }
+            ErrorReply error = ErrorReply.of(reply); // null for other replies
+            System.out.println(error == null ? "value " + reply : "error " + error.code());
         }
     }
 
-    static long payloadBytes(ByteBuf in) {
+    static void readTokens() {
+        ByteBuf in = Unpooled.copiedBuffer("*2\r\n$5\r\nhello\r\n:42\r\n$3\r\nab", UTF_8);
         RespReader reader = new RespReader();
-        long bytes = 0;
         for (RespType type = reader.next(in); type != RespType.NEED_MORE; type = reader.next(in)) {
             if (type == RespType.BULK_STRING && !reader.isStreamed()) {
-                bytes += reader.payloadLength(); // they are at reader.payloadIndex()
+                System.out.println(reader.payloadLength() + " bytes at index " + reader.payloadIndex());
+            } else {
+                System.out.println(type);
             }
         }
-        return bytes;
     }
 
-    static boolean keys(ByteBuf in, List<String> keys) {
+    static void readCommand() {
+        ByteBuf in = Unpooled.copiedBuffer("*2\r\n$3\r\nGET\r\n$8\r\ngreeting\r\n", UTF_8);
         RespRequestReader reader = new RespRequestReader();
-        CommandCursor command = new CommandCursor(CommandTable.builtIn());
-        for (int count = reader.next(in); count != RespRequestReader.NEED_MORE; count = reader.next(in)) {
-            if (count == RespRequestReader.NO_REQUEST) {
-                continue; // a blank line gets no reply
-            }
-            if (reader.isHttp(in)) {
-                return false; // close the connection without a reply
-            }
-            command.read(reader, in);
-            for (int i = 0; i < command.keyCount(); i++) {
-                int key = command.keyArgument(i);
-                keys.add(command.buffer().toString(command.index(key), command.length(key), StandardCharsets.UTF_8));
+        if (reader.next(in) > 0) {
+            for (byte[] word : reader.copyArguments(in)) {
+                System.out.println(new String(word, UTF_8));
             }
         }
-        return true;
+    }
+
+    static void serve(Socket socket, Map<String, String> data) throws IOException {
+        RespRequestReader reader = new RespRequestReader();
+        RespWriter writer = new RespWriter();
+        ByteBuf in = Unpooled.buffer();
+        ByteBuf out = Unpooled.buffer();
+        try (socket) {
+            boolean open = true;
+            while (open && in.discardReadBytes().writeBytes(socket.getInputStream(), 16_384) >= 0) {
+                open = answerAll(reader, in, writer.wrap(out.clear()), data);
+                out.readBytes(socket.getOutputStream(), out.readableBytes());
+            }
+        }
+    }
+
+    /** Answers the complete commands in the buffer. Returns false if the connection must be closed. */
+    static boolean answerAll(RespRequestReader reader, ByteBuf in, RespWriter writer, Map<String, String> data) {
+        try {
+            for (int count = reader.next(in); count != RespRequestReader.NEED_MORE; count = reader.next(in)) {
+                if (count == RespRequestReader.NO_REQUEST) {
+                    continue; // a blank line gets no reply
+                }
+                if (reader.isHttp(in)) {
+                    return false; // close the connection without a reply
+                }
+                answer(reader.copyArguments(in), writer, data);
+            }
+            return true;
+        } catch (RespException e) {
+            writer.error(Objects.requireNonNullElse(e.serverText(), "ERR Protocol error"));
+            return false;
+        }
+    }
+
+    static void answer(byte[][] words, RespWriter writer, Map<String, String> data) {
+        if (words.length != 2 || !new String(words[0], UTF_8).equalsIgnoreCase("GET")) {
+            writer.error("ERR only GET with one key is supported");
+            return;
+        }
+        String value = data.get(new String(words[1], UTF_8));
+        if (value == null) {
+            writer.nullValue();
+        } else {
+            writer.bulkString(value);
+        }
+    }
+
+    static List<String> keys(CommandCursor command, RespRequestReader reader, ByteBuf in) {
+        command.read(reader, in);
+        List<String> keys = new ArrayList<>();
+        for (int i = 0; i < command.keyCount(); i++) {
+            int key = command.keyArgument(i);
+            keys.add(command.buffer().toString(command.index(key), command.length(key), UTF_8));
+        }
+        return keys;
     }
 
     static void reply(ByteBuf out, int protocol) {

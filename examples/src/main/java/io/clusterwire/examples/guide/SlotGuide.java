@@ -1,12 +1,8 @@
 package io.clusterwire.examples.guide;
 
-import io.clusterwire.slot.HashTag;
-import io.clusterwire.slot.SlotHash;
-import io.clusterwire.slot.SlotSet;
-import io.clusterwire.slot.SlotTable;
-import java.util.List;
-import java.util.SortedMap;
-import java.util.function.IntConsumer;
+import io.clusterwire.slot.*;
+import java.util.*;
+import java.util.function.*;
 
 /** The code of <em>Hash keys to slots</em>. */
 final class SlotGuide {
@@ -20,8 +16,7 @@ final class SlotGuide {
 
     static String hashedPart(String key) {
         long bounds = HashTag.bounds(key);
-        String hashed = bounds == HashTag.NONE ? key : key.substring(HashTag.start(bounds), HashTag.end(bounds));
-        return hashed;
+        return bounds == HashTag.NONE ? key : key.substring(HashTag.start(bounds), HashTag.end(bounds));
     }
 
     static String keyInSlot() {
@@ -46,6 +41,16 @@ final class SlotGuide {
         for (int slot = slots.nextSet(0); slot < SlotHash.SLOT_COUNT; slot = slots.nextSet(slot + 1)) {
             action.accept(slot);
         }
+    }
+
+    static BitSet toBitSet(SlotSet slots) {
+        byte[] bitmap = new byte[SlotSet.BITMAP_LENGTH];
+        slots.copyBitmap(bitmap, 0);
+        return BitSet.valueOf(bitmap);
+    }
+
+    static SlotSet toSlotSet(BitSet bits) {
+        return SlotSet.ofBitmap(Arrays.copyOf(bits.toByteArray(), SlotSet.BITMAP_LENGTH), 0);
     }
 
     static String route() {

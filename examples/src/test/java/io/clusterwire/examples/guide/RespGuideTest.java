@@ -6,14 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterwire.resp.ReplyStream;
 import io.clusterwire.resp.RespException;
-import io.clusterwire.resp.RespReader;
+import io.clusterwire.resp.RespRequestReader;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
+import io.clusterwire.resp.command.CommandCursor;
+import io.clusterwire.resp.command.CommandTable;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -23,21 +26,63 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RespGuideTest {
     @Test
     void shouldFindTheKeysOfWrittenAndInlineCommands() {
         List<String> keys = new ArrayList<>();
-        RespGuide.keys(RespGuide.commands().writeBytes(bytes("\r\nMSET a 1 b 2\r\nNOSUCH c\r\nGET d")), keys);
+        ByteBuf in = RespGuide.commands().writeBytes(bytes("\r\nMSET a 1 b 2\r\nNOSUCH c\r\nGET d"));
+        RespRequestReader reader = new RespRequestReader();
+        CommandCursor command = new CommandCursor(CommandTable.builtIn());
+        for (int count = reader.next(in); count != RespRequestReader.NEED_MORE; count = reader.next(in)) {
+            if (count > 0) {
+                keys.addAll(RespGuide.keys(command, reader, in));
+            }
+        }
         assertThat(keys).containsExactly("greeting", "visits", "a", "b");
     }
 
-    @Test
-    void shouldStopAtHttp() {
-        List<String> keys = new ArrayList<>();
-        assertThat(RespGuide.keys(bytes("POST / HTTP/1.1\r\n\r\nDEL a\r\n"), keys))
-                .isFalse();
-        assertThat(keys).isEmpty();
+    @ParameterizedTest
+    @ValueSource(ints = {1, 7, 1000})
+    void shouldServeGet(int piece) throws IOException {
+        assertThat(served("*2\r\n$3\r\nGET\r\n$1\r\na\r\n\r\nget b\r\nGET\r\nDEL a\r\nGET a", piece))
+                .isEqualTo("$1\r\n1\r\n$-1\r\n" + "-ERR only GET with one key is supported\r\n".repeat(2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 1000})
+    void shouldStopAtHttpAndAtMalformedBytes(int piece) throws IOException {
+        assertThat(served("POST / HTTP/1.1\r\n\r\nGET a\r\n", piece)).isEmpty();
+        assertThat(served("GET a\r\n*1\r\n$x\r\nGET a\r\n", piece))
+                .isEqualTo("$1\r\n1\r\n-ERR Protocol error: invalid bulk length\r\n");
+        assertThat(served("*1\r\n$1\r\nabcGET a\r\n", piece)).isEqualTo("-ERR Protocol error\r\n");
+    }
+
+    /** Returns what the server sends if the requests arrive in pieces of that length. */
+    private static String served(String requests, int piece) throws IOException {
+        InputStream in = new ByteArrayInputStream(requests.getBytes(UTF_8)) {
+            @Override
+            public synchronized int read(byte[] bytes, int from, int length) {
+                return super.read(bytes, from, Math.min(length, piece));
+            }
+        };
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        Socket socket = new Socket() {
+            @Override
+            public InputStream getInputStream() {
+                return in;
+            }
+
+            @Override
+            public OutputStream getOutputStream() {
+                return out;
+            }
+        };
+        RespGuide.serve(socket, Map.of("a", "1"));
+        assertThat(socket.isClosed()).isTrue();
+        return out.toString(UTF_8);
     }
 
     @Test
@@ -46,7 +91,8 @@ class RespGuideTest {
                 Socket client = new Socket(server.getInetAddress(), server.getLocalPort());
                 Socket accepted = server.accept()) {
             accepted.getOutputStream().write("$2\r\nhi\r\n".getBytes(UTF_8));
-            assertThat(RespGuide.greeting(client)).isEqualTo("hi");
+            assertThat(RespGuide.greeting(client, new ReplyStream(client.getInputStream())))
+                    .isEqualTo("hi");
             client.shutdownOutput();
             assertThat(accepted.getInputStream()).hasContent("*2\r\n$3\r\nGET\r\n$8\r\ngreeting\r\n");
         }
@@ -72,24 +118,6 @@ class RespGuideTest {
     void shouldDecodeJavaTypes() {
         assertThat(RespGuide.SCAN.decode("*2\r\n+17\r\n*1\r\n+a\r\n".getBytes(UTF_8)))
                 .isEqualTo(new RespGuide.Page("17", List.of("a")));
-        assertThat(RespGuide.scores("*2\r\n+a\r\n+1.5\r\n".getBytes(UTF_8))).isEqualTo(Map.of("a", 1.5));
-        List<byte[]> values = new ArrayList<>();
-        assertThat(RespGuide.values(new RespReader(), bytes("$1\r\na\r\n_\r\n$1\r\n"), values))
-                .isEqualTo(2);
-        assertThat(values).containsExactly(new byte[] {'a'}, null);
-    }
-
-    @Test
-    void shouldReadValuesAndTokens() {
-        String stream = ">1\r\n+news\r\n$5\r\nhello\r\n-MOVED 1 a:1\r\n$3\r\nab";
-        List<RespValue> replies = new ArrayList<>();
-        List<RespValue> pushes = new ArrayList<>();
-        List<String> codes = new ArrayList<>();
-        RespGuide.replies(bytes(stream), replies, pushes, codes);
-        assertThat(replies).containsExactly(RespText.bulk("hello"));
-        assertThat(pushes).hasSize(1);
-        assertThat(codes).containsExactly("MOVED");
-        assertThat(RespGuide.payloadBytes(bytes(stream))).isEqualTo(5);
     }
 
     @Test
@@ -122,14 +150,14 @@ class RespGuideTest {
             }
         };
         ReplyStream replies = new ReplyStream(new ByteArrayInputStream(wire("-WRONGTYPE " + "$1 v ".repeat(999))));
-        List<RespValue> values = new ArrayList<>();
+        List<RespValue> values;
         try (Socket socket = new Socket() {
             @Override
             public OutputStream getOutputStream() {
                 return out;
             }
         }) {
-            RespGuide.pipeline(socket, replies, Collections.nCopies(1000, "k"), values);
+            values = RespGuide.pipeline(socket, replies, Collections.nCopies(1000, "k"));
         }
         assertThat(writes).containsExactly("*2\r\n$3\r\nGET\r\n$1\r\nk\r\n".repeat(1000));
         assertThat(values).hasSize(1000).startsWith(RespText.error("WRONGTYPE")).endsWith(RespText.bulk("v"));

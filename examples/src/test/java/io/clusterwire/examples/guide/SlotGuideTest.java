@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -45,10 +44,8 @@ class SlotGuideTest {
     @CsvSource({"''", "0", "1 7-8 63-64", "16383", "0-16383"})
     void shouldConvertToABitSetAndBack(String ranges) {
         SlotSet slots = SlotSet.parse(ranges);
-        byte[] bitmap = new byte[SlotSet.BITMAP_LENGTH];
-        slots.copyBitmap(bitmap, 0);
-        BitSet bits = BitSet.valueOf(bitmap);
-        SlotSet again = SlotSet.ofBitmap(Arrays.copyOf(bits.toByteArray(), SlotSet.BITMAP_LENGTH), 0);
+        BitSet bits = SlotGuide.toBitSet(slots);
+        SlotSet again = SlotGuide.toSlotSet(bits);
 
         assertThat(bits.stream()).hasSize(slots.size()).allMatch(slots::contains);
         assertThat(again).isEqualTo(slots);

@@ -68,8 +68,7 @@ class BesideClientsIT {
                 .protocol(protocol == 2 ? RedisProtocol.RESP2 : RedisProtocol.RESP3)
                 .timeoutMillis(60_000);
         try (Jedis jedis = new Jedis(new HostAndPort(node.host(), node.port()), config.build())) {
-            Object reply = jedis.sendCommand(Protocol.Command.CLUSTER, "SHARDS");
-            ClusterView view = ReplyReader.viewOfShards(ReplyReader.SHARDS.read(RespValue.ofJava(reply)));
+            ClusterView view = viewOf(jedis);
 
             assertThat(view)
                     .isEqualTo(ReplyReader.viewOfShards(ReplyReader.SHARDS.read(node.call("CLUSTER", "SHARDS"))));
@@ -77,7 +76,7 @@ class BesideClientsIT {
             assertReplies(
                     node,
                     jedis.sendCommand(Protocol.Command.CLUSTER, "SLOTS"),
-                    reply,
+                    jedis.sendCommand(Protocol.Command.CLUSTER, "SHARDS"),
                     jedis.sendCommand(Protocol.Command.CLUSTER, "NODES"),
                     jedis.sendCommand(Protocol.Command.CLUSTER, "INFO"),
                     jedis.sendCommand(Protocol.Command.CLUSTER, "LINKS"));
@@ -93,8 +92,7 @@ class BesideClientsIT {
                     .protocolVersion(protocol == 2 ? ProtocolVersion.RESP2 : ProtocolVersion.RESP3)
                     .build());
             RedisCommands<String, String> lettuce = client.connect().sync();
-            List<Object> reply = lettuce.clusterShards();
-            ClusterView view = ReplyReader.viewOfShards(ReplyReader.SHARDS.read(RespValue.ofJava(reply)));
+            ClusterView view = viewOf(lettuce);
 
             assertThat(view)
                     .isEqualTo(ReplyReader.viewOfShards(ReplyReader.SHARDS.read(node.call("CLUSTER", "SHARDS"))));
@@ -102,7 +100,7 @@ class BesideClientsIT {
             assertReplies(
                     node,
                     lettuce.clusterSlots(),
-                    reply,
+                    lettuce.clusterShards(),
                     lettuce.clusterNodes(),
                     lettuce.clusterInfo(),
                     lettuce.clusterLinks());
@@ -219,5 +217,15 @@ class BesideClientsIT {
         }
         State state = ClusterCheck.standard().check(views).state();
         return lacksPrimary && state == State.OK ? State.DEGRADED : state;
+    }
+
+    private static ClusterView viewOf(Jedis jedis) {
+        RespValue reply = RespValue.ofJava(jedis.sendCommand(Protocol.Command.CLUSTER, "SHARDS"));
+        return ReplyReader.viewOfShards(ReplyReader.SHARDS.read(reply));
+    }
+
+    private static ClusterView viewOf(RedisCommands<String, String> lettuce) {
+        RespValue reply = RespValue.ofJava(lettuce.clusterShards());
+        return ReplyReader.viewOfShards(ReplyReader.SHARDS.read(reply));
     }
 }
