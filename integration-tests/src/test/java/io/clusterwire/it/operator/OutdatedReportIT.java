@@ -1,0 +1,149 @@
+package io.clusterwire.it.operator;
+
+import static io.clusterwire.it.operator.PrintedSteps.follow;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.examples.Await;
+import io.clusterwire.it.support.LiveServers;
+import io.clusterwire.slot.NodeId;
+import io.clusterwire.testkit.TestNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Follows a report and its script after the cluster has changed. Both must stop with all keys. In the state that the
+ * report shows, the same steps must repair the cluster.
+ */
+@Tag("long")
+class OutdatedReportIT {
+    @TempDir
+    private Path folder;
+
+    @TempDir
+    private Path otherFolder;
+
+    @Test
+    @Tag("release-only")
+    void aFailoverStopsForAPrimaryThatHasReturnedButNotForAFrozenOne() throws Exception {
+        try (Operator operator = new Operator(folder, Operator.withoutElections(3), false)) {
+            TestNode primary = operator.node(1);
+            TestNode replica = operator.node(4);
+            primary.text("SAVE");
+            primary.kill();
+            operator.awaitFlag(primary.id(), "fail");
+            String report = operator.awaitReport("failed-primary.*FORCE");
+            String script = operator.nodes("check --repair");
+            primary.start();
+            operator.assertWhole();
+            operator.write(IntStream.range(0, 30).mapToObj(i -> "after the report " + i));
+
+            assertThat(follow(operator, report, "FAILOVER FORCE")).contains("the primary runs");
+            assertThat(refusal(operator, script)).contains("replies");
+            assertThat(primary.isPrimary()).isTrue();
+
+            primary.freeze();
+            assertThat(replica.info("master_link_status")).isEqualTo("up");
+            assertThat(follow(operator, report, "FAILOVER FORCE")).isEmpty();
+            Await.until("the failover", Operator.LIMIT, replica::isPrimary);
+            primary.resume();
+            operator.assertWhole();
+        }
+    }
+
+    @Test
+    void aMeetStopsForANodeThatHasMovedToAnotherCluster() throws Exception {
+        try (Operator operator = new Operator(folder, Operator.servers(2, 0), false);
+                Operator other = new Operator(otherFolder, Operator.servers(1, 0), false)) {
+            TestNode spare = operator.addSpare();
+            String report = operator.awaitReport("member-missing", spare);
+            String script = operator.nodes("check --repair");
+            join(spare, other.node(0));
+
+            assertThat(follow(operator, report, "CLUSTER MEET 1")).contains("another cluster");
+            assertThat(refusal(operator, script)).contains("another cluster");
+
+            other.node(0).text("CLUSTER", "FORGET", spare.id().toString());
+            spare.text("CLUSTER", "RESET");
+            assertThat(follow(operator, report, "CLUSTER MEET 1")).isEmpty();
+            operator.assertWhole("no-replica");
+            other.assertWhole("no-replica");
+        }
+    }
+
+    @Test
+    @Tag("release-only")
+    void aStrayNodeDoesNotTakeTheSlotsOfAnOwnerThatHasReturned() throws Exception {
+        try (Operator operator = new Operator(folder, Operator.servers(3, 0), false)) {
+            TestNode owner = operator.node(1);
+            TestNode backup = operator.addSpare();
+            Path from = LiveServers.folder(owner);
+            Path to = LiveServers.folder(backup);
+            owner.text("SAVE");
+            owner.kill();
+            backup.kill();
+            Files.copy(from.resolve("dump.rdb"), to.resolve("dump.rdb"));
+            backup.start();
+            operator.awaitFlag(owner.id(), "fail");
+            String report = operator.awaitReport("stray-node.*SET-CONFIG-EPOCH", backup);
+            String script = operator.nodes("check --repair");
+            owner.start();
+            operator.awaitReport("^degraded(?!.*(error|suspected))");
+
+            assertThat(follow(operator, report, "CLUSTER MEET 1")).contains("still owns");
+            assertThat(refusal(operator, script)).contains("replies");
+
+            owner.kill();
+            operator.awaitFlag(owner.id(), "fail");
+            assertThat(follow(operator, report, "CLUSTER MEET 1")).isEmpty();
+            operator.awaitReport("^degraded.*failed-member");
+            operator.run(script, "--allow=data-loss"); // It continues the repair, and forgets the former id.
+            operator.assertWhole("no-replica");
+            assertThat(follow(operator, report, "CLUSTER MEET 1")).contains("lists other nodes");
+        }
+    }
+
+    @Test
+    @Tag("release-only")
+    void aFailoverGoesOnIfTheReplicaCopiesItsPrimaryUnderANewId() throws Exception {
+        try (Operator operator = new Operator(folder, Operator.withoutElections(3), false)) {
+            TestNode primary = operator.node(1);
+            TestNode replica = operator.node(4);
+            NodeId former = primary.id();
+            Path nodesConf = LiveServers.folder(primary).resolve("nodes.conf");
+            primary.text("SAVE");
+            primary.kill();
+            Files.delete(nodesConf);
+            primary.start();
+            operator.awaitFlag(former, "noaddr");
+            Await.until("the link", Operator.LIMIT, () -> "up".equals(replica.info("master_link_status")));
+            String report = operator.awaitReport("stray-node.*FORCE", primary);
+
+            assertThat(follow(operator, report, "FAILOVER FORCE")).isEmpty();
+            Await.until("the failover", Operator.LIMIT, replica::isPrimary);
+            assertThat(follow(operator, report, "FAILOVER FORCE")).contains("has recovered");
+
+            operator.awaitReport("^degraded.*stray-node", primary);
+            operator.run(operator.nodes("check --repair"), "--allow=data-loss");
+            operator.assertWhole();
+        }
+    }
+
+    private static void join(TestNode node, TestNode owner) {
+        node.text("CLUSTER", "MEET", owner.host(), "" + owner.port());
+        Await.until(
+                "the handshake",
+                Operator.LIMIT,
+                () -> node.view().owner(0).isPresent()
+                        && owner.view().node(node.id()).isPresent());
+    }
+
+    /** Returns what a script says. It must fail before its first change. */
+    private String refusal(Operator operator, String script) throws Exception {
+        Files.writeString(folder.resolve("outdated"), script);
+        return operator.runWithoutChange("! sh outdated --allow data-loss --gone 2>&1");
+    }
+}
