@@ -134,8 +134,13 @@ class ShardRecoveryIT {
         incidents.start(primary);
         String report = handbook.collect(member.toString(), "localhost:" + primary.port())
                 .out();
+        // macOS has no getent. The handbook and the note of the step say what to do then.
+        boolean hasGetent = handbook.run("command -v getent").status() == 0;
 
         if (withScript) {
+            if (!hasGetent) {
+                incidents.permit("+client|info");
+            }
             assertThat(handbook.repair().out()).contains("meet localhost:", "CLUSTER MEET 127.0.0.1 " + primary.port());
             assertRepaired(keys, DATA_LOSS);
         } else {
@@ -144,7 +149,8 @@ class ShardRecoveryIT {
                     .findFirst()
                     .orElseThrow();
             assertThat(meet).contains("localhost");
-            assertThat(handbook.run(meet).all()).isEqualTo("OK\n");
+            String typed = hasGetent ? meet : meet.replaceFirst("\"[$][(]getent .*[)]\"", primary.host());
+            assertThat(handbook.run(typed).all()).isEqualTo("OK\n");
         }
 
         incidents.cluster.await(
