@@ -3,15 +3,12 @@ package io.clusterwire.simulation;
 import io.clusterwire.bus.BusFrame;
 import io.clusterwire.bus.BusReceiver;
 import io.clusterwire.node.NodeState;
-import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.NodeId;
 import io.netty.buffer.ByteBuf;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +46,7 @@ final class SafetyRules {
 
     SafetyRules(Cluster cluster, ClusterView members) {
         this.cluster = cluster;
-        initialVoters = voters(members).size();
+        initialVoters = voters(members);
         int size = members.nodes().size();
         currentEpoch = new long[size];
         lastVoteEpoch = new long[size];
@@ -58,20 +55,18 @@ final class SafetyRules {
         forced = new boolean[size];
     }
 
-    static Set<NodeId> votersKnownTo(SimulatedNode node) {
-        return voters(node.state().view());
+    /** The core's own count, which costs less than a view. It only shows a change: no majority is taken from it. */
+    static long votersCountedBy(SimulatedNode node) {
+        return node.state().info().number("cluster_size").orElseThrow();
     }
 
-    private static Set<NodeId> voters(ClusterView view) {
-        return view.nodes().stream()
-                .filter(member -> member.slotCount() > 0)
-                .map(ClusterNode::id)
-                .collect(Collectors.toSet());
+    private static int voters(ClusterView view) {
+        return (int)
+                view.nodes().stream().filter(member -> member.slotCount() > 0).count();
     }
 
-    /** Called after an operator may have changed the members or the owners of slots at a node. */
-    void reconfigured(SimulatedNode node, Set<NodeId> votersBefore) {
-        hasOperatorChangedVoters |= !votersKnownTo(node).equals(votersBefore);
+    void operatorChangedVoters() {
+        hasOperatorChangedVoters = true;
     }
 
     /** A hard reset sets the epochs to 0, as at servers. */
@@ -168,7 +163,7 @@ final class SafetyRules {
         long won = votes.getOrDefault(epoch, Map.of()).values().stream()
                 .filter(candidate -> candidate == node.index)
                 .count();
-        int voters = hasOperatorChangedVoters ? votersKnownTo(node).size() : initialVoters;
+        int voters = hasOperatorChangedVoters ? voters(node.state().view()) : initialVoters;
         int needed = voters / 2 + 1;
         if (won < needed) {
             fail("winners have a majority", node, "won epoch " + epoch + " with " + won + " votes of " + needed);
