@@ -99,7 +99,7 @@ public final class FailureTrial {
     }
 
     private void avoidMigrationTo(Set<NodeId> primaries) {
-        cluster.members().forEach(node -> node.core().avoidMigrationTo(primaries));
+        cluster.members().forEach(node -> node.avoidMigrationTo(primaries));
     }
 
     private boolean hasShardOfOneNode() {

@@ -10,6 +10,7 @@ import io.clusterwire.simulation.Connection.Frame;
 import io.clusterwire.slot.NodeId;
 import java.util.ArrayDeque;
 import java.util.Objects;
+import java.util.Set;
 
 /** A server process of a simulated cluster, with its {@link NodeCore}. Read from here what it knows; {@link Cluster} has the methods that change it. */
 public final class SimulatedNode {
@@ -44,6 +45,8 @@ public final class SimulatedNode {
 
     private long firstWakeUp;
     private long wakeUp = NEVER;
+
+    private Set<NodeId> avoidedPrimaries = Set.of();
 
     SimulatedNode(Cluster cluster, int index, ClusterNode member, NodeOptions options, ClusterView saved) {
         this.cluster = cluster;
@@ -233,6 +236,12 @@ public final class SimulatedNode {
         clientPort.close();
     }
 
+    /** Unlike the core's setting, this one survives a restart. */
+    void avoidMigrationTo(Set<NodeId> primaries) {
+        avoidedPrimaries = primaries;
+        core.avoidMigrationTo(primaries);
+    }
+
     void start() {
         if (!stopped || loading) {
             return;
@@ -240,6 +249,7 @@ public final class SimulatedNode {
         int start = ++starts;
         loading = true;
         core = NodeCore.restore(options, disk.read(), Seeds.mix(cluster.seed, index, start), time());
+        core.avoidMigrationTo(avoidedPrimaries);
         if (loadMillis == 0) {
             loaded(start);
         } else {

@@ -70,6 +70,29 @@ class DumpedClusterProperties {
         }
     }
 
+    @Test
+    void shouldKeepMigrationOffAtRestartedReplicas() {
+        List<String> lines = primaries(3);
+        for (int primary : new int[] {1, 1, 2, 2}) {
+            lines.add(replica(lines.size(), "slave", primary));
+        }
+        lines.add(replica(lines.size(), "slave,fail", 0));
+
+        FailureReport report = FailureTrial.run(
+                Simulation.of(parse(lines)),
+                List.of(
+                        cluster -> {
+                            for (int replica : new int[] {3, 4}) {
+                                cluster.stop(replica);
+                                cluster.start(replica);
+                            }
+                            return Set.of(6);
+                        },
+                        cluster -> Set.of(0)));
+
+        assertThat(report.slotsDown()).hasToString("0-5460");
+    }
+
     private static ClusterView parse(List<String> lines) {
         return NodesTextReader.NODES_CONF.parse(
                 String.join("", lines).replace(" 10.0.0.1:6379@16379 ", " 10.0.0.1:6379@16379 myself,"));
