@@ -34,6 +34,8 @@ import java.util.stream.Collectors;
  *   Primary 192.0.2.11:6379 (dd40a5e9) has failed and owns slots 0-5460 (5461), which are not served.
  *   Start the primary, or promote a healthy replica.
  *
+ *     # Stop if this node is a primary, …
+ *     redis-cli -h 192.0.2.14 -p 6379 CLUSTER NODES
  *     # If master_link_status is up, …
  *     redis-cli -h 192.0.2.14 -p 6379 INFO replication
  *     # If this lists no keys, stop: …
@@ -46,7 +48,7 @@ final class CheckText {
     /** Number of findings printed for each code; further ones are only counted. */
     private static final int SHOWN_OF_A_CODE = 4;
 
-    private static final int SHOWN_COMMANDS = 18;
+    private static final int SHOWN_COMMANDS = 24;
     private static final int LONGEST_COMMAND = 4000;
     private static final int SHOWN_NAMES = 6;
 

@@ -32,20 +32,27 @@ class OutdatedReportIT {
         try (Operator operator = new Operator(folder, Operator.withoutElections(3), false)) {
             TestNode primary = operator.node(1);
             TestNode replica = operator.node(4);
+            NodeId id = primary.id();
             primary.text("SAVE");
             primary.kill();
-            operator.awaitFlag(primary.id(), "fail");
+            operator.awaitFlag(id, "fail");
             String report = operator.awaitReport("failed-primary.*FORCE");
             String script = operator.nodes("check --repair");
             primary.start();
             operator.assertWhole();
             operator.write(IntStream.range(0, 30).mapToObj(i -> "after the report " + i));
 
-            assertThat(follow(operator, report, "FAILOVER FORCE")).contains("the primary runs");
+            assertThat(follow(operator, report, "FAILOVER FORCE")).contains("has recovered");
+            String withoutFlags = report.substring(report.indexOf("    # If master_link_status"));
+            assertThat(follow(operator, withoutFlags, "FAILOVER FORCE")).contains("the primary runs");
             assertThat(refusal(operator, script)).contains("replies");
             assertThat(primary.isPrimary()).isTrue();
 
             primary.freeze();
+            Await.until(
+                    "the failure",
+                    Operator.LIMIT,
+                    () -> replica.view().node(id).orElseThrow().hasFlag("fail"));
             assertThat(replica.info("master_link_status")).isEqualTo("up");
             assertThat(follow(operator, report, "FAILOVER FORCE")).isEmpty();
             Await.until("the failover", Operator.LIMIT, replica::isPrimary);

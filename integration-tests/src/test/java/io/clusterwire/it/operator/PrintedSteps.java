@@ -54,7 +54,7 @@ final class PrintedSteps {
         if (note.startsWith("Stop if it lists other nodes")) {
             return view.nodes().size() > 1;
         }
-        if (note.startsWith("Stop unless the primary of this node")) {
+        if (note.startsWith("Stop if this node is a primary")) {
             return flagged(view)
                     .noneMatch(
                             node -> node.id().equals(view.myself().orElseThrow().primaryId()));
@@ -66,9 +66,7 @@ final class PrintedSteps {
         }
         String second = command.replaceFirst("-p \\d+", "-p " + number("CLUSTER NODES at \\S+:(\\d+)", note));
         ClusterView other = NodesTextReader.NODES.parse(operator.run(second));
-        return onlyIn(view, other)
-                .anyMatch(node ->
-                        onlyIn(other, view).anyMatch(rival -> rival.slots().intersects(node.slots())));
+        return hasUnknownRival(view, other) || hasUnknownRival(other, view);
     }
 
     private static Stream<ClusterNode> flagged(ClusterView view) {
@@ -76,8 +74,11 @@ final class PrintedSteps {
                 .filter(node -> Stream.of("fail", "fail?", "noaddr").anyMatch(node::hasFlag));
     }
 
-    private static Stream<ClusterNode> onlyIn(ClusterView view, ClusterView other) {
-        return view.nodes().stream().filter(node -> other.node(node.id()).isEmpty());
+    private static boolean hasUnknownRival(ClusterView view, ClusterView other) {
+        return view.nodes().stream()
+                .filter(node -> other.node(node.id()).isEmpty() && flagged(view).noneMatch(node::equals))
+                .anyMatch(node ->
+                        other.nodes().stream().anyMatch(rival -> rival.slots().intersects(node.slots())));
     }
 
     private static int number(String pattern, String text) {

@@ -44,7 +44,7 @@ class DataDiagnosisTest {
     private static String copy(int node, String replication, int keys) {
         String prompt = "10.0.0." + node + ":700" + node + "> ";
         return prompt + "INFO replication\n" + replication.replace(' ', '\n') + "\n" + prompt
-                + "INFO keyspace\n# Keyspace\ndb1:keys=" + keys + ",expires=0\n";
+                + "INFO keyspace\n# Keyspace\ndb1:keys=" + keys + ",expires=0\n# Probes\nfirst_node:b\n";
     }
 
     @ParameterizedTest

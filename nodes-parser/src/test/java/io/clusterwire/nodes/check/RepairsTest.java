@@ -53,6 +53,7 @@ class RepairsTest {
 
         assertThat(repair(report, Finding.FAILED_PRIMARY))
                 .containsExactly(
+                        "5 -p 7005 CLUSTER NODES # none",
                         "5 -p 7005 INFO replication # none",
                         "5 -p 7005 INFO keyspace # none",
                         "5 -p 7005 CLUSTER FAILOVER FORCE # data-loss");
@@ -69,6 +70,7 @@ class RepairsTest {
 
         assertThat(repair(report, Finding.FAILED_PRIMARY))
                 .containsExactly(
+                        "4 -p 7004 CLUSTER NODES # none",
                         "4 -p 7004 INFO replication # none",
                         "5 -p 7005 INFO replication # none",
                         "4 -p 7004 INFO keyspace # none",
@@ -84,6 +86,7 @@ class RepairsTest {
 
         assertThat(repair(report, Finding.QUORUM_LOST))
                 .containsExactly(
+                        "5 -p 7005 CLUSTER NODES # none",
                         "5 -p 7005 INFO replication # none",
                         "5 -p 7005 INFO keyspace # none",
                         "5 -p 7005 CLUSTER FAILOVER TAKEOVER # data-loss");

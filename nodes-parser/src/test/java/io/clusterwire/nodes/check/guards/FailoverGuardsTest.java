@@ -180,6 +180,9 @@ class FailoverGuardsTest {
     void shouldNotRepeatAFailoverForAViewThatCannotReachTheReplica() {
         assertThat(commands(FAILED_PRIMARY, FAILED.at(1), FAILED.suspected(5).at(3)))
                 .containsExactly(
-                        "5 INFO replication # none", "5 INFO keyspace # none", "5 CLUSTER FAILOVER FORCE # data-loss");
+                        "5 CLUSTER NODES # none",
+                        "5 INFO replication # none",
+                        "5 INFO keyspace # none",
+                        "5 CLUSTER FAILOVER FORCE # data-loss");
     }
 }

@@ -39,8 +39,22 @@ class PremisesTest {
         assertThat(actions(HEALTHY.at(1), LONE)).isEmpty();
         assertThat(diagnose(HEALTHY.at(1), LONE).report().viewChecks())
                 .singleElement()
-                .asString()
-                .contains("Nothing in the input ties it to this cluster", "in one run");
+                .satisfies(finding -> assertThat(finding.message() + finding.advice())
+                        .contains("Nothing in the input ties it to this cluster", "in one run"));
+        assertThat(actions(
+                        HEALTHY.at(1) + replication(1, "role:master") + keys(1, 1),
+                        LONE + replication(7, "role:master") + keys(7, 1)))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldNotMeetAForgottenShardWhoseSlotsHaveANewOwner() {
+        assertThat(commands(Finding.MEMBER_MISSING, GAP, HEALTHY.at(2))).isNotEmpty();
+        assertThat(commands(
+                        Finding.MEMBER_MISSING,
+                        HEALTHY.without(2, 5).primary(1, "0-199").at(1),
+                        HEALTHY.at(2)))
+                .isEmpty();
     }
 
     @Test
@@ -52,8 +66,8 @@ class PremisesTest {
     @Test
     void shouldTakeDumpsWithoutAMarkForOneRun() {
         assertThat(actions(
-                        HEALTHY.at(1) + replication(1, "role:master") + keys(1, 1),
-                        LONE + replication(7, "role:master") + keys(7, 1)))
+                        HEALTHY.at(1) + assigned(16384) + replication(1, "role:master") + keys(1, 1),
+                        LONE + assigned(1) + replication(7, "role:master") + keys(7, 1)))
                 .containsExactly("rejoin 7 1 100");
         for (String withoutInfo : List.of(UNCHANGED, "# Probes\nnot_checked_replication:NOPERM\n")) {
             assertThat(actions(HEALTHY.at(1) + withoutInfo, LONE + withoutInfo)).containsExactly("rejoin 7 1 100");
@@ -64,6 +78,7 @@ class PremisesTest {
     void shouldJoinANodeThatWasCollectedApartOnlyAtItsFormerAddress() {
         String apart = LONE + collectedFrom(7);
 
+        assertThat(actions(HEALTHY.noAddress(5).at(1) + UNCHANGED, apart)).startsWith("rejoin 7 1 100");
         assertThat(commands(STRAY_NODE, HEALTHY.noAddress(5).at(1) + collectedFrom(1), apart))
                 .isEmpty();
         assertThat(actions(HEALTHY.atAddressOf(5, 7).at(1) + collectedFrom(1), apart))
@@ -178,9 +193,12 @@ class PremisesTest {
 
     @Test
     void shouldNotJudgeAPrimaryByTheLinkToAnAddressThatItHasLost() {
-        assertThat(commands(FAILED_PRIMARY, HEALTHY.failed(2).at(1))).startsWith("5 INFO replication # none");
-        assertThat(commands(NO_ADDRESS, HEALTHY.noAddress(2).at(1))).startsWith("5 CLUSTER NODES # none");
-        assertThat(commands(UNCOVERED_SLOTS, ORPHANED, LONE)).startsWith("5 CLUSTER NODES # none");
+        assertThat(commands(FAILED_PRIMARY, HEALTHY.failed(2).at(1)))
+                .startsWith("5 CLUSTER NODES # none", "5 INFO replication # none");
+        assertThat(commands(NO_ADDRESS, HEALTHY.noAddress(2).at(1)))
+                .startsWith("5 CLUSTER NODES # none", "5 INFO keyspace # none");
+        assertThat(commands(UNCOVERED_SLOTS, ORPHANED, LONE))
+                .startsWith("5 CLUSTER NODES # none", "5 INFO keyspace # none");
     }
 
     @Test
@@ -228,12 +246,11 @@ class PremisesTest {
             boolean meets = command.contains(" MEET ");
             if (meets || command.matches(".* FAILOVER (FORCE|TAKEOVER)")) {
                 tested.add(finding.code() + (meets ? " MEET" : " FAILOVER"));
-                String question = meets ? ".* CLUSTER NODES" : ".* (CLUSTER NODES|INFO replication)";
                 String rule = meets ? ".*Stop if.*another cluster.*" : ".*Stop .*primary.*";
                 assertThat(steps.subList(0, i))
                         .as("the steps before %s", command)
                         .anyMatch(step -> step.risk() == RepairStep.Risk.NONE
-                                && step.command().matches(question)
+                                && step.command().endsWith("CLUSTER NODES")
                                 && step.note().matches(rule)
                                 && command.contains(step.command().replaceAll(".* -p (\\d+) .*", " $1")));
             }

@@ -155,7 +155,7 @@ class StrayNodeGuardsTest {
         String owner = HEALTHY.at(2) + replication(2, "role:master", "master_replid:f1", "master_repl_offset:500");
         String stray = WITH_KEYS + replication(7, "role:master", "master_replid:f1", "master_repl_offset:900");
 
-        assertThat(commands(STRAY_NODE, owner + keys(2, 9), stray + keys(7, 1)))
+        assertThat(commands(STRAY_NODE, owner + keys(2, 9) + collectedFrom(2), stray + keys(7, 1) + collectedFrom(2)))
                 .containsExactly("7 INFO keyspace # none");
     }
 
@@ -168,6 +168,7 @@ class StrayNodeGuardsTest {
                 .containsExactly(
                         "7 CLUSTER MYID # none",
                         "7 CLUSTER NODES # none",
+                        "2 CLUSTER MYID # none",
                         "1 CLUSTER BUMPEPOCH # outage",
                         "7 CLUSTER MEET 10.0.0.2 7002 # data-loss",
                         "7 CLUSTER REPLICATE id2 # outage");

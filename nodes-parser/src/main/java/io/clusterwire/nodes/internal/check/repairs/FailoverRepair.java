@@ -134,14 +134,11 @@ final class FailoverRepair {
     /** The read-only steps that test whether the primary is down, and which replica has the newest data. */
     private List<RepairStep> questions(List<NodeCli> replicas, boolean isPrimaryStray) {
         NodeCli best = replicas.get(0);
+        List<RepairStep> steps = new ArrayList<>(List.of(Premises.askForPrimary(best)));
         if (!isPrimaryStray && !premises.mayCopyAnotherNode(facts, best.node)) {
             String further = replicas.size() > 1 ? " " + OFFSETS : "";
-            return replicas.stream()
-                    .map(replica -> Premises.askForLink(replica, further))
-                    .toList();
-        }
-        List<RepairStep> steps = new ArrayList<>(List.of(Premises.askForPrimary(best)));
-        if (replicas.size() > 1) {
+            replicas.forEach(replica -> steps.add(Premises.askForLink(replica, further)));
+        } else if (replicas.size() > 1) {
             replicas.forEach(replica -> steps.add(replica.step(Risk.NONE, OFFSETS, "INFO replication")));
         }
         return steps;

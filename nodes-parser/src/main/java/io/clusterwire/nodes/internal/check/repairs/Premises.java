@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>In the input. Any view can contradict it, also one from which no command may follow.
  *   <li>On the node, by a read-only step before the command, because an old file can look like a current one. The
- *       repair script makes these tests in {@code require_no_other_cluster}, {@code require_down} and {@code reclaim}.
+ *       repair script makes these tests in {@code meet}, {@code require_no_other_cluster}, {@code reclaim} and
+ *       {@code require_down}.
  * </ol>
  */
 public final class Premises {
@@ -39,6 +40,8 @@ public final class Premises {
     final Set<NodeId> alive = new HashSet<>();
     /** The slots that these nodes claim in their own views. */
     final SlotSet claimed;
+    /** Whether two of them claim a slot, and one does not know the other. After a MEET, one would delete its keys. */
+    final boolean hasRivalOwners;
 
     // These are computed on first use, because they need every line of every view.
     private final Map<Optional<NodeId>, SlotSet> slotsOfOthers = new HashMap<>();
@@ -52,11 +55,22 @@ public final class Premises {
                 .filter(facts -> !facts.isAlone())
                 .forEach(facts -> facts.collectRun().ifPresent(runs::add));
         SlotSet.Builder own = SlotSet.builder();
+        long claims = 0;
         for (ClusterNode node : group.runningNodes()) {
-            alive.add(node.id());
+            claims += alive.add(node.id()) ? node.slotCount() : 0;
             own.addAll(node.slots());
         }
         claimed = own.build();
+        hasRivalOwners =
+                claims > claimed.size() && group.runningNodes().stream().anyMatch(this::isUnknownToARival);
+    }
+
+    private boolean isUnknownToARival(ClusterNode owner) {
+        return group.current.stream()
+                .filter(facts -> facts.format() == TopologyFormat.NODES && !facts.mayOmitMembers)
+                .filter(facts -> !facts.isMember(owner.id()))
+                .flatMap(facts -> facts.view.myself().stream())
+                .anyMatch(rival -> rival.slots().intersects(owner.slots()));
     }
 
     // ADDSLOTS assumes that no running node owns the slots.
@@ -107,7 +121,7 @@ public final class Premises {
         return slots.build();
     }
 
-    // MEET assumes that both nodes are of one cluster.
+    // MEET assumes that both nodes are of one cluster, and that no slot gets two owners.
 
     /** Whether the input ties a stray node to this cluster. A node without slots has no keys to lose. */
     public boolean belongs(Strays.Stray stray) {
@@ -120,8 +134,13 @@ public final class Premises {
             return isBeingRestored(stray);
         }
         // Clusters are often divided alike, so a node that was collected apart can fit a lost member by chance.
-        boolean isCollectedApart = run.isPresent() && !runs.isEmpty();
+        boolean isCollectedApart =
+                run.filter(Premises::isMarked).isPresent() && runs.stream().anyMatch(Premises::isMarked);
         return stray.isAtFormerAddress() || (!isCollectedApart && (stray.former() != null || fillsGap(stray)));
+    }
+
+    private static boolean isMarked(String run) {
+        return !run.equals(ViewFacts.UNMARKED_RUN);
     }
 
     /** Whether a stray node claims only slots that its cluster lacks. Another lone node lacks nearly all. */
@@ -144,10 +163,11 @@ public final class Premises {
         return node.step(Risk.NONE, "Stop unless it returns " + node.id() + ".", "CLUSTER MYID");
     }
 
-    /** A node keeps its id in another cluster. A member with an outdated view still knows one of two rival owners. */
+    /** A node keeps its id in another cluster. The slots of a forgotten primary can have a new owner. */
     static RepairStep askForCluster(NodeCli node, NodeCli other) {
-        String note = "Compare with CLUSTER NODES at " + other.address() + ". Stop if a slot has two owners, and"
-                + " neither reply lists both: one of the nodes is in another cluster.";
+        String note = "Compare with CLUSTER NODES at " + other.address() + ". Stop if a healthy primary is in only one"
+                + " reply, and the other reply has a different owner for any of its slots. That primary is in"
+                + " another cluster, or has been replaced.";
         return node.step(Risk.NONE, note, "CLUSTER NODES");
     }
 
@@ -200,7 +220,10 @@ public final class Premises {
                 .orElse(!group.strays.isEmpty());
     }
 
-    /** The link to a frozen primary stays up until repl-timeout, so only recent traffic shows that a primary runs. */
+    /**
+     * A primary that has returned can keep the flag fail for two node timeouts. The link to a frozen one stays up until
+     * repl-timeout, so only recent traffic shows that it runs.
+     */
     static RepairStep askForLink(NodeCli replica, String further) {
         String note = "If master_link_status is up, ask again after 15 seconds. Stop if it is still up and"
                 + " master_last_io_seconds_ago is below 15: the primary runs."
@@ -208,10 +231,10 @@ public final class Premises {
         return replica.step(Risk.NONE, note + further, "INFO replication");
     }
 
-    /** The test for a replica that {@linkplain #mayCopyAnotherNode may copy another node}. */
+    /** The link of a replica can be down although its primary runs, for example until a full synchronisation ends. */
     static RepairStep askForPrimary(NodeCli replica) {
-        String note = "Stop unless the primary of this node has the flag fail, fail? or noaddr. Otherwise its shard"
-                + " has recovered, or the node is in another cluster.";
+        String note = "Stop if this node is a primary, or if its primary has none of the flags fail, fail? and noaddr."
+                + " Its shard has recovered then, or it is in another cluster.";
         return replica.step(Risk.NONE, note, "CLUSTER NODES");
     }
 }
