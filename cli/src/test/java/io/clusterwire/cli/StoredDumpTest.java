@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * 6f4746a ({@code collected-usage}), which adds keyspace, memory and stranded keys; format 3 of commit 34a38a9
  * ({@code collected-probes}), which adds probes and their failures; format 4 ({@code collected-changes}), which
  * adds the slots that changed meanwhile; and format 5 of 0.1.0-M9 ({@code collected-owners}), which adds their last
- * owners and changes of membership. Each {@code .show.jsonl} is what that release read from its dump. Never write those
- * files again.
+ * owners and changes of membership. Format 6 ({@code collected-run}) marks the views of one run. Each
+ * {@code .show.jsonl} is what that release read from its dump. Never write those files again.
  */
 class StoredDumpTest {
     private static final String FOLDER = "src/test/resources/released/";
@@ -33,7 +33,8 @@ class StoredDumpTest {
                 "collected-usage",
                 "collected-probes",
                 "collected-changes",
-                "collected-owners"
+                "collected-owners",
+                "collected-run"
             })
     void readsEveryValueThatTheReleaseRead(String name) throws IOException {
         CliRun show = CliRun.of("nodes", "show", "--format", "json", FOLDER + name + ".txt");
@@ -97,6 +98,14 @@ class StoredDumpTest {
 
         assertThat(check.status()).isOne();
         assertThat(check.out().replaceAll("\\s+", " ")).contains("Clients are sent there for slots 0-8191");
+    }
+
+    /** The cluster has forgotten the stray node, so only the run ties the two. */
+    @Test
+    void usesTheRunOfFormat6() {
+        CliRun check = CliRun.of("nodes", "check", FOLDER + "collected-run.txt");
+
+        assertThat(check.out()).contains("stray-node", "CLUSTER MEET");
     }
 
     private static List<String> codes(String dump) throws IOException {
