@@ -1,5 +1,6 @@
 package io.clusterwire.benchmarks.quick;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -84,7 +85,7 @@ class MainResultsTest {
         new MainResults(report).writeCharts(folder);
 
         assertThat(folder.resolve("topology.svg"))
-                .content()
+                .content(UTF_8)
                 .containsSubsequence(
                         ">Clusterwire<",
                         "width=\"113.6\"",
@@ -111,7 +112,7 @@ class MainResultsTest {
             assertThat(charts).hasSize(5);
         }
         assertThat(folder.resolve("overview.svg"))
-                .content()
+                .content(UTF_8)
                 .containsSubsequence("lower is better", "mixed keys, String", "read GET", "read MGET");
     }
 }
