@@ -56,7 +56,10 @@ abstract class MockedScripts {
                 .out();
     }
 
-    /** Runs a script against nodes with this view and five keys; {@code replies} are cases for the port and the command. */
+    /**
+     * Runs a script against nodes with this view and five keys; {@code replies} are cases for the port and the
+     * command.
+     */
     CliRun run(String script, String view, String replies, String... arguments) throws Exception {
         Files.writeString(folder.resolve("view"), ids(view.replace("myself,", "")));
         Files.writeString(folder.resolve("calls"), "");

@@ -15,6 +15,7 @@ import io.clusterwire.slot.SlotSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -116,7 +117,7 @@ public final class Premises {
         group.current.stream()
                 .filter(facts -> formats.test(facts.format()))
                 .flatMap(ViewFacts::healthyOwners)
-                .filter(node -> !alive.contains(node.id()) && !node.id().equals(except))
+                .filter(node -> !alive.contains(node.id()) && !Objects.equals(node.id(), except))
                 .forEach(node -> slots.addAll(node.slots()));
         return slots.build();
     }
