@@ -21,6 +21,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 @EnabledOnOs({OS.LINUX, OS.MAC})
 @Tag("long")
 class ScriptsTest extends MockedScripts {
+    /** A healthy cluster misses no member, so only a run of the collect script ties the stray node to it. */
+    private static String withStray(String view) {
+        String run = "# Probes\nfirst_node:<a>\n";
+        return view + run + STRAY + run;
+    }
+
     static Stream<Arguments> changedClusters() {
         String alone = FAILED.replace("slave <b>", "slave <a>");
         String replicaDown = HEALTHY.replace("slave", "slave,fail");
@@ -34,11 +40,11 @@ class ScriptsTest extends MockedScripts {
                 Arguments.of("set REDISCLI_AUTH", FAILED, FAILED, "*) echo NOAUTH;;"),
                 Arguments.of("a third node", OPEN, OPEN.replace("16383", "16383 [0-<-<a>]"), ""),
                 Arguments.of("to another node", OPEN, OPEN.replace("->-<b>", "->-<c>"), ""),
-                Arguments.of("larger copy, with 5 keys", HEALTHY + STRAY, HEALTHY, info(2, "db0:keys=4")),
-                Arguments.of("by database: 0=5 against 1=9", HEALTHY + STRAY, HEALTHY, info(2, "db1:keys=9")),
+                Arguments.of("larger copy, with 5 keys", withStray(HEALTHY), HEALTHY, info(2, "db0:keys=4")),
+                Arguments.of("by database: 0=5 against 1=9", withStray(HEALTHY), HEALTHY, info(2, "db1:keys=9")),
                 Arguments.of(
                         "has the newer copy",
-                        HEALTHY + STRAY,
+                        withStray(HEALTHY),
                         HEALTHY,
                         info(2, "db0:keys=9 master_replid2:f1 second_repl_offset:501")
                                 + info(5, "db0:keys=5 master_replid2:f1 second_repl_offset:601")),
@@ -58,12 +64,12 @@ class ScriptsTest extends MockedScripts {
                         "bbbb replies", alone, alone, "2*NODES) echo '<b> :2@12 myself,master - 0 0 2 connected';;"),
                 Arguments.of(
                         "with epoch 9",
-                        HEALTHY + STRAY,
+                        withStray(HEALTHY),
                         HEALTHY,
                         "5*NODES) echo '<e> :5@15 myself,master - 0 0 9 connected 12';;"),
                 Arguments.of(
                         "another cluster",
-                        HEALTHY + STRAY,
+                        withStray(HEALTHY),
                         HEALTHY,
                         "5*NODES) echo '<f> :6@16 master - 0 0 1 connected" + STRAY + "';;"),
                 Arguments.of("4:4 has the larger copy", alone + STRAY, FAILED, DOWN + info(4, "db0:keys=6")),
@@ -190,7 +196,7 @@ class ScriptsTest extends MockedScripts {
         String fields = "redis_version:%s db0:keys=%s master_replid:%s master_replid2:00 second_repl_offset:-1";
         String replies = info(2, fields.formatted(owner, 9, "f1")) + info(5, fields.formatted(stray, 5, strayHistory));
 
-        CliRun run = run(repair(HEALTHY + STRAY), HEALTHY, replies, "--allow=data-loss", argument);
+        CliRun run = run(repair(withStray(HEALTHY)), HEALTHY, replies, "--allow=data-loss", argument);
 
         if (stops) {
             assertThat(run.out()).contains("cannot tell which copy is newer", "add --discard 127.0.0.5:5");
@@ -278,7 +284,7 @@ class ScriptsTest extends MockedScripts {
     void shouldLeaveNoEpochWithWhichAStrayNodeCouldCollide() throws Exception {
         String view = HEALTHY.replace("0 0 3", "0 0 0");
 
-        run(repair(view + STRAY), view, "*BUMPEPOCH) echo BUMPED 3;;", "--allow=data-loss");
+        run(repair(withStray(view)), view, "*BUMPEPOCH) echo BUMPED 3;;", "--allow=data-loss");
 
         assertThat(changes()).containsExactly("3 CLUSTER BUMPEPOCH", "5 CLUSTER MEET 127.0.0.2 2 12");
     }
@@ -326,7 +332,7 @@ class ScriptsTest extends MockedScripts {
                 repair(FAILED.replace("slave <b>", "slave <a>") + STRAY),
                 repair(FAILED.replace("slave <b>", "slave <a>")),
                 repair(HEALTHY + "stranded_keys:3\n"),
-                repair(HEALTHY + STRAY),
+                repair(withStray(HEALTHY)),
                 repair(FAILED),
                 repair(OPEN + "\n"
                         + HEALTHY.replace("myself,", "")
