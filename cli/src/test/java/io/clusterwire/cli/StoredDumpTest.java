@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -106,6 +107,20 @@ class StoredDumpTest {
         CliRun check = CliRun.of("nodes", "check", FOLDER + "collected-run.txt");
 
         assertThat(check.out()).contains("stray-node", "CLUSTER MEET");
+    }
+
+    /** With a blank after it, a field whose value is an id resembles a node's line after a file name. */
+    @Test
+    void readsTheSameWithTrailingBlanks(@TempDir Path folder) throws IOException {
+        Path clean = Path.of(FOLDER, "collected-run.txt");
+        Path padded = Files.writeString(
+                folder.resolve("padded.txt"), Files.readString(clean).replace("\n", " \n"));
+
+        CliRun check = CliRun.of("nodes", "check", padded.toString());
+
+        assertThat(check.err()).isEmpty();
+        assertThat(check.out())
+                .isEqualTo(CliRun.of("nodes", "check", clean.toString()).out());
     }
 
     private static List<String> codes(String dump) throws IOException {
