@@ -102,7 +102,7 @@ final class NodesCheckCommand implements Callable<Integer> {
         Verdict verdict = Verdict.of(diagnosis.report(), dumps.observations().values());
         CheckReport report = verdict.report();
         if (repair) {
-            terminal.out().text(RepairScript.of(diagnosis));
+            terminal.out().text(RepairScript.of(diagnosis, dumps.observations().values()));
         } else if (format == Format.json) {
             terminal.out().json(json -> ReportJson.write(report, dumps.flaws(), json));
         } else {

@@ -139,6 +139,37 @@ class OutdatedReportIT {
         }
     }
 
+    @Test
+    @Tag("release-only")
+    void aStrayNodeDoesNotFollowAMemberIntoAnotherCluster() throws Exception {
+        try (Operator operator = new Operator(folder, Operator.withoutElections(2), false);
+                Operator other = new Operator(otherFolder, Operator.servers(1, 0), false)) {
+            TestNode stray = operator.node(3);
+            NodeId former = stray.id();
+            Path nodesConf = LiveServers.folder(stray).resolve("nodes.conf");
+            stray.text("SAVE");
+            stray.kill();
+            Files.delete(nodesConf);
+            stray.start();
+            operator.awaitFlag(former, "noaddr");
+            operator.awaitReport("stray-node.*REPLICATE", stray);
+            String script = operator.nodes("check --repair");
+            TestNode member = IntStream.range(0, 3)
+                    .mapToObj(operator::node)
+                    .filter(node -> script.matches("(?s).*\n    rejoin \\S+ '?" + node.id() + ".*"))
+                    .findFirst()
+                    .orElseThrow();
+            if (member.isPrimary()) {
+                member.text("FLUSHALL");
+            }
+            member.text("CLUSTER", "RESET");
+            join(member, other.node(0));
+
+            assertThat(refusal(operator, script)).contains("lists no other node of the dump");
+            assertThat(stray.view().nodes()).hasSize(1);
+        }
+    }
+
     private static void join(TestNode node, TestNode owner) {
         node.text("CLUSTER", "MEET", owner.host(), "" + owner.port());
         Await.until(

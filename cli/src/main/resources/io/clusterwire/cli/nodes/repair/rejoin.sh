@@ -40,8 +40,18 @@ ensure_claims_lose() {
     done
 }
 
+# require_known_cluster MEMBER: stops if the member lists none of its peers of the dump. A node keeps its id in another
+# cluster. Each line of $known_peers has the ids of a member and of one of its peers.
+require_known_cluster() {
+    look "$1"
+    former_peers=$(say "${known_peers-}" | awk -v id="${1%%@*}" '$1 "" == id { print $2 }')
+    [ -z "$former_peers" ] || [ "$(unlisted_nodes "$former_peers" "$view")" != "$former_peers" ] \
+        || stop "${1#*@} lists no other node of the dump, and can be in another cluster now. Collect and check again"
+}
+
 # rejoin STRAY MEMBER SLOT: makes a node that lost its nodes.conf a replica of the owner of the slot.
 rejoin() {
+    require_known_cluster "$2"
     find_owner "$2" "$3"
     [ "${owner%%@*}" != "${1%%@*}" ] || return 0
     require_no_other_cluster "$1" "$owner"

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>In the input. Any view can contradict it, also one from which no command may follow.
  *   <li>On the node, by a read-only step before the command, because an old file can look like a current one. The
- *       repair script makes these tests in {@code meet}, {@code require_no_other_cluster}, {@code reclaim} and
- *       {@code require_down}.
+ *       repair script makes these tests in {@code meet}, {@code require_no_other_cluster}, {@code reclaim},
+ *       {@code require_known_cluster} and {@code require_down}.
  * </ol>
  */
 public final class Premises {
