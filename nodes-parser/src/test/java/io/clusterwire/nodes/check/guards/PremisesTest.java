@@ -185,6 +185,40 @@ class PremisesTest {
     }
 
     @Test
+    void shouldNotTakeAViewForOlderBecauseItsLastPongWasForgotten() {
+        Listing before = HEALTHY.lastPong(3, 1000).lastPong(2, 1900);
+        Listing forgotten = before.without(2, 5);
+
+        assertThat(slotsNotServed(before, forgotten)).isEqualTo(100);
+        assertThat(slotsNotServed(before.lastPong(3, 1500), forgotten)).isZero();
+        assertThat(slotsNotServed(before, forgotten.replica(8, 1).lastPong(8, 900)))
+                .isZero();
+    }
+
+    private static int slotsNotServed(Listing first, Listing second) {
+        return diagnose(first.at(1), second.at(1)).report().slotsNotServed().orElseThrow();
+    }
+
+    @Test
+    void shouldReplaceAListingByANewerExcerptOnlyIfThatShowsAChange() {
+        String failed = HEALTHY.failed(2).lastPong(4, 1000).at(1);
+        Listing newer = HEALTHY.lastPong(4, 2000);
+
+        assertThat(actions(newer.without(2, 3).at(1), failed)).containsExactly("promote id2 FORCE - 5");
+        assertThat(actions(newer.without(3).at(1), failed)).isEmpty();
+    }
+
+    @Test
+    void shouldJoinPrimariesThatHaveForgottenEachOtherInAnyOrderOfTheViews() {
+        Listing all = HEALTHY.without(4, 5, 6);
+        String first = all.without(2).at(1);
+        String second = all.without(1).at(2);
+
+        assertThat(actions(first, second, all.at(3))).containsExactlyInAnyOrder("meet 1 2", "meet 2 1");
+        assertThat(actions(all.at(3), second, first)).containsExactlyInAnyOrder("meet 1 2", "meet 2 1");
+    }
+
+    @Test
     void shouldNotDateAResetNodeByItsOwnLine() {
         String reset = EMPTY.primary(5, "").lastPong(5, 1000).at(5);
 

@@ -5,43 +5,82 @@ import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.dump.Observation;
 import io.clusterwire.slot.NodeId;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Orders the views of one node by their ping and pong times, which are all from that node's clock. */
 public final class ViewTimes {
-    private final Map<NodeId, Long> newest = new HashMap<>();
+    private record Dated(ClusterView view, long time) {}
+
+    private final Map<NodeId, Dated> newest = new HashMap<>();
 
     public ViewTimes(Stream<Observation> observations) {
         observations
                 .filter(each -> !each.isOutdated())
-                .forEach(each -> author(each).ifPresent(id -> newest.merge(id, time(each), Math::max)));
+                .flatMap(each -> each.dump().view().stream())
+                .forEach(this::add);
+    }
+
+    private void add(ClusterView view) {
+        Dated dated = new Dated(view, lastTime(timedPeers(view)));
+        view.myself()
+                .ifPresent(node -> newest.merge(node.id(), dated, (one, next) -> one.time > next.time ? one : next));
     }
 
     /** Whether the node of this view has printed a newer one. False if the view has no times. */
     public boolean isSuperseded(Observation observation) {
-        long time = time(observation);
-        return time > 0 && time < author(observation).map(newest::get).orElse(0L);
+        return observation.dump().view().flatMap(this::newerThan).isPresent();
     }
 
-    private static Optional<NodeId> author(Observation observation) {
-        return observation.dump().view().flatMap(ClusterView::myself).map(ClusterNode::id);
+    /** Whether the node's newest view has a line that this view lacks, or that shows a change. */
+    boolean isContradicted(ClusterView view) {
+        return newerThan(view).stream()
+                .flatMap(newer -> newer.nodes().stream())
+                .anyMatch(now -> view.node(now.id())
+                        .filter(before -> stateOf(before).equals(stateOf(now)))
+                        .isEmpty());
+    }
+
+    private static List<Object> stateOf(ClusterNode node) {
+        return List.of(
+                node.host() + ":" + node.port(),
+                node.flags(),
+                Optional.ofNullable(node.primaryId()),
+                node.configEpoch(),
+                node.linkState(),
+                node.slots(),
+                node.migrating(),
+                node.importing());
+    }
+
+    private Optional<ClusterView> newerThan(ClusterView view) {
+        Dated other = view.myself().map(node -> newest.get(node.id())).orElse(null);
+        long time = lastTime(timedPeers(view));
+        if (other == null || time == 0 || time >= other.time) {
+            return Optional.empty();
+        }
+        // CLUSTER FORGET can remove the peer with the last pong, so only the remaining peers show which view is older.
+        boolean mayFollowForget = timedPeers(view)
+                .allMatch(peer -> other.view
+                        .node(peer.id())
+                        .filter(line -> lastTime(line) <= time)
+                        .isPresent());
+        return mayFollowForget ? Optional.empty() : Optional.of(other.view);
     }
 
     /** Leaves out the node's own line, which can keep an old time, also after a reset. */
-    private static long time(Observation observation) {
-        return observation
-                .dump()
-                .view()
-                .map(view -> lastTime(view.nodes().stream().filter(node -> !node.isMyself())))
-                .orElse(0L);
+    private static Stream<ClusterNode> timedPeers(ClusterView view) {
+        return view.nodes().stream().filter(node -> !node.isMyself() && lastTime(node) > 0);
     }
 
     /** The time of the last ping or pong; 0 if there is none. */
     static long lastTime(Stream<ClusterNode> nodes) {
-        return nodes.mapToLong(node -> Math.max(node.pingSent(), node.pongReceived()))
-                .max()
-                .orElse(0);
+        return nodes.mapToLong(ViewTimes::lastTime).max().orElse(0);
+    }
+
+    private static long lastTime(ClusterNode node) {
+        return Math.max(node.pingSent(), node.pongReceived());
     }
 }
