@@ -114,8 +114,9 @@ final class RepairScript {
                 .map(member -> NodeId.parse(member.substring(0, member.indexOf('@'))))
                 .distinct()
                 .flatMap(member -> peersOf(member, observations).map(peer -> member + " " + peer))
+                .map(EscapedText::harmless)
                 .collect(Collectors.joining("\n"));
-        return pairs.isEmpty() ? "" : "known_peers='" + pairs + "'\n";
+        return pairs.isEmpty() ? "" : "known_peers=" + ShellWords.quote(pairs) + "\n";
     }
 
     /** Leaves out the nodes that an operator may have removed with CLUSTER FORGET. */

@@ -25,6 +25,16 @@ class ScriptSafetyTest extends MockedScripts {
     }
 
     @Test
+    void shouldNotRunTheIdOfAPeer() throws Exception {
+        String id = "x';exit${IFS}42;x='" + "f".repeat(21);
+        String mark = "# Probes\nfirst_node:<a>\n";
+        String script = repair(HEALTHY.replace("<d>", id) + mark + STRAY + mark);
+
+        assertThat(script).contains("known_peers=", "exit${IFS}42");
+        assertThat(run(script, HEALTHY, "").out()).contains("Nothing was changed");
+    }
+
+    @Test
     void shouldSayFirstWhetherItActs() throws Exception {
         assertThat(repair(OPEN))
                 .startsWith("#!/bin/sh\n# Without --allow, this script is a dry run")
