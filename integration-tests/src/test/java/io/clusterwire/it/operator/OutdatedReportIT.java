@@ -13,6 +13,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Follows a report and its script after the cluster has changed. Both must stop with all keys. In the state that the
@@ -119,13 +121,7 @@ class OutdatedReportIT {
         try (Operator operator = new Operator(folder, Operator.withoutElections(3), false)) {
             TestNode primary = operator.node(1);
             TestNode replica = operator.node(4);
-            NodeId former = primary.id();
-            Path nodesConf = LiveServers.folder(primary).resolve("nodes.conf");
-            primary.text("SAVE");
-            primary.kill();
-            Files.delete(nodesConf);
-            primary.start();
-            operator.awaitFlag(former, "noaddr");
+            loseNodesConf(operator, primary);
             Await.until("the link", Operator.LIMIT, () -> "up".equals(replica.info("master_link_status")));
             String report = operator.awaitReport("stray-node.*FORCE", primary);
 
@@ -145,13 +141,7 @@ class OutdatedReportIT {
         try (Operator operator = new Operator(folder, Operator.withoutElections(2), false);
                 Operator other = new Operator(otherFolder, Operator.servers(1, 0), false)) {
             TestNode stray = operator.node(3);
-            NodeId former = stray.id();
-            Path nodesConf = LiveServers.folder(stray).resolve("nodes.conf");
-            stray.text("SAVE");
-            stray.kill();
-            Files.delete(nodesConf);
-            stray.start();
-            operator.awaitFlag(former, "noaddr");
+            loseNodesConf(operator, stray);
             operator.awaitReport("stray-node.*REPLICATE", stray);
             String script = operator.nodes("check --repair");
             TestNode member = IntStream.range(0, 3)
@@ -168,6 +158,47 @@ class OutdatedReportIT {
             assertThat(refusal(operator, script)).contains("lists no other node of the dump");
             assertThat(stray.view().nodes()).hasSize(1);
         }
+    }
+
+    @ParameterizedTest(name = "{0} shards")
+    @ValueSource(ints = {1, 2})
+    @Tag("release-only")
+    void aStrayNodeMeetsItsPrimaryOnlyInTheClusterOfTheReport(int shards) throws Exception {
+        try (Operator operator = new Operator(folder, Operator.withoutElections(shards), false);
+                Operator other = new Operator(otherFolder, Operator.servers(1, 0), false)) {
+            TestNode primary = operator.node(0);
+            TestNode stray = operator.node(shards);
+            loseNodesConf(operator, stray);
+            String report = operator.awaitReport("stray-node.*REPLICATE", stray);
+            String script = operator.nodes("check --repair");
+
+            assertThat(follow(operator, report, "CLUSTER MEET 1")).isEmpty();
+            operator.run(script, "--allow=data-loss"); // It continues the repair, and forgets the former id.
+            operator.assertWhole();
+
+            loseNodesConf(operator, stray);
+            String outdated = operator.awaitReport("stray-node.*REPLICATE", stray);
+            String keys = stray.text("DBSIZE");
+            primary.text("FLUSHALL");
+            primary.text("CLUSTER", "RESET");
+            join(primary, other.node(0));
+
+            assertThat(follow(operator, outdated, "CLUSTER MEET 1"))
+                    .startsWith("Stop unless it ")
+                    .contains("another cluster");
+            assertThat(stray.view().nodes()).hasSize(1);
+            assertThat(stray.text("DBSIZE")).isEqualTo(keys).isNotEqualTo("0");
+        }
+    }
+
+    private static void loseNodesConf(Operator operator, TestNode node) throws Exception {
+        NodeId former = node.id();
+        Path nodesConf = LiveServers.folder(node).resolve("nodes.conf");
+        node.text("SAVE");
+        node.kill();
+        Files.delete(nodesConf);
+        node.start();
+        operator.awaitFlag(former, "noaddr");
     }
 
     private static void join(TestNode node, TestNode owner) {

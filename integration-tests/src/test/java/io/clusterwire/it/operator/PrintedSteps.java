@@ -54,6 +54,13 @@ final class PrintedSteps {
         if (note.startsWith("Stop if it lists other nodes")) {
             return view.nodes().size() > 1;
         }
+        if (note.startsWith("Stop unless it lists ")) {
+            return view.nodes().stream()
+                    .noneMatch(node -> note.contains(node.id().toString().substring(0, 8)));
+        }
+        if (note.startsWith("Stop unless it owns ")) {
+            return !note.contains(" slots " + view.myself().orElseThrow().slots() + " (");
+        }
         if (note.startsWith("Stop if this node is a primary")) {
             return flagged(view)
                     .noneMatch(

@@ -236,6 +236,24 @@ class PremisesTest {
     }
 
     @Test
+    void shouldAskThePrimaryOfAStrayNodeForItsCluster() {
+        assertThat(notes(HEALTHY.noAddress(5).failed(4).at(1), LONE))
+                .contains("Stop unless it lists d001d001 or d003d003 or d006d006."
+                        + " Otherwise it can be in another cluster now.");
+        assertThat(notes(EMPTY.primary(1, "0-16383").replica(4, 1).noAddress(4).at(1), LONE))
+                .contains("Stop unless it owns slots 0-16383 (16384). Otherwise it can be in another cluster now.");
+    }
+
+    private static List<String> notes(String... texts) {
+        return diagnose(texts)
+                .report()
+                .findings()
+                .flatMap(finding -> finding.repair().stream())
+                .map(RepairStep::note)
+                .toList();
+    }
+
+    @Test
     void shouldAskTheNodeBeforeEachMeetAndForcedFailover() {
         List<String> texts = List.of(
                 HEALTHY.at(3),
@@ -288,6 +306,20 @@ class PremisesTest {
                                 && step.note().matches(rule)
                                 && command.contains(step.command().replaceAll(".* -p (\\d+) .*", " $1")));
             }
+            if (meets) {
+                assertCoversBothEnds(steps.subList(0, i), command);
+            }
+        }
+    }
+
+    /** Either node can have moved to another cluster. */
+    private static void assertCoversBothEnds(List<RepairStep> before, String meet) {
+        for (String end : List.of(".* -p (\\d+) .*", ".* MEET \\S+ (\\d+).*")) {
+            String port = meet.replaceAll(end, "$1");
+            assertThat(before)
+                    .as("the question to port %s before %s", port, meet)
+                    .anyMatch(step -> step.command().endsWith(" -p " + port + " CLUSTER NODES")
+                            || step.note().matches("Compare with CLUSTER NODES at \\S+:" + port + "[.].*"));
         }
     }
 }

@@ -169,6 +169,7 @@ class StrayNodeGuardsTest {
                         "7 CLUSTER MYID # none",
                         "7 CLUSTER NODES # none",
                         "2 CLUSTER MYID # none",
+                        "2 CLUSTER NODES # none",
                         "1 CLUSTER BUMPEPOCH # outage",
                         "7 CLUSTER MEET 10.0.0.2 7002 # data-loss",
                         "7 CLUSTER REPLICATE id2 # outage");

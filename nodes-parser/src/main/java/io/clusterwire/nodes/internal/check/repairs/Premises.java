@@ -14,6 +14,7 @@ import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  */
 public final class Premises {
+    /** Several, because a peer can have been removed since the dump. */
+    private static final int NAMED_PEERS = 3;
+
     private final ViewGroup group;
     private final UnplacedViews unplaced;
     /** The runs of the collect script that have visited a member. */
@@ -183,6 +187,21 @@ public final class Premises {
     /** No reply shows from which cluster the keys of a lone node are. */
     static String assumeOwnKeys(NodeCli stray) {
         return "This repair assumes that the keys of " + stray.address() + " are from this cluster.";
+    }
+
+    /** A stray node joins whichever cluster the primary of its shard is in now. */
+    static RepairStep askForPeers(NodeCli primary, ViewFacts cluster, ClusterNode shard) {
+        List<String> peers = cluster.view.nodes().stream()
+                .filter(node -> ViewFacts.isHealthy(node) && !node.id().equals(primary.id()))
+                .map(ClusterNode::id)
+                .sorted()
+                .limit(NAMED_PEERS)
+                .map(Findings::shortId)
+                .toList();
+        String premise =
+                peers.isEmpty() ? "it owns " + Findings.slots(shard.slots()) : "it lists " + String.join(" or ", peers);
+        String note = "Stop unless " + premise + ". Otherwise it can be in another cluster now.";
+        return primary.step(Risk.NONE, note, "CLUSTER NODES");
     }
 
     /** A restored node wins its slots from whoever owns them in the cluster that it meets. */
