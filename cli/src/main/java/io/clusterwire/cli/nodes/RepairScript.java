@@ -1,21 +1,16 @@
 package io.clusterwire.cli.nodes;
 
 import io.clusterwire.cli.console.EscapedText;
-import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.check.Diagnosis;
 import io.clusterwire.nodes.check.Finding;
 import io.clusterwire.nodes.check.Finding.RepairStep.Risk;
 import io.clusterwire.nodes.dump.Observation;
 import io.clusterwire.nodes.internal.ShellScript;
 import io.clusterwire.nodes.internal.ShellWords;
-import io.clusterwire.nodes.internal.check.facts.ViewFacts;
-import io.clusterwire.slot.NodeId;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Writes the repairs of a diagnosis as a shell script: the steps, and then the functions that they use. */
 final class RepairScript {
@@ -103,32 +98,7 @@ final class RepairScript {
         if (diagnosis.report().findings().anyMatch(each -> each.details().containsKey(Finding.DETAIL_RESTART_RISK))) {
             start += "\n[ \"$gone\" = yes ] || say \"$restart_advice\"";
         }
-        return script.write(top + USAGE, knownPeers(actions, observations) + start);
-    }
-
-    /** Returns the assignment by which {@code rejoin} recognizes the cluster of the member that it asks, or "". */
-    private static String knownPeers(List<Diagnosis.Action> actions, Collection<Observation> observations) {
-        String pairs = actions.stream()
-                .filter(action -> action.name().equals("rejoin"))
-                .map(action -> action.arguments().get(1))
-                .map(member -> NodeId.parse(member.substring(0, member.indexOf('@'))))
-                .distinct()
-                .flatMap(member -> peersOf(member, observations).map(peer -> member + " " + peer))
-                .map(EscapedText::harmless)
-                .collect(Collectors.joining("\n"));
-        return pairs.isEmpty() ? "" : "known_peers=" + ShellWords.quote(pairs) + "\n";
-    }
-
-    /** Leaves out the nodes that an operator may have removed with CLUSTER FORGET. */
-    private static Stream<NodeId> peersOf(NodeId member, Collection<Observation> observations) {
-        return observations.stream()
-                .flatMap(observation -> observation.dump().view().stream())
-                .filter(view -> view.node(member).isPresent())
-                .flatMap(view -> view.nodes().stream())
-                .filter(ViewFacts::isHealthy)
-                .map(ClusterNode::id)
-                .filter(id -> !id.equals(member))
-                .distinct();
+        return script.write(top + USAGE, KnownCluster.assignments(actions, observations) + start);
     }
 
     private static String word(String text) {

@@ -35,6 +35,31 @@ class ScriptSafetyTest extends MockedScripts {
     }
 
     @Test
+    void shouldNotMissAPeerThatOnlyAnOlderViewShowsAsHealthy() throws Exception {
+        String primary = "<a> 127.0.0.1:1@11 myself,master - 0 0 1 connected 0-16383\n";
+        String before = primary + "<d> 127.0.0.5:5@15 slave <a> 0 0 1 connected\n\n";
+        String lost = primary + "<d> :0@0 slave,noaddr <a> 0 0 1 disconnected\n";
+        String script = repair(before + lost + STRAY);
+
+        assertThat(run(script, primary, "").out()).contains("CLUSTER MEET").doesNotContain("another cluster");
+    }
+
+    @Test
+    void shouldNotFollowALonePrimaryIntoAnotherCluster() throws Exception {
+        String script = repair("""
+            <a> 127.0.0.1:1@11 myself,master - 0 0 1 connected 0-16383
+            <d> :0@0 slave,noaddr <a> 0 0 1 disconnected
+            """ + STRAY);
+        String moved = """
+            <a> 127.0.0.1:1@11 myself,master - 0 0 1 connected
+            <b> 127.0.0.2:2@12 master - 0 0 2 connected 0-16383
+            """;
+
+        assertThat(run(script, moved, "", "--allow=data-loss").out()).contains("no node of the dump owns a slot");
+        assertThat(changes()).isEmpty();
+    }
+
+    @Test
     void shouldSayFirstWhetherItActs() throws Exception {
         assertThat(repair(OPEN))
                 .startsWith("#!/bin/sh\n# Without --allow, this script is a dry run")

@@ -40,13 +40,17 @@ ensure_claims_lose() {
     done
 }
 
-# require_known_cluster MEMBER: stops if the member lists none of its peers of the dump. A node keeps its id in another
-# cluster. Each line of $known_peers has the ids of a member and of one of its peers.
+# require_known_cluster MEMBER: stops if the member may have left the cluster of the dump. A node keeps its id in another
+# cluster. Each line of $known_peers has the ids of a member and of one of its peers. $known_nodes has all ids.
 require_known_cluster() {
     look "$1"
     former_peers=$(say "${known_peers-}" | awk -v id="${1%%@*}" '$1 "" == id { print $2 }')
     [ -z "$former_peers" ] || [ "$(unlisted_nodes "$former_peers" "$view")" != "$former_peers" ] \
         || stop "${1#*@} lists no other node of the dump, and can be in another cluster now. Collect and check again"
+    slot_owners=$(say "$view" | awk '$9 ~ /^[0-9]/')
+    [ -n "${known_nodes-}" ] && [ -n "$slot_owners" ] || return 0
+    [ "$(unlisted_nodes "$slot_owners" "$known_nodes")" != "$slot_owners" ] \
+        || stop "${1#*@} can be in another cluster now: there, no node of the dump owns a slot. Collect and check again"
 }
 
 # rejoin STRAY MEMBER SLOT: makes a node that lost its nodes.conf a replica of the owner of the slot.
