@@ -178,6 +178,7 @@ class OutdatedReportIT {
 
             loseNodesConf(operator, stray);
             String outdated = operator.awaitReport("stray-node.*REPLICATE", stray);
+            String outdatedScript = operator.nodes("check --repair");
             String keys = stray.text("DBSIZE");
             primary.text("FLUSHALL");
             primary.text("CLUSTER", "RESET");
@@ -186,6 +187,9 @@ class OutdatedReportIT {
             assertThat(follow(operator, outdated, "CLUSTER MEET 1"))
                     .startsWith("Stop unless it ")
                     .contains("another cluster");
+            if (shards == 1) { // Otherwise the script can ask a member that has not moved.
+                assertThat(refusal(operator, outdatedScript)).contains("no node of the dump owns a slot");
+            }
             assertThat(stray.view().nodes()).hasSize(1);
             assertThat(stray.text("DBSIZE")).isEqualTo(keys).isNotEqualTo("0");
         }

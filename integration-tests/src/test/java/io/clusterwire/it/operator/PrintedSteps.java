@@ -54,12 +54,11 @@ final class PrintedSteps {
         if (note.startsWith("Stop if it lists other nodes")) {
             return view.nodes().size() > 1;
         }
-        if (note.startsWith("Stop unless it lists ")) {
-            return view.nodes().stream()
-                    .noneMatch(node -> note.contains(node.id().toString().substring(0, 8)));
-        }
-        if (note.startsWith("Stop unless it owns ")) {
-            return !note.contains(" slots " + view.myself().orElseThrow().slots() + " (");
+        if (note.startsWith("Stop unless it owns slot ")) {
+            boolean listsPeer = view.nodes().stream()
+                    .anyMatch(node -> note.contains(node.id().toString().substring(0, 8)));
+            return !view.myself().orElseThrow().slots().contains(number("owns slot (\\d+)", note))
+                    || (note.contains("and lists") && !listsPeer);
         }
         if (note.startsWith("Stop if this node is a primary")) {
             return flagged(view)

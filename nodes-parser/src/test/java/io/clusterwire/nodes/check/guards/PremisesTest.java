@@ -238,10 +238,10 @@ class PremisesTest {
     @Test
     void shouldAskThePrimaryOfAStrayNodeForItsCluster() {
         assertThat(notes(HEALTHY.noAddress(5).failed(4).at(1), LONE))
-                .contains("Stop unless it lists d001d001 or d003d003 or d006d006."
+                .contains("Stop unless it owns slot 100, and lists d001d001 or d003d003 or d006d006."
                         + " Otherwise it can be in another cluster now.");
         assertThat(notes(EMPTY.primary(1, "0-16383").replica(4, 1).noAddress(4).at(1), LONE))
-                .contains("Stop unless it owns slots 0-16383 (16384). Otherwise it can be in another cluster now.");
+                .contains("Stop unless it owns slot 0. Otherwise it can be in another cluster now.");
     }
 
     private static List<String> notes(String... texts) {

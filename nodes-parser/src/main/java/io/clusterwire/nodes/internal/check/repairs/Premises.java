@@ -190,7 +190,7 @@ public final class Premises {
     }
 
     /** A stray node joins whichever cluster the primary of its shard is in now. */
-    static RepairStep askForPeers(NodeCli primary, ViewFacts cluster, ClusterNode shard) {
+    static RepairStep askForPeers(NodeCli primary, ViewFacts cluster, int slot) {
         List<String> peers = cluster.view.nodes().stream()
                 .filter(node -> ViewFacts.isHealthy(node) && !node.id().equals(primary.id()))
                 .map(ClusterNode::id)
@@ -198,9 +198,9 @@ public final class Premises {
                 .limit(NAMED_PEERS)
                 .map(Findings::shortId)
                 .toList();
-        String premise =
-                peers.isEmpty() ? "it owns " + Findings.slots(shard.slots()) : "it lists " + String.join(" or ", peers);
-        String note = "Stop unless " + premise + ". Otherwise it can be in another cluster now.";
+        String note = "Stop unless it owns slot " + slot
+                + (peers.isEmpty() ? "" : ", and lists " + String.join(" or ", peers))
+                + ". Otherwise it can be in another cluster now.";
         return primary.step(Risk.NONE, note, "CLUSTER NODES");
     }
 
