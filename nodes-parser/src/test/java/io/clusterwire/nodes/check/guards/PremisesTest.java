@@ -209,6 +209,22 @@ class PremisesTest {
     }
 
     @Test
+    void shouldNotGiveUpAShardBecauseANewerListingHasOnlyThePrimaries() {
+        Listing failed = HEALTHY.failed(2);
+        String whole = failed.lastPong(3, 1000).at(1);
+        String primaries = failed.lastPong(3, 2000).without(4, 5, 6).at(1);
+
+        assertThat(actions(primaries, whole)).containsExactly("promote id2 FORCE - 5");
+        assertThat(actions(whole, primaries)).isEmpty();
+        assertThat(commands(FAILED_PRIMARY, primaries, HEALTHY.lastPong(3, 1000).at(1)))
+                .as("the newer listing shows the failure")
+                .isEmpty();
+        assertThat(actions(primaries + assigned(16384) + "cluster_known_nodes:3\n", whole))
+                .as("the replicas have been removed")
+                .anyMatch(action -> action.contains("replace_shard"));
+    }
+
+    @Test
     void shouldJoinPrimariesThatHaveForgottenEachOtherInAnyOrderOfTheViews() {
         Listing all = HEALTHY.without(4, 5, 6);
         String first = all.without(2).at(1);

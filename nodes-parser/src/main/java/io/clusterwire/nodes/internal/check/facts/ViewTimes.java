@@ -1,7 +1,10 @@
 package io.clusterwire.nodes.internal.check.facts;
 
+import io.clusterwire.nodes.ClusterInfo;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.NodeRole;
+import io.clusterwire.nodes.dump.Dump;
 import io.clusterwire.nodes.dump.Observation;
 import io.clusterwire.slot.NodeId;
 import java.util.HashMap;
@@ -12,33 +15,61 @@ import java.util.stream.Stream;
 
 /** Orders the views of one node by their ping and pong times, which are all from that node's clock. */
 public final class ViewTimes {
-    private record Dated(ClusterView view, long time) {}
+    private record Dated(Dump dump, ClusterView view, long time) {}
 
     private final Map<NodeId, Dated> newest = new HashMap<>();
 
     public ViewTimes(Stream<Observation> observations) {
         observations
                 .filter(each -> !each.isOutdated())
-                .flatMap(each -> each.dump().view().stream())
-                .forEach(this::add);
+                .map(Observation::dump)
+                .forEach(dump -> dump.view().ifPresent(view -> add(dump, view)));
     }
 
-    private void add(ClusterView view) {
-        Dated dated = new Dated(view, lastTime(timedPeers(view)));
+    private void add(Dump dump, ClusterView view) {
+        Dated dated = new Dated(dump, view, lastTime(timedPeers(view)));
         view.myself()
                 .ifPresent(node -> newest.merge(node.id(), dated, (one, next) -> one.time > next.time ? one : next));
     }
 
-    /** Whether the node of this view has printed a newer one. False if the view has no times. */
+    /**
+     * Whether the node of this view has printed a newer one. False if the view has no times, and if the newer one shows
+     * no change but may only hide the replicas.
+     */
     public boolean isSuperseded(Observation observation) {
-        return observation.dump().view().flatMap(this::newerThan).isPresent();
+        ClusterView view = observation.dump().view().orElse(null);
+        return view != null
+                && newerThan(view)
+                        .filter(newer -> !mayHideReplicas(newer.dump, view) || showsChange(newer.view, view))
+                        .isPresent();
     }
 
     /** Whether the node's newest view has a line that this view lacks, or that shows a change. */
     boolean isContradicted(ClusterView view) {
-        return newerThan(view).stream()
-                .flatMap(newer -> newer.nodes().stream())
-                .anyMatch(now -> view.node(now.id())
+        return newerThan(view).filter(newer -> showsChange(newer.view, view)).isPresent();
+    }
+
+    /**
+     * Whether a listing has no replica, and lacks one that an earlier view of its node has. The output of
+     * {@code grep master} looks whole, unless CLUSTER INFO counts the members.
+     */
+    static boolean mayHideReplicas(Dump dump, ClusterView earlier) {
+        ClusterView view = dump.view().orElseThrow();
+        ClusterInfo info = dump.context().info();
+        return (info == null || info.number("cluster_known_nodes").isEmpty())
+                && view.nodes().stream().noneMatch(ViewTimes::isReplica)
+                && earlier.nodes().stream()
+                        .anyMatch(
+                                node -> isReplica(node) && view.node(node.id()).isEmpty());
+    }
+
+    private static boolean isReplica(ClusterNode node) {
+        return node.role() == NodeRole.REPLICA;
+    }
+
+    private static boolean showsChange(ClusterView newer, ClusterView older) {
+        return newer.nodes().stream()
+                .anyMatch(now -> older.node(now.id())
                         .filter(before -> stateOf(before).equals(stateOf(now)))
                         .isEmpty());
     }
@@ -55,7 +86,7 @@ public final class ViewTimes {
                 node.importing());
     }
 
-    private Optional<ClusterView> newerThan(ClusterView view) {
+    private Optional<Dated> newerThan(ClusterView view) {
         Dated other = view.myself().map(node -> newest.get(node.id())).orElse(null);
         long time = lastTime(timedPeers(view));
         if (other == null || time == 0 || time >= other.time) {
@@ -67,7 +98,7 @@ public final class ViewTimes {
                         .node(peer.id())
                         .filter(line -> lastTime(line) <= time)
                         .isPresent());
-        return mayFollowForget ? Optional.empty() : Optional.of(other.view);
+        return mayFollowForget ? Optional.empty() : Optional.of(other);
     }
 
     /** Leaves out the node's own line, which can keep an old time, also after a reset. */
