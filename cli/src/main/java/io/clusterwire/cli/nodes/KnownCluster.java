@@ -19,12 +19,7 @@ final class KnownCluster {
 
     /** Returns the assignments of {@code known_peers} and {@code known_nodes}, or "" if no step needs them. */
     static String assignments(List<Diagnosis.Action> actions, Collection<Observation> observations) {
-        List<NodeId> members = actions.stream()
-                .filter(action -> action.name().equals("rejoin"))
-                .map(action -> action.arguments().get(1))
-                .map(member -> NodeId.parse(member.substring(0, member.indexOf('@'))))
-                .distinct()
-                .toList();
+        List<NodeId> members = ids(actions, "rejoin", 1).toList();
         if (members.isEmpty()) {
             return "";
         }
@@ -33,15 +28,24 @@ final class KnownCluster {
                 .toList();
         Stream<String> pairs =
                 members.stream().flatMap(member -> peersOf(member, views).map(peer -> member + " " + peer));
-        // An earlier step can give slots to a stray node.
-        Stream<String> nodes = views.stream()
-                .filter(view -> view.nodes().size() == 1
-                        || members.stream().anyMatch(member -> view.node(member).isPresent()))
+        Stream<NodeId> listed = views.stream()
+                .filter(view ->
+                        members.stream().anyMatch(member -> view.node(member).isPresent()))
                 .flatMap(view -> view.nodes().stream())
-                .map(ClusterNode::id)
-                .distinct()
-                .map(NodeId::toString);
+                .map(ClusterNode::id);
+        // An earlier step can give slots to a stray node.
+        Stream<String> nodes =
+                Stream.concat(listed, ids(actions, "restore", 0)).distinct().map(NodeId::toString);
         return assignment("known_peers", pairs) + assignment("known_nodes", nodes);
+    }
+
+    /** The nodes that the actions of one name have as an argument, which is {@code id@address}. */
+    private static Stream<NodeId> ids(List<Diagnosis.Action> actions, String name, int argument) {
+        return actions.stream()
+                .filter(action -> action.name().equals(name))
+                .map(action -> action.arguments().get(argument))
+                .map(node -> NodeId.parse(node.substring(0, node.indexOf('@'))))
+                .distinct();
     }
 
     /** The nodes that each view of the member shows as healthy. An operator or the script may forget the others. */

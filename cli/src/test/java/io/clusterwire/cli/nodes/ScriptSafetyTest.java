@@ -60,6 +60,19 @@ class ScriptSafetyTest extends MockedScripts {
     }
 
     @Test
+    void shouldKnowARestoredNodeButNotAnotherClusterOfOneNode() {
+        String lost = """
+            <a> 127.0.0.1:1@11 myself,master - 0 0 1 connected 0-9 20-16383
+            <b> 127.0.0.5:5@15 master,fail - 0 0 2 disconnected 10-19
+            <d> 127.0.0.6:6@16 slave,fail <b> 0 0 2 disconnected
+            """;
+        String second = "\n<f> 127.0.0.6:6@16 myself,master - 0 0 0 connected\n";
+        String foreign = "\n<c> 127.0.0.3:3@13 myself,master - 0 0 1 connected 0-16383\n";
+
+        assertThat(repair(lost + STRAY + second + foreign)).contains(ids("known_nodes='<a>\n<b>\n<d>\n<e>'\n"));
+    }
+
+    @Test
     void shouldSayFirstWhetherItActs() throws Exception {
         assertThat(repair(OPEN))
                 .startsWith("#!/bin/sh\n# Without --allow, this script is a dry run")
