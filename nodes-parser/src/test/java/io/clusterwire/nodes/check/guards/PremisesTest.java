@@ -225,6 +225,18 @@ class PremisesTest {
     }
 
     @Test
+    void shouldNotRestoreAStrayNodeOverAReplicaThatANewerListingHides() {
+        Listing lost = HEALTHY.noAddress(2);
+        String whole = lost.lastPong(3, 1000).at(1);
+        String primaries = lost.lastPong(3, 2000).without(4, 5, 6).at(1);
+
+        assertThat(actions(primaries, whole, LONE))
+                .isEqualTo(actions(whole, LONE))
+                .isNotEmpty();
+        assertThat(commands(STRAY_NODE, whole, primaries, LONE)).isEmpty();
+    }
+
+    @Test
     void shouldJoinPrimariesThatHaveForgottenEachOtherInAnyOrderOfTheViews() {
         Listing all = HEALTHY.without(4, 5, 6);
         String first = all.without(2).at(1);
