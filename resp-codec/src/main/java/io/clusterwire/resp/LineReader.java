@@ -114,7 +114,16 @@ abstract class LineReader {
 
     /** {@return the exception for the bytes at {@code index}, which later calls throw again} */
     final RespException fail(Kind kind, ByteBuf in, int index, String expected) {
-        RespException failure = RespException.of(kind, offset(index), in, index, expected);
+        return fail(RespException.of(kind, offset(index), in, index, expected));
+    }
+
+    /** {@return the exception for a bad end of a line} {@code invalid} is the error for bad content of that line. */
+    RespException failLineEnd(ByteBuf in, int index, String expected, Kind invalid) {
+        return fail(Kind.CRLF, in, index, expected);
+    }
+
+    /** {@return the exception, which later calls throw again} */
+    final RespException fail(RespException failure) {
         error = failure;
         // Differs from every reader index, so that the next call finds the error.
         origin += consumed + 1;
@@ -216,7 +225,7 @@ abstract class LineReader {
         }
         searched = 0;
         if (in.getByte(at) != '\r' || in.getByte(at + 1) != '\n') {
-            throw fail(Kind.CRLF, in, at, "CR LF at the end of the line");
+            throw failLineEnd(in, at, "CR LF at the end of the line", tooLong);
         }
         return at;
     }

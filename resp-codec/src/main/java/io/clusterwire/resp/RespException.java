@@ -25,6 +25,9 @@ public final class RespException extends RuntimeException {
     /** The byte that a server names in its error reply. */
     private final char found;
 
+    /** What servers send after {@code Protocol error: }, if the kind does not determine it; otherwise null. */
+    private final @Nullable String serverReason;
+
     /**
      * Creates an exception.
      *
@@ -33,22 +36,44 @@ public final class RespException extends RuntimeException {
      * @param detail the message without the offset
      */
     public RespException(Kind kind, long offset, String detail) {
-        this(kind, offset, detail, '\0');
+        this(kind, offset, detail, '\0', null);
     }
 
-    private RespException(Kind kind, long offset, String detail, char found) {
+    private RespException(Kind kind, long offset, String detail, char found, @Nullable String serverReason) {
         super(detail + " at byte " + offset);
         this.kind = kind;
         this.offset = offset;
         this.detail = detail;
         this.found = found;
+        this.serverReason = serverReason;
     }
 
     /** Creates an exception for the bytes at {@code index}. */
     static RespException of(Kind kind, long offset, ByteBuf in, int index, String expected) {
+        return of(kind, offset, in, index, expected, null);
+    }
+
+    /**
+     * Creates an exception for a bad line end in a request.
+     *
+     * @param invalid the error for an invalid number in this header; {@link Kind#CRLF} for the end of an argument
+     */
+    static RespException ofRequestLineEnd(long offset, ByteBuf in, int index, String expected, Kind invalid) {
+        // Servers look for the CR of a header, so a lone LF is a part of its number for them.
+        boolean isInNumber = invalid != Kind.CRLF && in.getByte(index) == '\n';
+        String reason = isInNumber ? invalid.serverText : "invalid CRLF in request";
+        return of(Kind.CRLF, offset, in, index, expected, reason);
+    }
+
+    private static RespException of(
+            Kind kind, long offset, ByteBuf in, int index, String expected, @Nullable String serverReason) {
         char found = index < in.writerIndex() ? (char) in.getUnsignedByte(index) : 0;
         return new RespException(
-                kind, offset, kind.description + ": " + quote(in, index) + " (expected: " + expected + ")", found);
+                kind,
+                offset,
+                kind.description + ": " + quote(in, index) + " (expected: " + expected + ")",
+                found,
+                serverReason);
     }
 
     /** {@return the kind of the error} */
@@ -71,12 +96,13 @@ public final class RespException extends RuntimeException {
      * bulk length}} Null for errors in replies, and for requests that servers do not reject.
      */
     public @Nullable String serverText() {
-        if (kind.serverText == null) {
+        String reason = serverReason == null ? kind.serverText : serverReason;
+        if (reason == null) {
             return null;
         }
         // As servers do, which cannot send a line end within an error.
         char shown = found == '\r' || found == '\n' ? ' ' : found;
-        return "ERR Protocol error: " + kind.serverText.replace('%', shown);
+        return "ERR Protocol error: " + reason.replace('%', shown);
     }
 
     /** {@return the bytes from {@code index} to the end of the line, at most 64, escaped and in quotes} */

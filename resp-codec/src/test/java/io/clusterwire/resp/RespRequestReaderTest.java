@@ -31,12 +31,26 @@ class RespRequestReaderTest {
         "'*1\r\n:1\r\n', 'ERR Protocol error: expected ''$'', got '':'''",
         "'*1\r\n\n', 'ERR Protocol error: expected ''$'', got '' '''",
         "'GET \"a\r\n', ERR Protocol error: unbalanced quotes in request",
-        "'*1\r\n$1\r\naXY',"
+        "'*1\r\n$1\r\naXY', ERR Protocol error: invalid CRLF in request",
+        "'*1\r\n$1\r\na\n*', ERR Protocol error: invalid CRLF in request",
+        "'*1\rX', ERR Protocol error: invalid CRLF in request",
+        "'*1\r\n$1\rX', ERR Protocol error: invalid CRLF in request",
+        "'*1\n$1\r\n', ERR Protocol error: invalid multibulk length",
+        "'*1\r\n$1\na\r\n', ERR Protocol error: invalid bulk length"
     })
     void shouldReturnErrorTextOfServers(String request, String text) {
         assertThatThrownBy(() -> reader.next(bytes(request)))
                 .isInstanceOfSatisfying(
                         RespException.class, e -> assertThat(e.serverText()).isEqualTo(text));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"$1\r\naXY", "*1\rX", "*1\n$1\r\n", "+OK\n"})
+    void shouldReturnNoServerTextForLineEndOfReply(String reply) {
+        assertThatThrownBy(() -> new RespReader().skip(bytes(reply))).isInstanceOfSatisfying(RespException.class, e -> {
+            assertThat(e.kind()).isEqualTo(RespException.Kind.CRLF);
+            assertThat(e.serverText()).isNull();
+        });
     }
 
     @ParameterizedTest
