@@ -29,6 +29,17 @@ abstract class CommandWriter {
     }
 
     /**
+     * {@return the buffer that {@link #wrap} has set} Code that only has the writer can use its writer index to take
+     * back an aggregate that it could not complete.
+     *
+     * @throws IllegalStateException if no buffer has been set
+     * @since 0.1.0-M15
+     */
+    public ByteBuf buffer() {
+        return window.destination();
+    }
+
+    /**
      * Checks that the last command is complete.
      *
      * @return this writer
@@ -42,7 +53,7 @@ abstract class CommandWriter {
     }
 
     /**
-     * Abandons an incomplete command. Bytes of it that are in the buffer stay there.
+     * Abandons an incomplete command. The buffer keeps no part of it.
      *
      * @return this writer
      */
@@ -59,14 +70,18 @@ abstract class CommandWriter {
      * @throws IllegalArgumentException if the number is not positive
      */
     public RespWriter command(int arguments) {
+        begin(arguments);
+        missing = arguments;
+        return self();
+    }
+
+    private void begin(int arguments) {
         if (arguments < 1) {
             throw new IllegalArgumentException("arguments: " + arguments + " (expected: 1 or more, the name included)");
         }
         finish();
         window.open();
         window.header('*', arguments);
-        missing = arguments;
-        return self();
     }
 
     /**
@@ -77,10 +92,11 @@ abstract class CommandWriter {
      * @throws IllegalArgumentException if there are no words
      */
     public RespWriter command(String... words) {
-        command(words.length);
+        begin(words.length);
         for (String word : words) {
-            argument(word);
+            window.lengthPrefixed('$', Objects.requireNonNull(word, "word"));
         }
+        window.commit();
         return self();
     }
 
@@ -92,10 +108,11 @@ abstract class CommandWriter {
      * @throws IllegalArgumentException if there are no words
      */
     public RespWriter command(byte[]... words) {
-        command(words.length);
+        begin(words.length);
         for (byte[] word : words) {
-            argument(word);
+            window.lengthPrefixed('$', Objects.requireNonNull(word, "word"));
         }
+        window.commit();
         return self();
     }
 
@@ -106,9 +123,10 @@ abstract class CommandWriter {
      * @return this writer
      */
     public RespWriter argument(byte[] bytes) {
-        requireMissing();
+        Objects.requireNonNull(bytes, "bytes");
+        int rest = beginArgument();
         window.lengthPrefixed('$', bytes);
-        return argumentWritten();
+        return endArgument(rest);
     }
 
     /**
@@ -121,9 +139,9 @@ abstract class CommandWriter {
      */
     public RespWriter argument(ByteBuf source, int index, int length) {
         BufferCopy.checkReadable(source, index, length);
-        requireMissing();
+        int rest = beginArgument();
         window.lengthPrefixed('$', source, index, length);
-        return argumentWritten();
+        return endArgument(rest);
     }
 
     /**
@@ -134,9 +152,9 @@ abstract class CommandWriter {
      */
     public RespWriter argument(CharSequence text) {
         Objects.requireNonNull(text, "text");
-        requireMissing();
+        int rest = beginArgument();
         window.lengthPrefixed('$', text);
-        return argumentWritten();
+        return endArgument(rest);
     }
 
     /**
@@ -146,9 +164,9 @@ abstract class CommandWriter {
      * @return this writer
      */
     public RespWriter argument(long value) {
-        requireMissing();
+        int rest = beginArgument();
         window.bulk(value);
-        return argumentWritten();
+        return endArgument(rest);
     }
 
     /**
@@ -162,9 +180,9 @@ abstract class CommandWriter {
         if (Double.isNaN(value)) {
             throw new IllegalArgumentException("argument: NaN (expected: a number or an infinity)");
         }
-        requireMissing();
+        int rest = beginArgument();
         window.bulk(value);
-        return argumentWritten();
+        return endArgument(rest);
     }
 
     /**
@@ -184,14 +202,22 @@ abstract class CommandWriter {
         return self();
     }
 
-    private void requireMissing() {
-        if (missing == 0) {
+    /**
+     * {@return the number of arguments after this one} No command is open until {@link #endArgument}, so a failure in
+     * between abandons the command: nothing may follow half an argument.
+     */
+    private int beginArgument() {
+        int rest = missing - 1;
+        if (rest < 0) {
             throw new IllegalStateException("argument outside a command (expected: a call of command first)");
         }
+        missing = 0;
+        return rest;
     }
 
-    private RespWriter argumentWritten() {
-        if (--missing == 0) {
+    private RespWriter endArgument(int rest) {
+        missing = rest;
+        if (rest == 0) {
             window.commit();
         }
         return self();

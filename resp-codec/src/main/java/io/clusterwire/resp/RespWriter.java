@@ -33,6 +33,16 @@ import java.util.List;
  * change. Text is written as UTF-8, an unpaired surrogate as {@code ?}. Nothing is allocated apart from
  * the array of a command that is given at once. Not thread-safe; reusable.
  *
+ * <p><b>If a call throws, the writer index is where it was before that command or reply.</b> The writer is then ready
+ * for the next one, with two exceptions:
+ *
+ * <ul>
+ *   <li>If {@code argument} rejects a null, NaN or a range outside its source, the command stays incomplete. Pass
+ *       another argument, or call {@link #reset()}. Also call that if your own code throws between two arguments.
+ *   <li>The header and the children of an aggregate are separate calls, so those that were written remain. To remove
+ *       them, save the writer index before the header, and restore it. {@link #value} writes an aggregate in one call.
+ * </ul>
+ *
  * <p>Other threads may read a buffer that is the source of a payload. They must not use the destination, or a slice of
  * it, during a write: like {@link ByteBuf#writeBytes(byte[])}, a write can use its internal NIO view, or grow it.
  *

@@ -23,8 +23,9 @@ import java.util.Objects;
  * }</pre>
  *
  * <p>Arguments are checked before a byte is written. An argument that is out of range, or a command or form that the release does not have,
- * raises {@link IllegalArgumentException}; a release in parentheses is the first that has the command. Not safe for use by several
- * threads.
+ * raises {@link IllegalArgumentException}; a release in parentheses is the first that has the command.
+ * If a method throws, the buffer keeps no part of the command, and the writer is ready for the next one. Not safe for
+ * use by several threads.
  */
 public final class ClusterCommands {
     private final ServerVersion version;
@@ -207,6 +208,7 @@ public final class ClusterCommands {
      * @param primary the primary
      */
     public void replicas(RespWriter out, NodeId primary) {
+        Objects.requireNonNull(primary, "primary");
         arguments.id(cluster(out, 1, version.isAtLeast(5, 0, 0) ? "REPLICAS" : "SLAVES"), primary);
     }
 
@@ -217,6 +219,7 @@ public final class ClusterCommands {
      * @param mode with whose agreement
      */
     public void failover(RespWriter out, Failover mode) {
+        Objects.requireNonNull(mode, "mode");
         if (mode == Failover.DEFAULT) {
             cluster(out, 0, "FAILOVER");
         } else {

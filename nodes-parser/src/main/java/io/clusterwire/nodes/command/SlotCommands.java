@@ -124,6 +124,7 @@ public final class SlotCommands {
      * @param timeout how long to wait, ms, 0 or more
      */
     public void setSlotNode(RespWriter out, int slot, NodeId owner, long timeout) {
+        Objects.requireNonNull(owner, "owner");
         Arguments.require(version.isValkey(8, 0), "CLUSTER SETSLOT with TIMEOUT", version, "valkey-8.0.0");
         check("timeout", timeout, 0, Long.MAX_VALUE);
         arguments.id(setSlot(out, slot, "NODE", 3), owner).argument("TIMEOUT").argument(timeout);
@@ -206,6 +207,9 @@ public final class SlotCommands {
             RespWriter out, String host, int port, List<byte[]> keys, long timeout, MigrateOptions options) {
         Arguments.require(version, "MIGRATE with KEYS", 3, 0, 6);
         check("number of keys", keys.size(), 1, Integer.MAX_VALUE);
+        for (int i = 0; i < keys.size(); i++) {
+            Objects.requireNonNull(keys.get(i), "key");
+        }
         target(out, options.arguments() + 1 + keys.size(), host, port, NO_KEY, timeout, options)
                 .argument("KEYS");
         for (int i = 0; i < keys.size(); i++) {

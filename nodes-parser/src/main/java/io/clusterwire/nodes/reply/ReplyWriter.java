@@ -8,6 +8,7 @@ import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.nodes.Shard;
 import io.clusterwire.nodes.SlotEntry;
 import io.clusterwire.nodes.internal.ClientAddresses;
+import io.clusterwire.nodes.internal.Rollback;
 import io.clusterwire.nodes.text.NodesTextWriter;
 import io.clusterwire.resp.RespWriter;
 import io.netty.buffer.ByteBuf;
@@ -18,7 +19,7 @@ import java.util.Map;
 
 /**
  * Writes the replies to CLUSTER commands as a server of a given release sends them. The protocol
- * is that of the {@link RespWriter}. Stateless.
+ * is that of the {@link RespWriter}. If a method throws, the buffer keeps no part of the reply. Stateless.
  *
  * <p>SLOTS and SHARDS omit what the release omits. A replica without a replication offset, as in a view from CLUSTER NODES, counts as synchronised.
  *
@@ -94,7 +95,7 @@ public final class ReplyWriter {
      */
     public static void writeSlots(
             ClusterView view, ServerVersion version, PreferredEndpoint preferred, RespWriter out) {
-        new SlotsReplyWriter(view, version, preferred, out).write();
+        atomically(out, () -> new SlotsReplyWriter(view, version, preferred, out).write());
     }
 
     /**
@@ -114,7 +115,7 @@ public final class ReplyWriter {
      * @since 0.1.0-M10
      */
     public static void writeSlots(List<SlotEntry> entries, ServerVersion version, RespWriter out) {
-        SlotsReplyWriter.writeEntries(entries, version, out);
+        atomically(out, () -> SlotsReplyWriter.writeEntries(entries, version, out));
     }
 
     /**
@@ -130,7 +131,7 @@ public final class ReplyWriter {
     public static void writeShards(
             ClusterView view, ServerVersion version, PreferredEndpoint preferred, RespWriter out) {
         requireSeven("CLUSTER SHARDS", version);
-        new ShardsReplyWriter(view, version, preferred, out).write();
+        atomically(out, () -> new ShardsReplyWriter(view, version, preferred, out).write());
     }
 
     /**
@@ -150,7 +151,7 @@ public final class ReplyWriter {
      * @since 0.1.0-M10
      */
     public static void writeShards(List<Shard> shards, RespWriter out) {
-        ShardsReplyWriter.writeShards(shards, out);
+        atomically(out, () -> ShardsReplyWriter.writeShards(shards, out));
     }
 
     /**
@@ -163,6 +164,10 @@ public final class ReplyWriter {
      */
     public static void writeLinks(List<ClusterLink> links, ServerVersion version, RespWriter out) {
         requireSeven("CLUSTER LINKS", version);
+        atomically(out, () -> links(links, out));
+    }
+
+    private static void links(List<ClusterLink> links, RespWriter out) {
         out.array(links.size());
         for (ClusterLink link : links) {
             out.map(6);
@@ -172,6 +177,18 @@ public final class ReplyWriter {
             out.bulkString("events").bulkString(link.events());
             out.bulkString("send-buffer-allocated").integer(link.sendBufferAllocated());
             out.bulkString("send-buffer-used").integer(link.sendBufferUsed());
+        }
+    }
+
+    /** Runs the calls that write one reply, and removes their bytes if one of them throws. */
+    private static void atomically(RespWriter out, Runnable calls) {
+        ByteBuf buffer = out.buffer();
+        int start = buffer.writerIndex();
+        try {
+            calls.run();
+        } catch (RuntimeException | Error e) {
+            Rollback.to(start, buffer);
+            throw e;
         }
     }
 

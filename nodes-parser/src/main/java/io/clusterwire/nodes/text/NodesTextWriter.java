@@ -8,6 +8,7 @@ import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.nodes.internal.AuxFields;
 import io.clusterwire.nodes.internal.ClientAddresses;
+import io.clusterwire.nodes.internal.Rollback;
 import io.clusterwire.slot.NodeId;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>What is written is read back as it was. So all methods throw {@link IllegalArgumentException}, and write nothing, for a node that a reader would
  * take for something else: an id with a blank, or a field that starts with a quote. No server has such nodes.
+ * After any other exception, such as for a full buffer, the writer index is unchanged too.
  *
  * <p>An unspecified bus port is written as client port + 10000, as servers assume it, or as 0 if that is no port. Lines are in the order of
  * the view. Writing a CLUSTER NODES text allocates nothing. Stateless.
@@ -54,9 +56,15 @@ public final class NodesTextWriter {
         List<ClusterNode> nodes = view.nodes();
         WritableWords.check(nodes, version, false);
         boolean other = ClientAddresses.usesOtherPorts(view);
-        for (int i = 0; i < nodes.size(); i++) {
-            writeForClient(nodes.get(i), version, other, out);
-            out.writeByte('\n');
+        int start = out.writerIndex();
+        try {
+            for (int i = 0; i < nodes.size(); i++) {
+                writeForClient(nodes.get(i), version, other, out);
+                out.writeByte('\n');
+            }
+        } catch (RuntimeException | Error e) {
+            Rollback.to(start, out);
+            throw e;
         }
     }
 
@@ -68,8 +76,18 @@ public final class NodesTextWriter {
      * @param out appended to; its reader index is not moved
      */
     public static void writeConf(ClusterView view, ServerVersion version, ByteBuf out) {
+        WritableWords.check(view.nodes(), version, true);
+        int start = out.writerIndex();
+        try {
+            conf(view, version, out);
+        } catch (RuntimeException | Error e) {
+            Rollback.to(start, out);
+            throw e;
+        }
+    }
+
+    private static void conf(ClusterView view, ServerVersion version, ByteBuf out) {
         List<ClusterNode> nodes = view.nodes();
-        WritableWords.check(nodes, version, true);
         for (int i = 0; i < nodes.size(); i++) {
             ClusterNode node = nodes.get(i);
             if (!node.hasFlag(ClusterNode.HANDSHAKE)) {
@@ -93,7 +111,13 @@ public final class NodesTextWriter {
      */
     public static void writeNode(ClusterNode node, ServerVersion version, ByteBuf out) {
         WritableWords.check(node, version, false);
-        writeForClient(node, version, false, out);
+        int start = out.writerIndex();
+        try {
+            writeForClient(node, version, false, out);
+        } catch (RuntimeException | Error e) {
+            Rollback.to(start, out);
+            throw e;
+        }
     }
 
     private static void writeForClient(ClusterNode node, ServerVersion version, boolean otherPort, ByteBuf out) {

@@ -6,10 +6,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes small pieces into a buffer with few calls of the buffer, because each call checks bounds and reference count.
  *
- * <p>Pieces go into the array of the destination if it has one, otherwise into an array of this class that is appended
- * when it is full or on {@link #commit()}. Pieces that do not fit are appended at once.
+ * <p>Pieces go into the array of the destination if it has one, otherwise into an array of this class that is copied
+ * when it is full or on {@link #commit()}. Pieces that do not fit are copied at once.
  *
- * <p>The destination must not be used otherwise between {@link #open()} and {@link #commit()}.
+ * <p>Only {@link #commit()} moves the writer index, as its last step. So a write that fails needs no rollback.
+ * The destination must not be used otherwise between {@link #open()} and {@link #commit()}.
  */
 public final class OutputWindow {
     /** Length of the array for destinations without one (in bytes). */
@@ -24,8 +25,10 @@ public final class OutputWindow {
     private int at;
     /** Index after the last free byte. */
     private int end = STAGE;
-    /** Where the destination starts in its own array; while {@link #stage} is used, the destination's writer index. */
+    /** Where the destination starts in its own array; while {@link #stage} is used, where that goes in it. */
     private int offset;
+    /** The destination's writer index at {@link #open()}. */
+    private int writerIndex;
 
     private @Nullable ByteBuf out;
     private @Nullable TextEncoder encoder;
@@ -40,7 +43,7 @@ public final class OutputWindow {
     }
 
     /** {@return the destination} */
-    private ByteBuf destination() {
+    public ByteBuf destination() {
         ByteBuf destination = out;
         if (destination == null) {
             throw new IllegalStateException("no buffer to write to (expected: a call of wrap first)");
@@ -51,6 +54,13 @@ public final class OutputWindow {
     /** Starts at the writer index of the destination. Pieces that were not committed are discarded. */
     public void open() {
         ByteBuf destination = destination();
+        int index = Words.writerIndex(destination);
+        writerIndex = index;
+        moveTo(destination, index);
+    }
+
+    /** Lets the next piece start at an index of the destination. */
+    private void moveTo(ByteBuf destination, int index) {
         if (destination.hasArray()) {
             byte[] array = destination.array();
             // Storing a reference costs a write barrier of the garbage collector (WriteCommandBenchmark, command ping).
@@ -58,15 +68,15 @@ public final class OutputWindow {
                 bytes = array;
             }
             offset = destination.arrayOffset();
-            at = offset + destination.writerIndex();
+            at = offset + index;
             end = offset + destination.capacity();
         } else {
-            openStage(destination);
+            openStage(index);
         }
     }
 
-    private void openStage(ByteBuf destination) {
-        offset = Words.writerIndex(destination);
+    private void openStage(int index) {
+        offset = index;
         if (bytes != stage) {
             bytes = stage;
         }
@@ -77,29 +87,39 @@ public final class OutputWindow {
     /** Moves the writer index of the destination after all pieces. */
     public void commit() {
         ByteBuf destination = destination();
-        if (bytes != stage ? destination.array() != bytes : Words.writerIndex(destination) != offset) {
+        destination.writerIndex(store(destination));
+    }
+
+    /** Puts all pieces into the destination, and returns the index after them. Continue with {@link #moveTo}. */
+    private int store(ByteBuf destination) {
+        if (bytes != stage ? destination.array() != bytes : Words.writerIndex(destination) != writerIndex) {
             throw new IllegalStateException("the buffer was changed while a command was half-built"
                     + " (expected: no other use until the command is complete)");
         }
         if (bytes != stage) {
-            destination.writerIndex(at - offset);
-        } else if (at > 0) {
-            BufferCopy.append(stage, at, destination);
-            offset += at;
-            at = 0;
+            return at - offset;
         }
+        if (at > 0) {
+            BufferCopy.putPadded(stage, at, destination, offset);
+        }
+        return offset + at;
     }
 
     /** Provides space for a piece and returns its index. May change {@link #bytes}. */
     private int reserve() {
         if (!fits(0)) {
-            commit();
-            open();
-            if (!fits(0)) {
-                openStage(destination());
-            }
+            refill();
         }
         return at;
+    }
+
+    private void refill() {
+        ByteBuf destination = destination();
+        int index = store(destination);
+        moveTo(destination, index);
+        if (!fits(0)) {
+            openStage(index);
+        }
     }
 
     /** {@return whether there is space for a payload and a piece before and after it} */
@@ -194,9 +214,8 @@ public final class OutputWindow {
             System.arraycopy(source, 0, bytes, at, count);
             at += count;
         } else {
-            commit();
-            destination().writeBytes(source, 0, count);
-            open();
+            ByteBuf destination = destination();
+            moveTo(destination, BufferCopy.put(source, count, destination, store(destination)));
         }
     }
 
@@ -205,9 +224,8 @@ public final class OutputWindow {
             BufferCopy.get(source, index, bytes, at, count);
             at += count;
         } else {
-            commit();
-            BufferCopy.append(source, index, count, destination(), stage);
-            open();
+            ByteBuf destination = destination();
+            moveTo(destination, BufferCopy.put(source, index, count, destination, store(destination), stage));
         }
     }
 
@@ -239,25 +257,25 @@ public final class OutputWindow {
     private void longText(char type, CharSequence text, TextEncoder chunks, int from, int encoded) {
         long least = (long) encoded + text.length() - from;
         header(type, least);
-        commit();
         ByteBuf destination = destination();
-        int start = destination.writerIndex();
-        destination.ensureWritable(Math.toIntExact(least + 2));
-        destination.writeBytes(chunks.bytes, 0, encoded);
+        int start = store(destination);
+        BufferCopy.makeRoom(destination, start, Math.toIntExact(least + 2));
+        int after = BufferCopy.put(chunks.bytes, encoded, destination, start);
         for (int next = from; next < text.length(); ) {
             int last = chunks.chunkEnd(text, next);
-            destination.writeBytes(chunks.bytes, 0, chunks.encode(text, next, last));
+            after = BufferCopy.put(chunks.bytes, chunks.encode(text, next, last), destination, after);
             next = last;
         }
-        int count = destination.writerIndex() - start;
+        int count = after - start;
         if (count != least) {
             int before = IntegerPrinter.printedLength(least);
             int digits = IntegerPrinter.printedLength(count);
-            BufferCopy.shift(destination, start, digits - before, stage);
+            BufferCopy.shift(destination, start, after, digits - before, stage);
+            after += digits - before;
             IntegerPrinter.header(type, count, stage, 0);
             destination.setBytes(start - before - 3, stage, 0, digits + 3);
         }
-        open();
+        moveTo(destination, after);
         crlf();
     }
 
