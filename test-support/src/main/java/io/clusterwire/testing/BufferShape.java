@@ -3,6 +3,7 @@ package io.clusterwire.testing;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.CompositeByteBuf;
 import io.netty.buffer.Unpooled;
+import java.nio.ByteOrder;
 
 /**
  * Buffers of different kinds with the same readable bytes. Every method that takes a {@link ByteBuf} is tested with all of them.
@@ -71,6 +72,24 @@ public enum BufferShape {
         @Override
         public ByteBuf of(byte... bytes) {
             return compositeSplitAt(bytes, bytes.length / 2);
+        }
+    },
+    /** A composite with as many components as it may have. When it grows, it merges them, and then has an array. */
+    COMPOSITE_THAT_MERGES {
+        @Override
+        public ByteBuf of(byte... bytes) {
+            int half = bytes.length / 2;
+            return Unpooled.compositeBuffer(2)
+                    .addComponent(true, Unpooled.copiedBuffer(bytes, 0, half))
+                    .addComponent(true, Unpooled.copiedBuffer(bytes, half, bytes.length - half));
+        }
+    },
+    /** Has the order that Netty takes over from a little-endian {@code ByteBuffer}. */
+    LITTLE_ENDIAN {
+        @Override
+        @SuppressWarnings("deprecation")
+        public ByteBuf of(byte... bytes) {
+            return DIRECT.of(bytes).order(ByteOrder.LITTLE_ENDIAN);
         }
     },
     /** Refuses {@code array()}, {@code memoryAddress()} and every NIO view. */
