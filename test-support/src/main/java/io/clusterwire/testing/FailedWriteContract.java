@@ -100,7 +100,7 @@ public abstract class FailedWriteContract<W> {
 
         void writeIntoEachShape() {
             for (ByteBuf out : growingBuffers()) {
-                item.write(writer, out, caller);
+                item.write(newWriter(), out, caller); // A used writer has larger arrays, and takes other paths.
                 assertEquals(whole, out, () -> name + " into " + out);
                 out.release();
             }
