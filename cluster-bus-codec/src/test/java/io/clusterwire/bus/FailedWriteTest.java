@@ -5,8 +5,8 @@ import io.clusterwire.testing.FailedWriteContract;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 
 class FailedWriteTest extends FailedWriteContract<BusFrameWriter> {
@@ -31,8 +31,8 @@ class FailedWriteTest extends FailedWriteContract<BusFrameWriter> {
     }
 
     @Override
-    protected Set<String> otherMethods() {
-        return Set.of("BusFrame.wrap", "BusFrameSplitter.next");
+    protected List<String> otherMethods() {
+        return List.of("BusFrame.wrap", "BusFrameSplitter.next");
     }
 
     @Override

@@ -17,11 +17,11 @@ import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotRange;
 import io.clusterwire.slot.SlotSet;
 import io.clusterwire.testing.FailedWriteContract;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,8 +47,8 @@ class FailedWriteTest extends FailedWriteContract<RespWriter> {
     }
 
     @Override
-    protected Set<String> otherMethods() {
-        return Set.of(
+    protected List<String> otherMethods() {
+        return List.of(
                 "NodesTextReader.parse", "NodesTextReader.parseLenient", "RedirectCursor.read", "SlotTableReader.read");
     }
 
@@ -127,9 +127,9 @@ class FailedWriteTest extends FailedWriteContract<RespWriter> {
     }
 
     private static RespValue value(Consumer<RespWriter> reply) {
-        RespWriter writer = new RespWriter().wrap(Unpooled.buffer());
-        reply.accept(writer);
-        return new RespValueReader(_push -> {}).next(writer.buffer());
+        ByteBuf out = Unpooled.buffer();
+        reply.accept(new RespWriter().wrap(out));
+        return new RespValueReader(_push -> {}).next(out);
     }
 
     private static final class Items {

@@ -29,17 +29,6 @@ abstract class CommandWriter {
     }
 
     /**
-     * {@return the buffer that {@link #wrap} has set} Code that only has the writer can use its writer index to take
-     * back an aggregate that it could not complete.
-     *
-     * @throws IllegalStateException if no buffer has been set
-     * @since 0.1.0-M15
-     */
-    public ByteBuf buffer() {
-        return window.destination();
-    }
-
-    /**
      * Checks that the last command is complete.
      *
      * @return this writer

@@ -94,6 +94,7 @@ public final class RespException extends RuntimeException {
     /**
      * {@return the error that a server sends in reply to such a request before it closes the connection, for example {@code ERR Protocol error: invalid
      * bulk length}} Null for errors in replies, and for requests that servers do not reject.
+     * For an LF without CR in a header, it is the error that servers send when the next CR has arrived.
      */
     public @Nullable String serverText() {
         String reason = serverReason == null ? kind.serverText : serverReason;

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Writes commands, as clients send them, and replies, as servers send them, into a buffer of the caller.
@@ -23,7 +24,8 @@ import java.util.List;
  * }</pre>
  *
  * <p>A command states the number of its arguments, and is in the buffer when the last one is written. Until then the buffer must not be used
- * otherwise, and every other method except {@link #reset()} throws {@link IllegalStateException}. A reply is in the buffer when the method returns. The
+ * otherwise, and a call that writes anything else or changes a setting throws {@link IllegalStateException}.
+ * A reply is in the buffer when the method returns. The
  * children of an aggregate follow its header: {@code array(2)} and two replies, {@code map(1)} and two replies.
  *
  * <p>With {@link #protocol(int) protocol} 2, which is the default, replies are converted as servers convert them for RESP2 clients: see each method. Types that
@@ -34,13 +36,14 @@ import java.util.List;
  * the array of a command that is given at once. Not thread-safe; reusable.
  *
  * <p><b>If a call throws, the writer index is where it was before that command or reply.</b> The writer is then ready
- * for the next one, with two exceptions:
+ * for the next one. Take care with an item that you write in several calls:
  *
  * <ul>
- *   <li>If {@code argument} rejects a null, NaN or a range outside its source, the command stays incomplete. Pass
- *       another argument, or call {@link #reset()}. Also call that if your own code throws between two arguments.
- *   <li>The header and the children of an aggregate are separate calls, so those that were written remain. To remove
- *       them, save the writer index before the header, and restore it. {@link #value} writes an aggregate in one call.
+ *   <li>A command stays incomplete if {@code argument} rejects a null, NaN or a range outside its source, or if any
+ *       other code throws between two arguments. Continue the command, or call {@link #reset()}. After any other
+ *       exception of {@code argument}, such as for a full buffer, the command is abandoned.
+ *   <li>The header and the children of an aggregate are separate calls, so those that were written remain. To avoid
+ *       that, make the calls in {@link #atomically}, or write a {@link #value}.
  * </ul>
  *
  * <p>Other threads may read a buffer that is the source of a payload. They must not use the destination, or a slice of
@@ -373,6 +376,32 @@ public final class RespWriter extends CommandWriter {
         ValueWriter.check(value);
         ValueWriter.write(value, start(), protocol == 3, protocol == 3);
         return end();
+    }
+
+    /**
+     * Runs several calls as one: if they throw, the buffer keeps nothing that they have written, and the writer is
+     * ready for the next command or reply.
+     *
+     * @param calls gets this writer; it must not use the buffer in any other way, or {@link #wrap} another one
+     * @return this writer
+     * @throws IllegalStateException if a command is incomplete before the calls
+     * @since 0.1.0-M15
+     */
+    public RespWriter atomically(Consumer<? super RespWriter> calls) {
+        finish();
+        ByteBuf out = window.destination();
+        int start = out.writerIndex();
+        try {
+            calls.accept(this);
+            return this;
+        } catch (Throwable e) {
+            reset();
+            // A released buffer can reject its own index, and that exception would hide the cause.
+            if (out.writerIndex() != start) {
+                out.writerIndex(start);
+            }
+            throw e;
+        }
     }
 
     private OutputWindow start() {

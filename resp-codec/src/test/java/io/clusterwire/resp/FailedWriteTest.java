@@ -5,18 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterwire.testing.BufferShape;
 import io.clusterwire.testing.FailedWriteContract;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.util.IllegalReferenceCountException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,8 +41,8 @@ class FailedWriteTest extends FailedWriteContract<RespWriter> {
     }
 
     @Override
-    protected Set<String> otherMethods() {
-        return Set.of(
+    protected List<String> otherMethods() {
+        return List.of(
                 "CommandCursor.read",
                 "ErrorReply.hasCode",
                 "ErrorReply.of",
@@ -57,11 +59,13 @@ class FailedWriteTest extends FailedWriteContract<RespWriter> {
                 "RespRequestReader.isHttp",
                 "RespRequestReader.next",
                 "RespValueReader.next",
-                "RespWriter.buffer",
                 "RespWriter.finish",
+                "RespWriter.protocol",
                 "RespWriter.protocol",
                 "RespWriter.reset",
                 "RespWriter.wrap",
+                "RespWriter.writeCommand",
+                "RespWriter.writeCommand",
                 "RespWriter.writeCommand");
     }
 
@@ -100,6 +104,9 @@ class FailedWriteTest extends FailedWriteContract<RespWriter> {
             items.put("value" + in, call(protocol, "value", nested));
             items.put("reply" + in, call(protocol, "reply", nested));
         }
+        Consumer<RespWriter> children =
+                writer -> writer.array(3).integer(1).bulkString(LONG).nullValue();
+        items.put("atomically", call(2, "atomically", children));
         HelloRequest request = HelloRequest.of(3).withAuth("user", LONG);
         HelloReply reply = HelloReply.of(RespValue.parse("%{$\"server\" => $\"" + LONG + "\", $\"proto\" => :3}"));
         items.put("HelloRequest", (writer, out, caller) -> caller.call(request, "writeTo", writer.wrap(out)));
@@ -163,13 +170,32 @@ class FailedWriteTest extends FailedWriteContract<RespWriter> {
         ByteBuf out = buffer(false, 100);
         RespWriter writer = new RespWriter().wrap(out).array(2).integer(1);
         assertThatExceptionOfType(IndexOutOfBoundsException.class).isThrownBy(() -> writer.bulkString(BYTES));
-        assertThat(writer.buffer()).isSameAs(out);
         assertThat(out.toString(UTF_8)).isEqualTo("*2\r\n:1\r\n");
     }
 
     @Test
-    void shouldHaveNoBufferBeforeWrap() {
-        assertThatIllegalStateException().isThrownBy(new RespWriter()::buffer).withMessageContaining("wrap");
+    void shouldRemoveAllCallsIfCodeBetweenThemThrows() {
+        ByteBuf out = buffer(false, 100);
+        RespWriter writer = new RespWriter().wrap(out).command(1);
+        assertThatIllegalStateException().isThrownBy(() -> writer.atomically(RespWriter::nullValue));
+        writer.argument("A");
+        Error failure = new AssertionError();
+        assertThatThrownBy(() -> writer.atomically(inner -> {
+                    inner.command("MULTI").command(2).argument("GET");
+                    throw failure;
+                }))
+                .isSameAs(failure);
+        writer.command("B");
+        assertThat(out.toString(UTF_8)).isEqualTo("*1\r\n$1\r\nA\r\n*1\r\n$1\r\nB\r\n");
+    }
+
+    @Test
+    void shouldKeepTheCauseIfTheBufferWasReleased() {
+        ByteBuf out = Unpooled.buffer().writeZero(5);
+        RespWriter writer = new RespWriter().wrap(out);
+        out.release();
+        assertThatExceptionOfType(IllegalReferenceCountException.class)
+                .isThrownBy(() -> writer.atomically(RespWriter::nullValue));
     }
 
     @ParameterizedTest

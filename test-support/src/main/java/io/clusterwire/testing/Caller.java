@@ -5,6 +5,7 @@ import io.netty.buffer.Unpooled;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -100,6 +101,7 @@ public final class Caller {
             }
         } else if (valid instanceof List<?> list) {
             values.add(List.of());
+            values.add(failingAtLast(list));
             for (int i = 0; i < list.size(); i++) {
                 values.add(Arrays.asList(withNull(list.toArray(), i)));
             }
@@ -110,6 +112,23 @@ public final class Caller {
             }
         }
         return values;
+    }
+
+    private static List<Object> failingAtLast(List<?> list) {
+        return new AbstractList<>() {
+            @Override
+            public Object get(int index) {
+                if (index == size() - 1) {
+                    throw new IllegalStateException("the last element is not available");
+                }
+                return list.get(index);
+            }
+
+            @Override
+            public int size() {
+                return list.size();
+            }
+        };
     }
 
     private static @Nullable Object[] withNull(Object[] elements, int index) {

@@ -11,8 +11,6 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -46,20 +44,23 @@ public abstract class FailedWriteContract<W> {
     /** {@return any public class of the module} */
     protected abstract Class<?> module();
 
-    /** {@return those {@link BufferMethods} that write nothing into a buffer, by their names} */
-    protected abstract Set<String> otherMethods();
+    /** {@return those {@link BufferMethods} that write nothing into a buffer, with a name for each overload} */
+    protected abstract List<String> otherMethods();
 
     @Test
     public void shouldListEachWritingMethod() throws Exception {
         Caller caller = new Caller();
         items().values().forEach(item -> item.write(newWriter(), Unpooled.buffer(), caller));
-        Set<String> untested = new TreeSet<>();
+        List<String> untested = new ArrayList<>();
         for (Method method : BufferMethods.of(module())) {
             if (!caller.called().contains(method)) {
                 untested.add(BufferMethods.name(method));
             }
         }
-        assertEquals(new TreeSet<>(otherMethods()), untested, "methods that no item calls");
+        assertEquals(
+                otherMethods().stream().sorted().toList(),
+                untested.stream().sorted().toList(),
+                "methods that no item calls");
     }
 
     @TestFactory

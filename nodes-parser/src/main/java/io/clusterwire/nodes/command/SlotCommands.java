@@ -207,13 +207,15 @@ public final class SlotCommands {
             RespWriter out, String host, int port, List<byte[]> keys, long timeout, MigrateOptions options) {
         Arguments.require(version, "MIGRATE with KEYS", 3, 0, 6);
         check("number of keys", keys.size(), 1, Integer.MAX_VALUE);
-        for (int i = 0; i < keys.size(); i++) {
-            Objects.requireNonNull(keys.get(i), "key");
-        }
         target(out, options.arguments() + 1 + keys.size(), host, port, NO_KEY, timeout, options)
                 .argument("KEYS");
-        for (int i = 0; i < keys.size(); i++) {
-            out.argument(keys.get(i));
+        try {
+            for (int i = 0; i < keys.size(); i++) {
+                out.argument(keys.get(i));
+            }
+        } catch (Throwable e) {
+            out.reset();
+            throw e;
         }
     }
 

@@ -8,7 +8,6 @@ import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.nodes.Shard;
 import io.clusterwire.nodes.SlotEntry;
 import io.clusterwire.nodes.internal.ClientAddresses;
-import io.clusterwire.nodes.internal.Rollback;
 import io.clusterwire.nodes.text.NodesTextWriter;
 import io.clusterwire.resp.RespWriter;
 import io.netty.buffer.ByteBuf;
@@ -95,7 +94,7 @@ public final class ReplyWriter {
      */
     public static void writeSlots(
             ClusterView view, ServerVersion version, PreferredEndpoint preferred, RespWriter out) {
-        atomically(out, () -> new SlotsReplyWriter(view, version, preferred, out).write());
+        out.atomically(writer -> new SlotsReplyWriter(view, version, preferred, writer).write());
     }
 
     /**
@@ -115,7 +114,7 @@ public final class ReplyWriter {
      * @since 0.1.0-M10
      */
     public static void writeSlots(List<SlotEntry> entries, ServerVersion version, RespWriter out) {
-        atomically(out, () -> SlotsReplyWriter.writeEntries(entries, version, out));
+        out.atomically(writer -> SlotsReplyWriter.writeEntries(entries, version, writer));
     }
 
     /**
@@ -131,7 +130,7 @@ public final class ReplyWriter {
     public static void writeShards(
             ClusterView view, ServerVersion version, PreferredEndpoint preferred, RespWriter out) {
         requireSeven("CLUSTER SHARDS", version);
-        atomically(out, () -> new ShardsReplyWriter(view, version, preferred, out).write());
+        out.atomically(writer -> new ShardsReplyWriter(view, version, preferred, writer).write());
     }
 
     /**
@@ -151,7 +150,7 @@ public final class ReplyWriter {
      * @since 0.1.0-M10
      */
     public static void writeShards(List<Shard> shards, RespWriter out) {
-        atomically(out, () -> ShardsReplyWriter.writeShards(shards, out));
+        out.atomically(writer -> ShardsReplyWriter.writeShards(shards, writer));
     }
 
     /**
@@ -164,7 +163,7 @@ public final class ReplyWriter {
      */
     public static void writeLinks(List<ClusterLink> links, ServerVersion version, RespWriter out) {
         requireSeven("CLUSTER LINKS", version);
-        atomically(out, () -> links(links, out));
+        out.atomically(writer -> links(links, writer));
     }
 
     private static void links(List<ClusterLink> links, RespWriter out) {
@@ -177,18 +176,6 @@ public final class ReplyWriter {
             out.bulkString("events").bulkString(link.events());
             out.bulkString("send-buffer-allocated").integer(link.sendBufferAllocated());
             out.bulkString("send-buffer-used").integer(link.sendBufferUsed());
-        }
-    }
-
-    /** Runs the calls that write one reply, and removes their bytes if one of them throws. */
-    private static void atomically(RespWriter out, Runnable calls) {
-        ByteBuf buffer = out.buffer();
-        int start = buffer.writerIndex();
-        try {
-            calls.run();
-        } catch (RuntimeException | Error e) {
-            Rollback.to(start, buffer);
-            throw e;
         }
     }
 

@@ -8,7 +8,6 @@ import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.nodes.internal.AuxFields;
 import io.clusterwire.nodes.internal.ClientAddresses;
-import io.clusterwire.nodes.internal.Rollback;
 import io.clusterwire.slot.NodeId;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -62,8 +61,8 @@ public final class NodesTextWriter {
                 writeForClient(nodes.get(i), version, other, out);
                 out.writeByte('\n');
             }
-        } catch (RuntimeException | Error e) {
-            Rollback.to(start, out);
+        } catch (Throwable e) {
+            rollBack(out, start);
             throw e;
         }
     }
@@ -80,8 +79,8 @@ public final class NodesTextWriter {
         int start = out.writerIndex();
         try {
             conf(view, version, out);
-        } catch (RuntimeException | Error e) {
-            Rollback.to(start, out);
+        } catch (Throwable e) {
+            rollBack(out, start);
             throw e;
         }
     }
@@ -114,9 +113,16 @@ public final class NodesTextWriter {
         int start = out.writerIndex();
         try {
             writeForClient(node, version, false, out);
-        } catch (RuntimeException | Error e) {
-            Rollback.to(start, out);
+        } catch (Throwable e) {
+            rollBack(out, start);
             throw e;
+        }
+    }
+
+    private static void rollBack(ByteBuf out, int start) {
+        // A released buffer can reject its own index, and that exception would hide the cause.
+        if (out.writerIndex() != start) {
+            out.writerIndex(start);
         }
     }
 
