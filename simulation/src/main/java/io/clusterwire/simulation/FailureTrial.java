@@ -3,8 +3,6 @@ package io.clusterwire.simulation;
 import io.clusterwire.slot.NodeId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
@@ -20,9 +18,15 @@ import java.util.stream.Collectors;
  *
  * <p>No replica migrates before the first loss. If a shard with slots has only one running node at that time, none
  * migrates later either: migration has not helped that shard, so it may be off in the real cluster.
+ *
+ * <p>Otherwise, replicas migrate between losses as those of servers do. The replica with the smallest id in the largest
+ * shards moves, and none moves if that replica is down. If several primaries lack a replica, the seed chooses their
+ * order.
  */
 public final class FailureTrial {
     private static final int POLL_MILLIS = 5;
+    /** Servers consider a migration ten times a second. */
+    private static final int MIGRATION_MILLIS = 100;
     /** Nodes serve two seconds after their start at the earliest. */
     private static final int START_MILLIS = 3000;
     /** Replicas move to primaries without replicas after 5 s. */
@@ -33,12 +37,14 @@ public final class FailureTrial {
     private static final int STEADY_TIMEOUTS = 4;
 
     private final Cluster cluster;
+    private final ServerMigration migration;
     private final long nodeTimeout;
     private OptionalLong failed = OptionalLong.empty();
     private OptionalLong served = OptionalLong.of(0);
 
     private FailureTrial(Simulation simulation) {
         cluster = simulation.start();
+        migration = new ServerMigration(cluster);
         nodeTimeout = simulation.nodeTimeout();
     }
 
@@ -54,7 +60,7 @@ public final class FailureTrial {
     }
 
     private FailureReport run(List<Function<Cluster, Set<Integer>>> losses) {
-        avoidMigrationTo(cluster.members().stream().map(SimulatedNode::id).collect(Collectors.toUnmodifiableSet()));
+        migration.hold();
         advance(START_MILLIS + nodeTimeout);
         Set<NodeId> replicas = cluster.nodes().stream()
                 .filter(node -> !node.isPrimary())
@@ -76,12 +82,10 @@ public final class FailureTrial {
         double bytesPerFrame =
                 (double) (network.encodedBytes - encodedBytes) / Math.max(1, network.encodedFrames - encodedFrames);
 
-        if (!hasShardOfOneNode()) {
-            avoidMigrationTo(Set.of());
-        }
+        boolean mayMigrate = !migration.hasShardOfOneNode();
         for (int i = 0; i < losses.size(); i++) {
             if (i > 0) {
-                advance(SETTLE_MILLIS + nodeTimeout);
+                settle(mayMigrate);
             }
             lose(losses.get(i).apply(cluster));
         }
@@ -98,17 +102,16 @@ public final class FailureTrial {
                 framesPerSecond * bytesPerFrame);
     }
 
-    private void avoidMigrationTo(Set<NodeId> primaries) {
-        cluster.members().forEach(node -> node.avoidMigrationTo(primaries));
-    }
-
-    private boolean hasShardOfOneNode() {
-        Map<NodeId, Long> sizes = cluster.members().stream()
-                .filter(SimulatedNode::isRunning)
-                .map(node -> Objects.requireNonNullElse(node.state().primary(), node.id()))
-                .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
-        return cluster.members().stream()
-                .anyMatch(node -> !node.state().slots().isEmpty() && sizes.getOrDefault(node.id(), 0L) == 1);
+    /** Lets the time between two losses pass. */
+    private void settle(boolean mayMigrate) {
+        long end = cluster.elapsed() + SETTLE_MILLIS + nodeTimeout;
+        while (cluster.elapsed() < end) {
+            if (mayMigrate) {
+                migration.allowNext();
+            }
+            advance(Math.min(MIGRATION_MILLIS, end - cluster.elapsed()));
+        }
+        migration.hold();
     }
 
     private void advance(long millis) {

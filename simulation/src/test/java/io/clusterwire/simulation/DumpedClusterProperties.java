@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The first loss of a trial hits the cluster that the dump shows, in any order of its lines. */
 class DumpedClusterProperties {
@@ -91,6 +93,68 @@ class DumpedClusterProperties {
                         cluster -> Set.of(0)));
 
         assertThat(report.slotsDown()).hasToString("0-5460");
+    }
+
+    /** Each row has further replicas in the order of their ids, with the number of their primary. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        2 slave,fail; 2 slave; 2 slave | false
+        2 slave; 2 slave,fail; 2 slave | true
+        1 slave,fail; 2 slave; 2 slave | true
+        1 slave,fail; 2 slave; 2 slave; 1 slave | false
+        """)
+    void shouldMoveNoReplicaIfTheSmallestIdOfTheLargestShardsIsDown(String replicas, boolean recovers) {
+        List<String> lines = primaries(3);
+        for (String replica : ("0 slave; 1 slave; " + replicas).split("; ", -1)) {
+            lines.add(replica(lines.size(), replica.substring(2), replica.charAt(0) - '0'));
+        }
+        // The replicas of the row get the smallest ids.
+        lines.replaceAll(line -> line.replace(id(3), id(13)).replace(id(4), id(14)));
+
+        assertThat(recovers(lines, 1, Set.of(0), Set.of(3))).isEqualTo(recovers);
+    }
+
+    @Test
+    void shouldBeBlockedByASpareReplicaThatFailsInTheTrial() {
+        List<String> lines = withReplicasOf(2, 2, 2, 0, 1);
+
+        assertThat(recovers(lines, 1, Set.of(3, 6), Set.of(0))).isFalse();
+        assertThat(recovers(lines, 1, Set.of(4, 6), Set.of(0))).isTrue();
+    }
+
+    @Test
+    void shouldGiveOneSpareReplicaToEitherOfTwoPrimaries() {
+        List<String> lines = withReplicasOf(0, 1, 2, 2);
+        Set<Boolean> verdicts = new HashSet<>();
+        for (int seed = 0; seed < 8; seed++) {
+            boolean first = recovers(lines, seed, Set.of(3, 4), Set.of(0));
+            verdicts.add(first);
+
+            assertThat(recovers(lines, seed, Set.of(3, 4), Set.of(1))).isNotEqualTo(first);
+        }
+        assertThat(verdicts).containsExactlyInAnyOrder(true, false);
+    }
+
+    @Test
+    void shouldGiveTwoSpareReplicasToTwoPrimaries() {
+        List<String> lines = withReplicasOf(0, 1, 2, 2, 2);
+        for (int primary = 0; primary < 3; primary++) {
+            assertThat(recovers(lines, 1, Set.of(3, 4), Set.of(primary))).isTrue();
+        }
+    }
+
+    private static boolean recovers(List<String> lines, long seed, Set<Integer> first, Set<Integer> second) {
+        Simulation simulation = Simulation.of(parse(lines)).seed(seed).nodeTimeout(3000);
+        return FailureTrial.run(simulation, List.of(cluster -> first, cluster -> second))
+                .isRecovered();
+    }
+
+    private static List<String> withReplicasOf(int... primaries) {
+        List<String> lines = primaries(3);
+        for (int primary : primaries) {
+            lines.add(replica(lines.size(), "slave", primary));
+        }
+        return lines;
     }
 
     private static ClusterView parse(List<String> lines) {

@@ -157,6 +157,17 @@ class SimulateCommandTest {
     }
 
     @Test
+    void shouldStayDownIfAFailedReplicaBlocksMigration() throws IOException {
+        String text =
+                withReplicasOfLines(2, 2, 2, 3).replace("10.0.1.1:6379@16379 slave", "10.0.1.1:6379@16379 slave,fail");
+
+        CliRun run = simulateText(text, "--fail", PRIMARY, "--then", REPLICA);
+
+        assertThat(run.out()).contains("again in 0 of 3 runs");
+        assertThat(run.status()).isEqualTo(1);
+    }
+
+    @Test
     void shouldSayWhenMigrationIsNotSimulated() throws IOException {
         String text = withReplicasOfLines(2, 2);
 
