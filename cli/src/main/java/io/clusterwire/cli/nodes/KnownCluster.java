@@ -33,17 +33,18 @@ final class KnownCluster {
                         members.stream().anyMatch(member -> view.node(member).isPresent()))
                 .flatMap(view -> view.nodes().stream())
                 .map(ClusterNode::id);
-        // An earlier step can give slots to a stray node.
-        Stream<String> nodes =
-                Stream.concat(listed, ids(actions, "restore", 0)).distinct().map(NodeId::toString);
+        // An earlier step can give slots to a stray node: restore does, and so does promote with --keep.
+        Stream<NodeId> strays = Stream.concat(ids(actions, "restore", 0), ids(actions, "promote", 2));
+        Stream<String> nodes = Stream.concat(listed, strays).distinct().map(NodeId::toString);
         return assignment("known_peers", pairs) + assignment("known_nodes", nodes);
     }
 
-    /** The nodes that the actions of one name have as an argument, which is {@code id@address}. */
+    /** The nodes that the actions of one name have as an argument, which is {@code id@address} or "-". */
     private static Stream<NodeId> ids(List<Diagnosis.Action> actions, String name, int argument) {
         return actions.stream()
                 .filter(action -> action.name().equals(name))
                 .map(action -> action.arguments().get(argument))
+                .filter(node -> !node.equals("-"))
                 .map(node -> NodeId.parse(node.substring(0, node.indexOf('@'))))
                 .distinct();
     }

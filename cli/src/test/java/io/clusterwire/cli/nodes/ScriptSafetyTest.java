@@ -59,6 +59,28 @@ class ScriptSafetyTest extends MockedScripts {
         assertThat(changes()).isEmpty();
     }
 
+    /** With --keep, the first step has given the slots to the stray node e. Node c is of another cluster. */
+    @ParameterizedTest
+    @CsvSource({"<e> 127.0.0.5:5@15, true", "<c> 127.0.0.3:3@13, false"})
+    void shouldTellAKeptStrayNodeFromAnotherCluster(String owner, boolean isKnown) throws Exception {
+        String script = repair("""
+            <a> 127.0.0.1:1@11 myself,slave <b> 0 0 1 connected
+            <b> 127.0.0.2:2@12 master,fail? - 0 0 1 disconnected 0-16383
+            """ + STRAY);
+        String now = "<a> 127.0.0.1:1@11 myself,slave " + owner.substring(0, 3) + " 0 0 11 connected\n" + owner
+                + " master - 0 0 11 connected 0-16383\n";
+        String ownView = "5*NODES) sed 's/@15 /&myself,/' view;;";
+
+        CliRun run =
+                run(script, now, ownView, "--allow=data-loss", "--keep", "127.0.0.5:5", "--skip", "1", "--skip", "3");
+
+        assertThat(run.out().contains("can be in another cluster now"))
+                .as(run.out())
+                .isEqualTo(!isKnown);
+        assertThat(run.status()).as(run.out()).isEqualTo(isKnown ? 0 : 1);
+        assertThat(changes()).isEmpty();
+    }
+
     @Test
     void shouldKnowARestoredNodeButNotAnotherClusterOfOneNode() {
         String lost = """
