@@ -48,7 +48,10 @@ public final class BusBody {
         slots = new SlotBitmap(frame);
     }
 
-    /** {@return the id of the node that failed; of a FAIL} */
+    /**
+     * {@return the id of the node that failed; of a FAIL} The object is reused for the next frame. To keep the value,
+     * copy it with {@link BusBytes#toNodeId}.
+     */
     public BusBytes failedNode() {
         return node.pointId(at(FAIL_NODE));
     }
@@ -58,23 +61,35 @@ public final class BusBody {
         return Bytes.u64(frame.bytes, at(UPDATE_EPOCH));
     }
 
-    /** {@return the id of the owner of {@link #updateSlots}; of an UPDATE} */
+    /**
+     * {@return the id of the owner of {@link #updateSlots}; of an UPDATE} The object is reused for the next frame. To
+     * keep the value, copy it with {@link BusBytes#toNodeId}.
+     */
     public BusBytes updateNode() {
         return node.pointId(at(UPDATE_NODE));
     }
 
-    /** {@return the slots that the node owns; of an UPDATE} */
+    /**
+     * {@return the slots that the node owns; of an UPDATE} The object is reused for the next frame. To keep the value,
+     * copy it with {@link SlotBitmap#toSlotSet}.
+     */
     public SlotBitmap updateSlots() {
         return slots.point(at(UPDATE_SLOTS));
     }
 
-    /** {@return the channel, any bytes; of a PUBLISH or PUBLISHSHARD} */
+    /**
+     * {@return the channel, any bytes; of a PUBLISH or PUBLISHSHARD} The object is reused for the next frame. To keep
+     * the value, copy it with {@link BusBytes#toByteArray}.
+     */
     public BusBytes channel() {
         int lengthAt = at(PUBLISH_CHANNEL_LENGTH);
         return channel.point(lengthAt + PUBLISH_WIDTH, Bytes.i32(frame.bytes, lengthAt));
     }
 
-    /** {@return the message, any bytes; of a PUBLISH or PUBLISHSHARD} */
+    /**
+     * {@return the message, any bytes; of a PUBLISH or PUBLISHSHARD} The object is reused for the next frame, and by
+     * {@link #bytes}. To keep the value, copy it with {@link BusBytes#toByteArray}.
+     */
     public BusBytes message() {
         int lengthAt = at(PUBLISH_CHANNEL_LENGTH);
         return rest(lengthAt + PUBLISH_WIDTH + Bytes.i32(frame.bytes, lengthAt));
@@ -95,7 +110,10 @@ public final class BusBody {
         return frame.bytes[at(MODULE_TYPE)] & 0xff;
     }
 
-    /** {@return the payload, any bytes; of a MODULE} */
+    /**
+     * {@return the payload, any bytes; of a MODULE} The object is reused for the next frame, and by {@link #bytes}. To
+     * keep the value, copy it with {@link BusBytes#toByteArray}.
+     */
     public BusBytes modulePayload() {
         return rest(at(MODULE_ID) + MODULE_WIDTH);
     }
@@ -120,7 +138,10 @@ public final class BusBody {
         return frame.bytes[at(WireField.REFUSAL_REASON)] & 0xff;
     }
 
-    /** {@return all bytes after the header, of any message type} */
+    /**
+     * {@return all bytes after the header, of any message type} The object is reused for the next frame, and by {@link
+     * #message} and {@link #modulePayload}. To keep the value, copy it with {@link BusBytes#toByteArray}.
+     */
     public BusBytes bytes() {
         return rest(frame.bodyStart());
     }

@@ -48,7 +48,10 @@ public final class GossipEntry {
         return this;
     }
 
-    /** {@return the id of the node} */
+    /**
+     * {@return the id of the node} The object is reused for the next entry. To keep the value, copy it with {@link
+     * BusBytes#toNodeId}.
+     */
     public BusBytes node() {
         return node.pointId(start + NODE_AT);
     }
@@ -71,7 +74,10 @@ public final class GossipEntry {
         return Bytes.u32(frame.bytes, start + PONG_RECEIVED_AT);
     }
 
-    /** {@return the node's address as text, empty if unknown} */
+    /**
+     * {@return the node's address as text, empty if unknown} The object is reused for the next entry. To keep the
+     * value, copy it with {@link BusBytes#toString}.
+     */
     public BusBytes ip() {
         return ip.pointText(start + IP_AT, IP_WIDTH);
     }

@@ -88,18 +88,27 @@ public final class PingExtension {
         return payloadLength() < form.minLength ? Form.UNKNOWN : form;
     }
 
-    /** {@return the whole payload, with its padding} */
+    /**
+     * {@return the whole payload, with its padding} The object is reused for the next extension, and by {@link #text}
+     * and {@link #id}. To keep the value, copy it with {@link BusBytes#toByteArray}.
+     */
     public BusBytes payload() {
         return value.point(payloadStart(), payloadLength());
     }
 
-    /** {@return the payload as text, for example a hostname: the bytes before the first NUL} */
+    /**
+     * {@return the payload as text, for example a hostname: the bytes before the first NUL} The object is reused for
+     * the next extension, and by {@link #payload} and {@link #id}. To keep the value, copy it with {@link
+     * BusBytes#toString}.
+     */
     public BusBytes text() {
         return value.pointText(payloadStart(), payloadLength());
     }
 
     /**
-     * Returns the shard id, the internal secret or the id of the forgotten node.
+     * Returns the shard id, the internal secret or the id of the forgotten node. The object is reused for the next
+     * extension, and by {@link #payload} and {@link #text}. To keep the value, copy it with {@link BusBytes#toNodeId}
+     * or {@link BusBytes#toByteArray}.
      *
      * @return the first 40 bytes of the payload
      * @throws IllegalStateException if the payload is shorter

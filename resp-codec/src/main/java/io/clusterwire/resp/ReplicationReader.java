@@ -432,6 +432,7 @@ public final class ReplicationReader {
     /**
      * {@return the reader that has the arguments of the command, until the next call of {@link #next}} Use it with the
      * buffer that was given to {@code next}, as in {@code CommandCursor.read}. Do not let it read anything else.
+     * The object is reused for the next command, so keep arguments with {@link RespRequestReader#copyArguments}.
      *
      * @throws IllegalStateException if the last event is not {@link Event#COMMAND}
      */

@@ -239,7 +239,11 @@ public final class CommandCursor {
         return arrays == null ? request.argumentCount() : arrays.length;
     }
 
-    /** {@return the buffer that contains the arguments} */
+    /**
+     * {@return the buffer that contains the arguments} After {@link #read(RespRequestReader, ByteBuf)}, it is that of
+     * {@link RespRequestReader#arguments}, which the reader reuses for inline requests. So copy the arguments that you
+     * keep.
+     */
     public ByteBuf buffer() {
         copyToBuffer();
         return buffer;
