@@ -19,6 +19,11 @@ import java.util.stream.Stream;
 
 /** Compares each score with that of the fastest peer of the same class and parameters. */
 record QuickReport(List<Score> scores) {
+    private static final String LEGEND = """
+        peer:this is the time of the fastest peer divided by ours: 2 means that Clusterwire is twice as fast.
+        A peer is another library, or else a floor: a lower bound or the obvious loop.
+        """;
+
     /** Pools the scores that several JVMs gave for one method. Within a comparison, the fastest method comes first. */
     static QuickReport pooling(List<Score> runs) {
         Map<List<Object>, Map<String, List<Score>>> comparisons = runs.stream()
@@ -38,8 +43,10 @@ record QuickReport(List<Score> scores) {
         List<String[]> rows = new ArrayList<>();
         rows.add(new String[] {"benchmark", "parameters", "ns/op", "error", "B/op", "peer:this", "fastest peer"});
         StringBuilder warnings = new StringBuilder();
+        boolean hasRatio = false;
         for (Score score : scores) {
             Optional<Score> rival = rival(score).filter(other -> score.peer().isEmpty() && !score.isFloor());
+            hasRatio |= rival.isPresent();
             String name = score.benchmark() + "." + score.method();
             rows.add(new String[] {
                 name,
@@ -55,7 +62,7 @@ record QuickReport(List<Score> scores) {
                         + " became faster while it was measured. Repeat it on an idle machine.\n");
             }
         }
-        return aligned(rows) + warnings;
+        return aligned(rows) + (hasRatio ? "\n" + LEGEND : "") + warnings;
     }
 
     /** Returns the same as one JSON object. */

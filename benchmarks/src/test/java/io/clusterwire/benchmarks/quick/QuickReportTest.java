@@ -30,6 +30,14 @@ class QuickReportTest {
     }
 
     @Test
+    void explainsTheRatioOnlyIfItPrintsOne() throws IOException {
+        QuickReport report = against(20, "[[20]]");
+
+        assertThat(report.text()).contains("2.0 ± ", "peer:this is the time of the fastest peer divided by ours");
+        assertThat(new QuickReport(report.scores().subList(0, 1)).text()).doesNotContain("divided");
+    }
+
+    @Test
     void warnsOfAPeerThatIsNotWarm() throws IOException {
         assertThat(against(20, "[[30,10],[25,15]]").text()).contains("jedis [length=7] became faster");
         assertThat(against(20, "[[30,10],[20,20]]").text()).doesNotContain("became faster");
