@@ -2,6 +2,7 @@ package io.clusterwire.it.docs;
 
 import static io.clusterwire.resp.ReplyDecoder.STRING;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterwire.client.ClientOptions;
 import io.clusterwire.client.ReadRule;
@@ -10,6 +11,7 @@ import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.netty.client.Batch;
 import io.clusterwire.netty.client.ClusterClient;
 import io.clusterwire.netty.client.ClusterCommands;
+import io.clusterwire.resp.ErrorReplyException;
 import io.clusterwire.testkit.ClusterExtension;
 import io.clusterwire.testkit.TestNode;
 import io.micrometer.observation.Observation;
@@ -18,7 +20,9 @@ import io.micrometer.observation.ObservationRegistry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,6 +33,47 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class ClientManualIT {
     @RegisterExtension
     static final ClusterExtension LIVE = LiveServers.extension(1, 1);
+
+    private static String firstExample(String address) {
+        try (ClusterClient client = ClusterClient.connect(address)) {
+            client.call(STRING, "SET", "user:{42}:name", "Ada").join();
+            String name = client.call(STRING, "GET", "user:{42}:name").join();
+            return name;
+        }
+    }
+
+    @Test
+    void shouldReportTheErrorRepliesOfTheSnippets() {
+        String address = LIVE.cluster().uris().get(0);
+        assertThat(firstExample(address)).isEqualTo("Ada");
+        LIVE.cluster().primaryOf("stock").text("SET", "stock", "1");
+        LIVE.cluster()
+                .nodes()
+                .forEach(node ->
+                        node.text("ACL", "SETUSER", "reader", "on", ">secret", "~*", "resetchannels", "+@all", "-set"));
+        String reader = address.replace("://", "://reader:secret@");
+
+        assertThatThrownBy(() -> firstExample(reader)).hasCauseInstanceOf(ErrorReplyException.class);
+        try (ClusterClient client = ClusterClient.connect(reader)) {
+            assertThatThrownBy(() -> GuideTasks.sellOne(client)).hasCauseInstanceOf(ErrorReplyException.class);
+            assertThatThrownBy(() -> GuideTasks.subscribe(client)).hasMessageStartingWith("NOPERM");
+        }
+    }
+
+    /** A buyer is aborted only by a sale, so five items never use up its ten attempts. */
+    @Test
+    void shouldSellEachItemOnce() {
+        try (ClusterClient client = ClusterClient.connect(LIVE.cluster().uris().get(0))) {
+            client.call(STRING, "SET", "stock", "5").join();
+            List<CompletableFuture<Boolean>> sales = Stream.generate(() -> CompletableFuture.supplyAsync(
+                            () -> GuideTasks.sellOne(client), task -> new Thread(task).start()))
+                    .limit(8)
+                    .toList();
+
+            assertThat(sales.stream().filter(CompletableFuture::join)).hasSize(5);
+            assertThat(client.call(STRING, "GET", "stock").join()).isEqualTo("0");
+        }
+    }
 
     @Test
     void shouldTraceCallsInTheContextOfTheirCaller() throws InterruptedException {

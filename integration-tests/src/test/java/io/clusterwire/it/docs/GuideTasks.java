@@ -40,8 +40,15 @@ final class GuideTasks {
         client.call(LONG, "HSET", "user:7", "name", "Ada").join();
         client.call(STRING, "MSET", "user:{42}:name", "Ada", "stock", "1000000000")
                 .join();
-        client.call("SUBSCRIBE", "news").join();
+        subscribe(client);
         sendCommands();
+    }
+
+    static void subscribe(ClusterClient client) {
+        RespValue reply = client.call("SUBSCRIBE", "news").join();
+        if (reply.isError()) {
+            throw new IllegalStateException(reply.text()); // such as NOPERM
+        }
     }
 
     void sendCommands() {
@@ -97,16 +104,20 @@ final class GuideTasks {
     }
 
     void session() {
-        assertThat(sellOne()).isTrue();
+        assertThat(sellOne(client)).isTrue();
     }
 
-    private boolean sellOne() {
+    static boolean sellOne(ClusterClient client) {
         for (int attempt = 1; ; attempt++) {
             try (Session session = client.session("stock")) {
                 session.call(STRING, "WATCH", "stock").join();
                 long stock = session.call(LONG, "GET", "stock").join();
+                if (stock <= 0) {
+                    return false;
+                }
                 Batch sale = new Batch().add("SET", "stock", Long.toString(stock - 1));
-                return stock > 0 && !session.transaction(sale).join().isError();
+                session.transaction(listOf(STRING), sale).join();
+                return true;
             } catch (CompletionException e) {
                 boolean aborted = e.getCause() instanceof ClientException failure
                         && failure.reason() == Reason.TRANSACTION_ABORTED;
