@@ -65,6 +65,14 @@ final class RespGuide {
                         LONG.decode(Objects.requireNonNullElse(fields.get("entries-added"), RespScalar.NULL))));
     }
 
+    record SlowCommand(
+            @Nullable Long micros,
+            @Nullable List<@Nullable String> words,
+            @Nullable String client) {}
+
+    static final ReplyDecoder<List<@Nullable SlowCommand>> SLOWLOG = listOf(arrayOf(entry -> new SlowCommand(
+            entry.get(2, LONG), entry.get(3, listOf(STRING)), entry.size() > 4 ? entry.get(4, STRING) : null)));
+
     static void readBuffer() {
         ByteBuf in = Unpooled.copiedBuffer("$5\r\nhello\r\n$-1\r\n$5\r\nwor", UTF_8);
         RespReader reader = new RespReader();

@@ -57,7 +57,7 @@ class RespGuideTest {
         assertThat(served("POST / HTTP/1.1\r\n\r\nGET a\r\n", piece)).isEmpty();
         assertThat(served("GET a\r\n*1\r\n$x\r\nGET a\r\n", piece))
                 .isEqualTo("$1\r\n1\r\n-ERR Protocol error: invalid bulk length\r\n");
-        assertThat(served("*1\r\n$1\r\nabcGET a\r\n", piece)).isEqualTo("-ERR Protocol error\r\n");
+        assertThat(served("GET a\0\r\nGET a\r\n", piece)).isEqualTo("-ERR Protocol error\r\n");
     }
 
     /** Returns what the server sends if the requests arrive in pieces of that length. */
@@ -96,6 +96,12 @@ class RespGuideTest {
             client.shutdownOutput();
             assertThat(accepted.getInputStream()).hasContent("*2\r\n$3\r\nGET\r\n$8\r\ngreeting\r\n");
         }
+    }
+
+    @Test
+    void shouldDecodeASlowLogWithoutClients() {
+        assertThat(RespGuide.SLOWLOG.decode(wire("*1 *4 :7 :1700000000 :15 *2 +GET +a ")))
+                .containsExactly(new RespGuide.SlowCommand(15L, List.of("GET", "a"), null));
     }
 
     @Test

@@ -1,0 +1,148 @@
+package io.clusterwire.examples.guide;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.clusterwire.bus.NodeFlags;
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.NodeRole;
+import io.clusterwire.nodes.TopologyException;
+import io.clusterwire.slot.NodeId;
+import io.clusterwire.testing.Programs;
+import io.clusterwire.testkit.TestCluster;
+import io.clusterwire.testkit.TestNode;
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The snippets of the guides that talk to a real server. */
+@Timeout(120)
+class GuidesIT {
+    @Test
+    void shouldCollectGossipAndListTheShards() throws IOException {
+        try (TestCluster cluster = TestCluster.builder()
+                .servers(Programs.server())
+                .primaries(3)
+                .replicas(1)
+                .start()) {
+            TestNode primary = cluster.node(0);
+            TestNode replica = primary.replicas().get(0);
+            assertThat(shards(primary))
+                    .hasSize(6)
+                    .containsSequence(
+                            "primary " + address(primary) + " up, slots " + primary.slots(),
+                            "  replica " + address(replica) + " up");
+
+            ClusterView view = primary.view();
+            cluster.await("a PONG with several entries", () -> {
+                List<BusGuide.Peer> peers = gossip(view.myself().orElseThrow());
+                assertThat(peers).doesNotHaveDuplicates().allSatisfy(peer -> {
+                    ClusterNode node = view.node(peer.id()).orElseThrow();
+                    assertThat(peer.ip() + ":" + peer.port()).isEqualTo(node.host() + ":" + node.port());
+                    assertThat((peer.flags() & NodeFlags.MASTER) != 0).isEqualTo(node.role() == NodeRole.PRIMARY);
+                });
+                return peers.size() > 1;
+            });
+
+            NodeId id = replica.id();
+            replica.kill();
+            cluster.await(
+                    "the failure", () -> primary.view().node(id).orElseThrow().hasFlag(ClusterNode.FAIL));
+            assertThat(shards(primary)).contains("  replica " + address(replica) + " failed");
+
+            primary.text("ACL", "SETUSER", "default", "-cluster|nodes");
+            assertThatThrownBy(() -> shards(primary))
+                    .isInstanceOf(TopologyException.class)
+                    .hasMessageContaining("NOPERM");
+        }
+    }
+
+    @Test
+    void shouldDecodeTheSlowLog() {
+        try (TestCluster cluster = oneServer()) {
+            TestNode node = cluster.node(0);
+            node.text("CONFIG", "SET", "slowlog-log-slower-than", "0");
+            node.text("SET", "a", "1");
+
+            assertThat(RespGuide.SLOWLOG.decode(node.call("SLOWLOG", "GET", "128")))
+                    .anySatisfy(command -> {
+                        assertThat(command.words()).containsExactly("SET", "a", "1");
+                        assertThat(command.micros()).isNotNegative();
+                        assertThat(command.client()).startsWith("127.0.0.1:");
+                    });
+        }
+    }
+
+    /** The node takes free ports, and the server's bus port is the one that {@code joinCluster} assumes. */
+    @Test
+    void shouldJoinAServerWithThePastedStoreAndProgram(@TempDir Path folder) throws Exception {
+        List<String> blocks = Pattern.compile("(?ms)^```java\\R(.*?)^```")
+                .matcher(Files.readString(Path.of("../docs/node/guide.md")))
+                .results()
+                .map(block -> block.group(1))
+                .toList();
+        Path store = Files.writeString(folder.resolve("MapStore.java"), blocks.get(0));
+        Path program = Files.writeString(folder.resolve("FirstNode.java"), blocks.get(1));
+        String path = folder + File.pathSeparator + System.getProperty("java.class.path");
+        assertThat(ToolProvider.getSystemJavaCompiler()
+                        .run(null, null, null, "-proc:none", "-cp", path, store.toString(), program.toString()))
+                .isZero();
+
+        try (TestCluster cluster = oneServer()) {
+            TestNode server = cluster.node(0);
+            String java =
+                    Path.of(System.getProperty("java.home"), "bin", "java").toString();
+            Process node = new ProcessBuilder(
+                            java, "-XX:TieredStopAtLevel=1", "-cp", path, "FirstNode", "0", "" + server.port())
+                    .directory(folder.toFile())
+                    .redirectError(folder.resolve("log").toFile())
+                    .start();
+            try {
+                String line = node.inputReader().readLine();
+                assertThat(line).as(Files.readString(folder.resolve("log"))).startsWith("node ");
+                NodeId id = NodeId.parse(line.substring("node ".length()));
+                cluster.await("the new member", () -> server.view().node(id).isPresent());
+            } finally {
+                node.destroyForcibly().waitFor();
+            }
+        }
+    }
+
+    private static TestCluster oneServer() {
+        return TestCluster.builder()
+                .servers(Programs.server())
+                .primaries(1)
+                .replicas(0)
+                .start();
+    }
+
+    private static List<BusGuide.Peer> gossip(ClusterNode node) {
+        try {
+            return BusGuide.askForGossip("127.0.0.1", node.busPort());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static List<String> shards(TestNode node) throws IOException {
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        TopologyGuide.printShards(TopologyGuide.fetchView(node.host(), node.port()), new PrintStream(log, true, UTF_8));
+        return log.toString(UTF_8).lines().toList();
+    }
+
+    private static String address(TestNode node) {
+        return node.host() + ":" + node.port();
+    }
+}
