@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs benchmarks with JMH and compares them. Without arguments: hashing, in about two minutes.
+# Runs benchmarks with JMH and compares them. Without arguments: hashing, in nearly three minutes.
 # Usage: quick.sh [REGEX] [PARAMETER=VALUE,...] [--keys FILE] [--main] [--json FILE] [--charts FOLDER]. README.md explains the columns.
 set -eu
 # The traffic benchmarks run in this JVM, so it has the options of those that JMH starts.
