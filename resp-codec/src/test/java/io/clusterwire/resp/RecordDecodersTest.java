@@ -110,6 +110,25 @@ class RecordDecodersTest {
     }
 
     @Test
+    void shouldNameTheSizeOfATupleThatDoesNotFit() {
+        List<ReplyDecoder<String>> tuples =
+                List.of(tupleOf(STRING, STRING, (a, b) -> a), tupleOf(STRING, STRING, STRING, (a, b, c) -> a));
+        for (int expected = 2; expected <= 3; expected++) {
+            ReplyDecoder<String> tuple = tuples.get(expected - 2);
+            for (int size = 0; size < expected; size++) {
+                byte[] reply = wire("*" + size + " +a".repeat(size));
+                String message = "where the decoder expects at least " + expected + ".";
+                assertThatIllegalStateException()
+                        .isThrownBy(() -> tuple.decode(reply))
+                        .withMessageContaining(message);
+                assertThatIllegalStateException()
+                        .isThrownBy(() -> tuple.decode(ReplyDecoder.VALUE.decode(reply)))
+                        .withMessageContaining(message);
+            }
+        }
+    }
+
+    @Test
     void shouldStayInStepAfterEachFailure() {
         ByteBuf in = Unpooled.wrappedBuffer(wire("$1 x *1 +id :1 -OOM *2 -OOM *0 $2 42"));
         RespReader reader = new RespReader();
