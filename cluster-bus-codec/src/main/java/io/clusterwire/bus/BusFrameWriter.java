@@ -41,7 +41,8 @@ public final class BusFrameWriter {
      * @param out the buffer to write to
      * @param header the sender
      * @param type {@link BusMessageType#PING}, {@link BusMessageType#PONG} or {@link BusMessageType#MEET}
-     * @return the writer of the body; a frame that was started before and not ended is forgotten
+     * @return the writer of the body, which is the same object for each call; a frame that was started before and not
+     *     ended is forgotten
      */
     public PingWriter ping(ByteBuf out, HeaderTemplate header, int type) {
         expect(BusMessageType.isPing(type), type, "PING, PONG or MEET");
