@@ -70,6 +70,23 @@ class HostTest {
         }
     }
 
+    @Test
+    void shouldTakeRepliesThatAreReadBeforeALateTimerEndsTheDraining() {
+        start(ClientOptions.DEFAULT, PRIMARY);
+        core.submit("first", 0, "GET", "a");
+        core.submit("second", 0, "GET", "a");
+        assertEquals(Event.NONE, next());
+        core.drain(Duration.ofSeconds(1), 0);
+
+        for (String call : List.of("first", "second")) {
+            core.received(link, Unpooled.copiedBuffer("+x\r\n", US_ASCII), 5_000);
+            assertEquals(Event.REPLY, next());
+            assertEquals(call, core.call());
+            assertEquals(Event.NONE, next());
+        }
+        assertThat(core.isClosed()).isTrue();
+    }
+
     private void receive(String bytes) {
         core.received(link, Unpooled.copiedBuffer(bytes, US_ASCII), 0);
     }

@@ -51,6 +51,7 @@ public final class BlockingClient implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Selector selector;
     private final Turns turns = new Turns(this::advance, this::poll, lock::isHeldByCurrentThread);
+    private final Pauses pauses = new Pauses(now());
     private final Consumer<Reply> cancellation = this::cancel;
     private final List<SelectionKey> ready = new ArrayList<>();
     private final ByteBuf in = Unpooled.buffer(PIECE);
@@ -180,7 +181,12 @@ public final class BlockingClient implements AutoCloseable {
     }
 
     private void advance() {
-        update(() -> core.advance(now()));
+        update(() -> {
+            long now = now();
+            if (pauses.allowTimers(now)) {
+                core.advance(now);
+            }
+        });
     }
 
     /** Waits for the sockets for one tick, and serves those that are ready. */

@@ -16,8 +16,6 @@ import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** One link of the core: looks up its node, tries each of its addresses, and moves the bytes. Used on the event loop. */
@@ -35,6 +33,7 @@ final class NodeConnection {
     private final Transport transport;
     private final int link;
     private final InetSocketAddress node;
+    private final Driver.Input progress;
 
     private Runnable cancelLookup = () -> {};
     private @Nullable Channel channel;
@@ -42,7 +41,7 @@ final class NodeConnection {
     private List<InetSocketAddress> addresses = List.of();
     private @Nullable SslContext sslContext;
     private int current = -1;
-    private @Nullable Future<?> silenceTimer;
+    private @Nullable Alarm silenceTimer;
     private boolean wasSilent;
     private boolean hasReceived;
     private boolean ended;
@@ -52,6 +51,7 @@ final class NodeConnection {
         this.transport = transport;
         this.link = link;
         this.node = node;
+        progress = core -> core.sent(link, Driver.now());
     }
 
     void open(Lookups lookups) {
@@ -104,16 +104,17 @@ final class NodeConnection {
     private void limitSilence() {
         if (hasNextAddress() && !driver.loop.isShuttingDown()) {
             long limit = driver.addressOrder.silenceLimit(addresses.get(current));
-            silenceTimer = driver.loop.schedule(
-                    () -> driver.post(core -> {
-                        if (!hasReceived && !ended) {
-                            wasSilent = true;
-                            String text = addresses.get(current) + " has not replied within " + limit + " ms";
-                            report(core, new IOException(transport.hasTls() ? text + "; " + TLS_ADVICE : text), false);
-                        }
-                    }),
-                    limit,
-                    TimeUnit.MILLISECONDS);
+            long now = Driver.now();
+            silenceTimer = new Alarm(driver.loop, () -> driver.post(core -> checkSilence(core, limit, now + limit)));
+            silenceTimer.set(now + limit, now);
+        }
+    }
+
+    private void checkSilence(ClientCore<CallFuture<?>> core, long limit, long deadline) {
+        if (!hasReceived && !ended && !Objects.requireNonNull(silenceTimer).postpone(deadline, Driver.now())) {
+            wasSilent = true;
+            String text = addresses.get(current) + " has not replied within " + limit + " ms";
+            report(core, new IOException(transport.hasTls() ? text + "; " + TLS_ADVICE : text), false);
         }
     }
 
@@ -161,7 +162,7 @@ final class NodeConnection {
             while (out.readableBytes() > PIECE) {
                 open.write(out.readRetainedSlice(PIECE)).addListener(done -> {
                     if (done.isSuccess()) {
-                        driver.post(same -> same.sent(link, Driver.now()));
+                        driver.post(progress);
                     } else {
                         fail(open, done.cause());
                     }
@@ -179,8 +180,8 @@ final class NodeConnection {
     void close() {
         ended = true;
         cancelLookup.run();
-        if (silenceTimer != null && !driver.loop.isShutdown()) {
-            silenceTimer.cancel(false);
+        if (silenceTimer != null) {
+            silenceTimer.cancel();
         }
         if (channel != null && channel.isOpen()) {
             channel.close();
@@ -234,7 +235,7 @@ final class NodeConnection {
         @Override
         public void channelWritabilityChanged(ChannelHandlerContext context) {
             if (context.channel().isWritable()) {
-                driver.post(core -> core.advance(Driver.now()));
+                driver.post(progress); // After any input, the core repeats the output that was skipped.
             }
         }
 
