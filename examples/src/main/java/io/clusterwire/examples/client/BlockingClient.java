@@ -42,6 +42,11 @@ public final class BlockingClient implements AutoCloseable {
 
     private record Connection(int link, SocketChannel socket, ByteBuf unsent) {}
 
+    /** Opens sockets. Tests replace it. */
+    interface Sockets {
+        SocketChannel open() throws IOException;
+    }
+
     /** Guards the core and the connections. Unlike {@code synchronized}, it does not pin a virtual thread. */
     private final ReentrantLock lock = new ReentrantLock();
 
@@ -49,6 +54,7 @@ public final class BlockingClient implements AutoCloseable {
     private final Map<Integer, Connection> connections = new HashMap<>();
     private final Consumer<RespValue> pushes;
     private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final Sockets sockets;
     private final Selector selector;
     private final Turns turns = new Turns(this::advance, this::poll, lock::isHeldByCurrentThread);
     private final Pauses pauses = new Pauses(now());
@@ -58,7 +64,12 @@ public final class BlockingClient implements AutoCloseable {
 
     /** Connects to the cluster of some seed nodes. Messages of channels go to a callback, which must not block. */
     public BlockingClient(ClientOptions options, List<InetSocketAddress> seeds, Consumer<RespValue> pushes) {
+        this(options, seeds, pushes, SocketChannel::open);
+    }
+
+    BlockingClient(ClientOptions options, List<InetSocketAddress> seeds, Consumer<RespValue> pushes, Sockets sockets) {
         this.pushes = pushes;
+        this.sockets = sockets;
         long bytes = Math.min(options.bytes(), Runtime.getRuntime().maxMemory() / 4);
         options = options.withLoad(options.calls(), options.callsPerNode(), bytes);
         core = new ClientCore<>(options, seeds, ThreadLocalRandom.current().nextLong(), now());
@@ -67,7 +78,12 @@ public final class BlockingClient implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        threads.execute(() -> turns.standIn(selector::isOpen));
+        try {
+            threads.execute(() -> turns.standIn(selector::isOpen));
+        } catch (OutOfMemoryError noThread) {
+            close(selector);
+            throw noThread;
+        }
     }
 
     /** Connects to the cluster of a node, with the usual options. */
@@ -134,10 +150,11 @@ public final class BlockingClient implements AutoCloseable {
     /** Looks the name up and connects on another thread, because both may take long. */
     private void open(int link, InetSocketAddress address) {
         try {
-            Connection connection = new Connection(link, SocketChannel.open(), Unpooled.buffer());
+            Connection connection = new Connection(link, sockets.open(), Unpooled.buffer());
             connections.put(link, connection);
             threads.execute(() -> connect(connection, address));
-        } catch (IOException e) {
+        } catch (IOException | OutOfMemoryError e) { // The process may lack a socket or a thread for a moment.
+            close(link);
             core.closed(link, e, now());
         }
     }

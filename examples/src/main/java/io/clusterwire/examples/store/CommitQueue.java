@@ -42,6 +42,7 @@ final class CommitQueue implements Closeable {
 
     CommitQueue(Database database) {
         this.database = database;
+        committer.execute(() -> {}); // Starts the thread, so that no change can fail for lack of one.
     }
 
     @Nullable

@@ -99,7 +99,19 @@ final class DataFolder {
         try {
             switchToDraft();
         } catch (IOException e) {
+            deleteUnusedDraft(e);
             throw failure("cannot create " + data, e);
+        }
+    }
+
+    /** Before the switch, the draft only takes room on the disk. After it, the draft is the database. */
+    private void deleteUnusedDraft(IOException failure) {
+        try {
+            if (Files.notExists(version) || (Files.exists(version) && !VersionFile.isCurrent(version))) {
+                Files.deleteIfExists(draft.path());
+            }
+        } catch (IOException second) {
+            failure.addSuppressed(second);
         }
     }
 

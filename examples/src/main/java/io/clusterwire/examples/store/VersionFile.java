@@ -53,11 +53,17 @@ final class VersionFile implements Closeable {
     /** Creates or replaces the file atomically, with the number 0. The caller syncs the folder. */
     static void create(Path file) throws IOException {
         Path draft = file.resolveSibling(NAME + ".new");
-        Files.write(draft, line(0));
-        try (FileChannel written = FileChannel.open(draft, StandardOpenOption.WRITE)) {
-            written.force(true);
+        try {
+            Files.write(draft, line(0));
+            try (FileChannel written = FileChannel.open(draft, StandardOpenOption.WRITE)) {
+                written.force(true);
+            }
+            AtomicRename.rename(draft, file);
+        } finally {
+            if (Files.isRegularFile(draft)) {
+                draft.toFile().delete(); // If this fails too, the next start overwrites it.
+            }
         }
-        AtomicRename.rename(draft, file);
     }
 
     /** Opens the file, and locks it until it is closed. */

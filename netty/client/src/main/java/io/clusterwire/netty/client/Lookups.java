@@ -71,7 +71,10 @@ final class Lookups {
         }
     }
 
-    /** Calls one of the listeners on another thread. Returns what withdraws the lookup if it has not started. */
+    /**
+     * Calls one of the listeners on another thread, or reports a temporary failure at once if no thread can start.
+     * Returns what withdraws the lookup if it has not started.
+     */
     Runnable find(InetSocketAddress node, Consumer<Found> found, FailureListener failure) {
         Runnable task = () -> {
             try {
@@ -89,7 +92,14 @@ final class Lookups {
                 failure.failed(e, true);
             }
         };
-        threads.execute(task);
+        try {
+            threads.execute(task);
+        } catch (OutOfMemoryError e) {
+            if (!Shortage.isOfThreads(e)) {
+                throw e;
+            }
+            failure.failed(e, false);
+        }
         return () -> threads.remove(task);
     }
 

@@ -74,7 +74,11 @@ final class NodeConnection {
             InetSocketAddress address = addresses.get(++current);
             ChannelFuture attempt = transport.connect(node, address, sslContext, hasNextAddress(), new Reader());
             channel = attempt.channel();
-            attempt.addListener(done -> driver.post(same -> attempted(same, attempt)));
+            if (attempt.isDone()) { // Without a socket, Netty would start a thread to call a listener.
+                driver.post(same -> attempted(same, attempt));
+            } else {
+                attempt.addListener(done -> driver.post(same -> attempted(same, attempt)));
+            }
         } catch (RuntimeException | Error e) {
             report(core, e, true);
         }
@@ -96,7 +100,7 @@ final class NodeConnection {
             driver.addressOrder.failed(addresses.get(current), false);
             connectNext(core);
         } else {
-            report(core, Objects.requireNonNullElse(cause, attempt.cause()), false);
+            report(core, Objects.requireNonNullElse(cause, Shortage.unwrap(attempt.cause())), false);
         }
     }
 

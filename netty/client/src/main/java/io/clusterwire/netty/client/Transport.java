@@ -9,7 +9,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
-import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslContext;
@@ -59,10 +58,9 @@ final class Transport {
                         .collect(Collectors.toSet());
     }
 
-    @SuppressWarnings("deprecation") // Its replacement in Netty 4.2 is not in 4.1.
     private static Bootstrap nio() {
         return new Bootstrap()
-                .group(new NioEventLoopGroup(1, new DefaultThreadFactory("clusterwire-client", true)))
+                .group(OwnLoop.start(new DefaultThreadFactory("clusterwire-client", true)))
                 .channel(NioSocketChannel.class);
     }
 

@@ -247,6 +247,7 @@ public final class NodeBuilder {
      * @return the node, which knows its addresses and has to be closed
      * @throws IOException if a port is taken or the folder is in use
      * @throws IllegalArgumentException if settings contradict each other
+     * @throws OutOfMemoryError if a thread of the node cannot start. Nothing stays open, and the call may be repeated
      */
     public NettyNode bind() throws IOException {
         if (busTls == null && (clientTls == null) != (plainPort == 0)) {

@@ -89,7 +89,7 @@ public final class InProcessNode extends Node {
         } catch (IOException e) {
             loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
             throw TakenPortException.classify(e);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
             throw e;
         }

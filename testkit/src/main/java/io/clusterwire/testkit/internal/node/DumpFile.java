@@ -59,10 +59,8 @@ final class DumpFile {
         if (folder == null) {
             return;
         }
-        Path temporary = folder.resolve(NAME + ".tmp");
         try {
-            write(snapshot.get(), temporary);
-            SavedFiles.rename(temporary, folder.resolve(NAME));
+            SavedFiles.replace(folder.resolve(NAME), temporary -> write(snapshot.get(), temporary));
             SavedFiles.syncFolder(folder);
         } catch (IOException e) {
             throw new IOException("cannot write " + folder.resolve(NAME) + ": " + e, e);

@@ -115,6 +115,18 @@ class JavaNodeTest {
     }
 
     @Test
+    void shouldLeaveNoTemporaryFileAfterAFailedSave() throws IOException {
+        PlainClient client = form(1, 0);
+        Path obstacle = Files.createDirectories(folder.resolve("dump.rdb/obstacle"));
+        assertThat(client.call("SAVE")).startsWith("-ERR dump.rdb");
+        assertThat(folder.resolve("dump.rdb.tmp")).doesNotExist();
+
+        Files.delete(obstacle);
+        Files.delete(obstacle.getParent());
+        assertThat(client.call("SAVE")).isEqualTo("+OK");
+    }
+
+    @Test
     void shouldEndBeforeItSendsAVoteThatItCannotSave() throws Exception {
         form(1, 1);
         PlainClient replica = connect(1);

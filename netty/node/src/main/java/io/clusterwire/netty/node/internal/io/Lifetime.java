@@ -194,7 +194,11 @@ public final class Lifetime {
             boolean isDue = hasEndedWithLoop();
             pause(done);
             if (isDue && !hasReporter && !ended.isDone()) {
-                new Thread(this::complete, "clusterwire-node-end").start();
+                try {
+                    new Thread(this::complete, "clusterwire-node-end").start();
+                } catch (OutOfMemoryError noThread) {
+                    return; // The ports and the folder are free, and the watchdog reports the end.
+                }
                 hasReporter = true;
             }
         }
@@ -208,6 +212,11 @@ public final class Lifetime {
             } catch (RejectedExecutionException e) {
                 // The loop is terminating, or its queue is full.
                 pause(new CountDownLatch(1));
+            } catch (OutOfMemoryError e) {
+                if (network.isDead() || !Shortage.isOfThreads(e)) {
+                    throw e;
+                }
+                network.abandonLoop(); // A loop of the caller has never run, so this thread frees the folder.
             }
         }
         return false;

@@ -87,7 +87,7 @@ public final class Listeners {
             throw new IOException("cannot listen on " + NodeLog.text(local) + ": the event loop has ended");
         }
         if (!binding.isSuccess()) {
-            Throwable cause = binding.cause();
+            Throwable cause = Shortage.unwrap(binding.cause());
             String reason = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
             throw new IOException("cannot listen on " + NodeLog.text(local) + ": " + reason, cause);
         }

@@ -173,15 +173,15 @@ public final class NodeFolder {
     }
 
     private static void replace(Path folder, String name, byte[] content, boolean isDurable) throws IOException {
-        Path temporary = folder.resolve(name + ".tmp");
         try {
-            Files.write(
-                    temporary,
-                    content,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.TRUNCATE_EXISTING,
-                    StandardOpenOption.SYNC);
-            SavedFiles.rename(temporary, folder.resolve(name));
+            SavedFiles.replace(
+                    folder.resolve(name),
+                    temporary -> Files.write(
+                            temporary,
+                            content,
+                            StandardOpenOption.CREATE,
+                            StandardOpenOption.TRUNCATE_EXISTING,
+                            StandardOpenOption.SYNC));
             if (isDurable) {
                 SavedFiles.syncFolder(folder);
             }

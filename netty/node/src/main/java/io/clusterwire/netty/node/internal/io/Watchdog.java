@@ -18,13 +18,15 @@ final class Watchdog {
 
     private Watchdog() {}
 
+    /** Changes nothing if the thread cannot start. */
     static synchronized void add(Runnable check) {
-        CHECKS.add(check);
         if (thread == null) {
-            thread = new Thread(Watchdog::run, "clusterwire-node-watchdog");
-            thread.setDaemon(true);
-            thread.start();
+            Thread next = new Thread(Watchdog::run, "clusterwire-node-watchdog");
+            next.setDaemon(true);
+            next.start();
+            thread = next;
         }
+        CHECKS.add(check);
     }
 
     static synchronized void remove(Runnable check) {

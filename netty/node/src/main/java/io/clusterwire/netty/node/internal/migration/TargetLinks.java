@@ -56,8 +56,15 @@ final class TargetLinks {
     static CompletionStage<InetSocketAddress> resolve(MigrateRequest.Target target) {
         Supplier<InetSocketAddress> lookUp = () -> new InetSocketAddress(target.host(), target.port());
         return NetUtil.createByteArrayFromIpAddressString(target.host()) == null
-                ? CompletableFuture.supplyAsync(lookUp)
+                ? CompletableFuture.supplyAsync(lookUp, TargetLinks::startThread)
                 : CompletableFuture.completedStage(lookUp.get());
+    }
+
+    /** The common pool would keep a task for which it cannot start a thread, and a lookup would block its users. */
+    private static void startThread(Runnable lookUp) {
+        Thread thread = new Thread(lookUp, "clusterwire-node-lookup");
+        thread.setDaemon(true);
+        thread.start();
     }
 
     ChannelFuture connect(InetSocketAddress address) {

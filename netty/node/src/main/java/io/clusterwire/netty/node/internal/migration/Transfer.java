@@ -6,6 +6,7 @@ import io.clusterwire.netty.node.CommandException;
 import io.clusterwire.netty.node.StoredValue;
 import io.clusterwire.netty.node.internal.io.Lifetime;
 import io.clusterwire.netty.node.internal.io.Network;
+import io.clusterwire.netty.node.internal.io.Shortage;
 import io.clusterwire.netty.node.internal.member.Member;
 import io.clusterwire.netty.node.internal.rdb.Payload;
 import io.clusterwire.resp.RespText;
@@ -156,8 +157,17 @@ final class Transfer implements TargetLink.User {
             channel = idle;
             connected(idle);
         } else {
+            lookUp();
+        }
+    }
+
+    private void lookUp() {
+        try {
             TargetLinks.resolve(request.target())
                     .thenAccept(address -> lifetime.later(() -> step(() -> open(address))));
+        } catch (OutOfMemoryError e) {
+            require(!Shortage.isOfThreads(e), UNREACHABLE + ": " + e.getMessage());
+            throw e;
         }
     }
 
@@ -301,7 +311,12 @@ final class Transfer implements TargetLink.User {
 
     private void progressed() {
         stopTimer();
-        timer = loop.schedule(() -> step(this::timedOut), request.timeout(), TimeUnit.MILLISECONDS);
+        timer = loop.schedule(this::readAndTimeOut, request.timeout(), TimeUnit.MILLISECONDS);
+    }
+
+    /** After a pause of the process, the reply may have arrived. The loop polls its sockets before a new timer. */
+    private void readAndTimeOut() {
+        timer = loop.schedule(() -> step(this::timedOut), 0, TimeUnit.MILLISECONDS);
     }
 
     private void timedOut() {

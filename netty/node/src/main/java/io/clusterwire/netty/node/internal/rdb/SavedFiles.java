@@ -23,7 +23,33 @@ public final class SavedFiles {
         void run() throws IOException;
     }
 
+    /** Writes a whole file, and syncs it. */
+    public interface Content {
+        void writeTo(Path file) throws IOException;
+    }
+
     private SavedFiles() {}
+
+    /**
+     * Replaces a file through a temporary one: a crash leaves the old or the new content. A failure deletes the
+     * temporary file, which may have filled the disk.
+     */
+    public static void replace(Path file, Content content) throws IOException {
+        Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
+        try {
+            content.writeTo(temporary);
+            rename(temporary, file);
+        } catch (IOException | RuntimeException | Error e) {
+            try {
+                if (!Files.isDirectory(temporary)) { // A folder of that name is not ours.
+                    deleteIfExists(temporary);
+                }
+            } catch (IOException second) {
+                e.addSuppressed(second);
+            }
+            throw e;
+        }
+    }
 
     /** Renames a file atomically, and replaces the target. */
     public static void rename(Path from, Path to) throws IOException {

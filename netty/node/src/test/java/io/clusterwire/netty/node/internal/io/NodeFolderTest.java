@@ -7,8 +7,10 @@ import io.clusterwire.slot.SlotSet;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,6 +35,16 @@ class NodeFolderTest {
     void unlock() throws IOException {
         Thread.interrupted();
         folder.unlock();
+    }
+
+    @Test
+    void shouldLeaveNoTemporaryFileAfterAFailedSave() throws IOException {
+        Files.createDirectories(path.resolve("kept-slots/obstacle"));
+        Files.createDirectories(path.resolve("empty-replicas/obstacle"));
+
+        assertThatThrownBy(() -> folder.saveKept(SlotSet.of(1))).hasMessageContaining("cannot write");
+        assertThatThrownBy(() -> folder.saveEmptyReplicas(Set.of())).hasMessageContaining("cannot write");
+        assertThat(path.toFile().list()).containsOnly("kept-slots", "empty-replicas", "nodes.lock");
     }
 
     @Test

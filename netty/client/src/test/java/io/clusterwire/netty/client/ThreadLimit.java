@@ -1,0 +1,40 @@
+package io.clusterwire.netty.client;
+
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Fails the creation of threads as a process at its limit does. A new thread inherits this variable in its
+ * constructor, so that works in the thread of the test and in all threads that it creates later.
+ */
+final class ThreadLimit extends InheritableThreadLocal<Boolean> implements AutoCloseable {
+    static final String MESSAGE = "unable to create native thread";
+
+    private final AtomicInteger left = new AtomicInteger();
+    private volatile String creator = "";
+
+    ThreadLimit() {
+        set(true);
+    }
+
+    /** Fails the next thread that a class creates. Netty's global executor would not recover, so others are spared. */
+    void failOnceIn(String simpleName) {
+        creator = "." + simpleName;
+        left.set(1);
+    }
+
+    @Override
+    protected Boolean childValue(Boolean value) {
+        boolean isMeant = StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().endsWith(creator)));
+        if (isMeant && left.compareAndSet(1, 0)) {
+            throw new OutOfMemoryError(MESSAGE);
+        }
+        return value;
+    }
+
+    @Override
+    public void close() {
+        left.set(0);
+        remove();
+    }
+}
