@@ -25,7 +25,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
@@ -48,7 +47,7 @@ public final class BlockingClient implements AutoCloseable {
     }
 
     /** Guards the core and the connections. Unlike {@code synchronized}, it does not pin a virtual thread. */
-    private final ReentrantLock lock = new ReentrantLock();
+    private final CoreLock lock = new CoreLock();
 
     private final ClientCore<Reply> core;
     private final Map<Integer, Connection> connections = new HashMap<>();
@@ -273,7 +272,9 @@ public final class BlockingClient implements AutoCloseable {
 
     @Override
     public void close() {
-        update(core::close);
+        if (!lock.isHeldInExit()) {
+            update(core::close);
+        }
         close(selector);
         threads.shutdown();
     }

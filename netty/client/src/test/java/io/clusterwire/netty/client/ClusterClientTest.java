@@ -182,7 +182,7 @@ class ClusterClientTest {
         node.next("BLPOP");
         Thread closer = new Thread(client::close);
         closer.start();
-        PlainClient.await(() -> closer.getState() == Thread.State.WAITING);
+        PlainClient.await(() -> closer.getState() == Thread.State.TIMED_WAITING);
         CompletableFuture<Boolean> hook = new CompletableFuture<>();
         client.driver.loop.execute(() -> client.closeAsync(Duration.ZERO).thenRun(hook::join));
         try {

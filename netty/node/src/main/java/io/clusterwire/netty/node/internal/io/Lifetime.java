@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -40,6 +41,7 @@ public final class Lifetime {
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
     private final AtomicReference<State> state = new AtomicReference<>(State.RUNNING);
     private volatile @Nullable Throwable failure;
+    private volatile @Nullable Thread watchedThread;
 
     public Lifetime(Network network, NodeLog log) {
         this.network = network;
@@ -52,6 +54,7 @@ public final class Lifetime {
         HeapReserve.prepare();
         EventLoop loop = network.loop();
         Thread thread = call(Thread::currentThread);
+        watchedThread = thread;
         // A loop cancels its tasks when it begins to end, and can still close channels then.
         Future<?> sentinel = loop.schedule(() -> {}, Long.MAX_VALUE, TimeUnit.NANOSECONDS);
         sentinel.addListener(done -> guarded(() -> {
@@ -172,10 +175,24 @@ public final class Lifetime {
         }
     }
 
+    /** Returns whether the loop of a running node waits for the shutdown hooks, so that no hook may wait for it. */
+    public boolean isBlockedInExit() {
+        Thread thread = watchedThread;
+        return isRunning()
+                && thread != null
+                && Arrays.stream(thread.getStackTrace())
+                        .anyMatch(frame -> frame.getClassName().equals(Runtime.class.getName())
+                                && frame.getMethodName().equals("exit"));
+    }
+
     /** Ends the node. Returns what went wrong during the end, if this call has caused it. */
     public @Nullable Throwable endAndWait(boolean save) {
         if (network.loop().inEventLoop()) {
             return end(save) ? failure : null;
+        }
+        if (isBlockedInExit()) {
+            // The store may be in the middle of a change, so it must not be saved from another thread.
+            return new IllegalStateException("the store is not stopped: the event loop is blocked in System.exit");
         }
         boolean isFirst = endFromOutside(save);
         awaitEnd();

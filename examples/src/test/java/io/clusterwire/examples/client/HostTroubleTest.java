@@ -1,0 +1,224 @@
+package io.clusterwire.examples.client;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import io.clusterwire.client.CallOptions;
+import io.clusterwire.client.ClientOptions;
+import io.clusterwire.examples.ThreadLimit;
+import io.clusterwire.examples.node.LocalCluster;
+import io.clusterwire.resp.RespValue;
+import io.clusterwire.resp.RespWriter;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The process of a {@link BlockingClient} pauses, exits, or lacks a thread or a socket. */
+@Timeout(120)
+@SuppressWarnings("FutureReturnValueIgnored") // Later calls show the effect.
+class HostTroubleTest {
+    @AutoClose
+    private static LocalCluster cluster;
+
+    @TempDir
+    Path folder;
+
+    private final List<SocketChannel> sockets = new CopyOnWriteArrayList<>();
+    private final AtomicBoolean lacksSocket = new AtomicBoolean();
+
+    @BeforeAll
+    static void start() throws IOException {
+        cluster = LocalCluster.start(1, 0);
+    }
+
+    private BlockingClient connect() {
+        return new BlockingClient(ClientOptions.DEFAULT, cluster.addresses(), push -> {}, () -> {
+            if (lacksSocket.getAndSet(false)) {
+                throw new SocketException("Too many open files");
+            }
+            SocketChannel socket = SocketChannel.open();
+            sockets.add(socket);
+            return socket;
+        });
+    }
+
+    @Test
+    void shouldConnectAfterItHadNoSocket() {
+        lacksSocket.set(true);
+        try (BlockingClient client = connect()) {
+            assertThat(client.call("PING").text()).isEqualTo("PONG");
+            assertThat(lacksSocket).isFalse();
+        }
+    }
+
+    @Test
+    void shouldConnectAfterItHadNoThread() {
+        try (ThreadLimit limit = new ThreadLimit()) {
+            AtomicBoolean isFirst = new AtomicBoolean(true);
+            BlockingClient.Sockets atLimit = () -> {
+                if (isFirst.getAndSet(false)) {
+                    limit.failOnceIn("BlockingClient");
+                }
+                sockets.add(SocketChannel.open());
+                return sockets.get(sockets.size() - 1);
+            };
+            try (BlockingClient client =
+                    new BlockingClient(ClientOptions.DEFAULT, cluster.addresses(), push -> {}, atLimit)) {
+                // No caller drives for a derived future, so this needs the background thread.
+                assertThat(client.send("PING").thenApply(RespValue::text))
+                        .succeedsWithin(Duration.ofMinutes(1))
+                        .isEqualTo("PONG");
+                assertThat(sockets.get(0).isOpen()).isFalse();
+            }
+        }
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void shouldCloseItsSelectorIfItsThreadCannotStart() {
+        UnixOperatingSystemMXBean system = (UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+        long before = system.getOpenFileDescriptorCount();
+        try (ThreadLimit limit = new ThreadLimit()) {
+            for (int i = 0; i < 100; i++) {
+                limit.failOnceIn("BlockingClient");
+                assertThatThrownBy(this::connect).hasMessage(ThreadLimit.MESSAGE);
+            }
+        }
+        assertThat(system.getOpenFileDescriptorCount()).isLessThan(before + 100);
+    }
+
+    @Test
+    void shouldDeliverAReplyThatArrivedDuringAPause() throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                BlockingClient client = connect()) {
+            client.call("PING");
+            CallOptions there = CallOptions.DEFAULT.withNode((InetSocketAddress) server.getLocalSocketAddress());
+            CompletableFuture<RespValue> first = client.send(there, command("PING"));
+            try (Socket peer = server.accept()) {
+                BufferedReader lines = new BufferedReader(new InputStreamReader(peer.getInputStream(), US_ASCII));
+                assertThat(lines.lines().filter("HELLO"::equals).findFirst()).isPresent();
+                reply(peer, "%0");
+                CompletableFuture<RespValue> second =
+                        client.send(there.withTimeout(Duration.ofSeconds(1)), command("ECHO", "job"));
+                assertThat(lines.lines().filter("ECHO"::equals).findFirst()).isPresent();
+                // The callback stops the client after it has polled its sockets, and before its timers.
+                first.thenAccept(pong -> replyAndPause(peer));
+                reply(peer, "+PONG");
+
+                assertThat(second.join().text()).isEqualTo("job");
+            }
+        }
+    }
+
+    private static ByteBuf command(String... words) {
+        ByteBuf bytes = Unpooled.buffer();
+        new RespWriter().wrap(bytes).command(words);
+        return bytes;
+    }
+
+    private static void reply(Socket peer, String line) throws IOException {
+        peer.getOutputStream().write((line + "\r\n").getBytes(US_ASCII));
+    }
+
+    private static void replyAndPause(Socket peer) {
+        try {
+            peer.setTcpNoDelay(true);
+            reply(peer, "+job");
+            Thread.sleep(1_000);
+        } catch (IOException | InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    @Test
+    void shouldHoldTimersForATenthOfAPauseAndAtMostASecond() {
+        Pauses pauses = new Pauses(0);
+        assertThat(pauses.allowTimers(29)).isTrue();
+        assertThat(pauses.allowTimers(129)).isFalse();
+        assertThat(pauses.allowTimers(138)).isFalse();
+        assertThat(pauses.allowTimers(139)).isTrue();
+        for (long now = 60_000; now < 61_000; now += 10) {
+            assertThat(pauses.allowTimers(now)).isFalse();
+        }
+        assertThat(pauses.allowTimers(61_000)).isTrue();
+    }
+
+    @Test
+    void shouldRunTimersAlthoughItIsAlwaysLate() {
+        Pauses pauses = new Pauses(0);
+        for (int round = 1; round <= 8; round++) {
+            assertThat(pauses.allowTimers(round * 500L)).isEqualTo(round % 4 == 0);
+        }
+    }
+
+    @Test
+    void shouldLetTheJvmEndIfACallbackExitsAndAHookCloses() throws Exception {
+        assertThat(runToExit(Exiting.class)).contains("close has returned");
+    }
+
+    static final class Exiting {
+        private Exiting() {}
+
+        public static void main(String[] arguments) throws IOException {
+            ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+            BlockingClient client = BlockingClient.connect((InetSocketAddress) silent.getLocalSocketAddress());
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                client.close();
+                System.out.println("close has returned");
+            }));
+            client.send("PING").whenComplete((reply, failure) -> System.exit(7));
+            client.close();
+        }
+    }
+
+    /** Runs a main class in another JVM, which must end by itself with status 7. Returns what it has printed. */
+    private String runToExit(Class<?> main) throws Exception {
+        Path output = folder.resolve("output");
+        String classes =
+                System.getProperty("java.class.path") + File.pathSeparator + System.getProperty("jdk.module.path", "");
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        classes,
+                        main.getName())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            assertThat(process.waitFor(1, TimeUnit.MINUTES))
+                    .as("the JVM has ended")
+                    .isTrue();
+            assertThat(process.exitValue()).as(Files.readString(output)).isEqualTo(7);
+            return Files.readString(output);
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
+    }
+}
