@@ -4,11 +4,11 @@ import static io.clusterwire.examples.store.Folders.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterwire.examples.ThreadLimit;
 import io.clusterwire.netty.node.NettyNode;
 import io.clusterwire.netty.node.StoredValue;
 import io.clusterwire.nodes.text.NodesTextReader;
 import io.clusterwire.testing.PlainClient;
+import io.clusterwire.testing.ThreadLimit;
 import io.netty.channel.ChannelException;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.nio.NioEventLoopGroup;

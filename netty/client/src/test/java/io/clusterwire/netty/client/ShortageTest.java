@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterwire.client.ClientException.Reason;
 import io.clusterwire.testing.PlainClient;
+import io.clusterwire.testing.ThreadLimit;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.ChannelException;
 import io.netty.channel.socket.nio.NioSocketChannel;
