@@ -2,7 +2,7 @@
 @SuppressWarnings({
     "requires-automatic",
     "requires-transitive-automatic", // Netty 4.1 jars are automatic modules
-    "module" // the test kit, which reads an internal package, is compiled later
+    "module" // the test kit, which reads internal packages, is compiled later
 })
 module io.clusterwire.netty.node {
     requires transitive io.clusterwire.node;
@@ -13,6 +13,8 @@ module io.clusterwire.netty.node {
     requires static transitive org.jspecify;
 
     exports io.clusterwire.netty.node;
+    exports io.clusterwire.netty.node.internal.io to
+            io.clusterwire.testkit;
     exports io.clusterwire.netty.node.internal.rdb to
             io.clusterwire.testkit;
 }

@@ -1,5 +1,6 @@
 package io.clusterwire.testkit.internal.backend;
 
+import io.clusterwire.netty.node.internal.io.OwnLoop;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.ServerVersion;
@@ -8,7 +9,6 @@ import io.clusterwire.testkit.internal.node.JavaCluster;
 import io.clusterwire.testkit.internal.node.JavaNode;
 import io.clusterwire.testkit.internal.relay.DirectChannel;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.NetUtil;
@@ -96,9 +96,8 @@ public final class InProcessNode extends Node {
     }
 
     /** A cluster that nobody closes must not keep the JVM alive. */
-    @SuppressWarnings("deprecation") // The only group that Netty 4.1 and 4.2 have in common.
     static EventLoopGroup daemonLoop() {
-        return new NioEventLoopGroup(1, new DefaultThreadFactory("clusterwire-kit-node", true));
+        return OwnLoop.start(new DefaultThreadFactory("clusterwire-kit-node", true));
     }
 
     private void replace(@Nullable JavaNode next) {

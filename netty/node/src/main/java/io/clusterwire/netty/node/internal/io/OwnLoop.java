@@ -11,11 +11,11 @@ import java.util.function.Function;
  * Creates an event loop whose thread is running. Only that thread can close the loop's selector, so the thread starts
  * first: if it cannot, there is nothing to release.
  */
-final class OwnLoop {
+public final class OwnLoop {
     private OwnLoop() {}
 
     @SuppressWarnings("deprecation") // The only group that Netty 4.1 and 4.2 have in common.
-    static EventLoopGroup start(ThreadFactory threads) {
+    public static EventLoopGroup start(ThreadFactory threads) {
         return start(threads, executor -> new NioEventLoopGroup(1, executor));
     }
 
