@@ -11,16 +11,10 @@ import io.clusterwire.nodes.check.CheckReport.State;
 import io.clusterwire.nodes.check.Finding;
 import io.clusterwire.nodes.check.Finding.RepairStep;
 import io.clusterwire.nodes.check.Finding.Severity;
-import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -57,18 +51,11 @@ final class CheckText {
     private final Terminal terminal;
     private final Style style;
     private final Paragraph paragraph;
-
-    /** The views of findings that several views share. */
-    private final Map<List<Object>, Set<String>> views = new LinkedHashMap<>();
-
-    private final List<Finding> strays;
-    private final Set<RepairStep> printed = new HashSet<>();
+    private final ReportOutline outline;
 
     CheckText(CheckReport report, Headline headline, Terminal terminal) {
         this.headline = headline;
-        this.strays = report.findings()
-                .filter(finding -> finding.code().equals(Finding.STRAY_NODE))
-                .toList();
+        this.outline = new ReportOutline(report);
         this.report = report;
         this.terminal = terminal;
         this.style = new Style(terminal.colour());
@@ -77,73 +64,7 @@ final class CheckText {
 
     void print() {
         terminal.out().line(state());
-        Map<String, List<Finding>> byCode = new LinkedHashMap<>();
-        Set<NodeId> down = new HashSet<>();
-        // A stray node is one incident: it comes first, and explains the warnings about its former id.
-        Set<Object> formerIds = new HashSet<>();
-        strays.forEach(stray -> formerIds.add(stray.details().get(Finding.DETAIL_FORMER_ID)));
-        Set<NodeId> lost = new HashSet<>();
-        SlotSet.Builder unserved = SlotSet.builder();
-        report.findings().filter(CheckText::isOutage).forEach(finding -> {
-            lost.addAll(finding.nodes());
-            unserved.addAll(finding.slots());
-        });
-        SlotSet lostSlots = unserved.build();
-        report.findings()
-                .filter(finding -> !followsFrom(finding, lost, lostSlots))
-                .filter(finding -> finding.severity() == Severity.ERROR
-                        || finding.nodes().size() != 1
-                        || !formerIds.contains(finding.nodes().get(0)))
-                .sorted(Comparator.comparing(
-                                (Finding finding) -> !finding.code().equals(Finding.STRAY_NODE))
-                        .thenComparing(Finding::severity))
-                .forEach(finding -> {
-                    if (Set.of(Finding.FAILED_PRIMARY, Finding.FAILED_MEMBER, Finding.SUSPECTED)
-                            .contains(finding.code())) {
-                        down.addAll(finding.nodes());
-                    }
-                    if (isNew(finding)
-                            && !(finding.code().equals(Finding.LINK_DOWN) && down.containsAll(finding.nodes()))) {
-                        byCode.computeIfAbsent(
-                                        finding.severity() + finding.code() + finding.advice(),
-                                        key -> new ArrayList<>())
-                                .add(finding);
-                    }
-                });
-        byCode.values().forEach(this::print);
-    }
-
-    private static boolean isOutage(Finding finding) {
-        return finding.code().equals(Finding.FAILED_PRIMARY) || finding.code().equals(Finding.QUORUM_LOST);
-    }
-
-    /** A node that joins during an outage has never heard the failed primaries, and lists them without slots. */
-    private static boolean followsFrom(Finding finding, Set<NodeId> lost, SlotSet lostSlots) {
-        return finding.repair().isEmpty()
-                && switch (finding.code()) {
-                    case Finding.UNCOVERED_SLOTS ->
-                        finding.details().containsKey(Finding.DETAIL_VIEW)
-                                && !finding.slots().isEmpty()
-                                && lostSlots.containsAll(finding.slots());
-                    case Finding.SLOT_OWNER_DIFFERS, Finding.EPOCH_DIFFERS, Finding.FAILED_MEMBER ->
-                        !finding.nodes().isEmpty() && lost.containsAll(finding.nodes());
-                    default -> false;
-                };
-    }
-
-    /** Remembers in which view the finding is; returns whether it is in the first one. */
-    private boolean isNew(Finding finding) {
-        boolean first = !views.containsKey(key(finding));
-        Set<String> names = views.computeIfAbsent(key(finding), key -> new LinkedHashSet<>());
-        Object view = finding.details().get(Finding.DETAIL_VIEW);
-        if (view != null) {
-            names.add(view.toString());
-        }
-        return first;
-    }
-
-    private static List<Object> key(Finding finding) {
-        return List.of(finding.severity(), finding.code(), finding.slots(), finding.message());
+        outline.sections().forEach(this::print);
     }
 
     /** The first line. */
@@ -160,7 +81,8 @@ final class CheckText {
                 + (report.views() > 1 ? " (" + Counted.of(report.views(), "view") + ")" : "") + ".";
     }
 
-    private void print(List<Finding> alike) {
+    private void print(ReportOutline.Section section) {
+        List<Finding> alike = section.findings();
         Finding one = alike.get(0);
         String head = one.severity().name().toLowerCase(Locale.ROOT) + " " + one.code();
         Tone tone = one.severity() == Severity.ERROR ? Tone.ERROR : Tone.WARNING;
@@ -168,13 +90,8 @@ final class CheckText {
         int shown = one.code().equals(ProbeCheck.NOT_CHECKED) ? alike.size() : Math.min(SHOWN_OF_A_CODE, alike.size());
         terminal.out().line("").line(one.severity() == Severity.INFO ? head : style.paint(tone, head));
         for (Finding finding : alike.subList(0, shown)) {
-            Set<String> names = views.getOrDefault(key(finding), Set.of());
-            boolean everywhere = names.isEmpty()
-                    || names.size() == report.views() - strays.size()
-                    || Set.of(Finding.NOT_SERVING, Finding.STRANDED_KEYS, Finding.WRITES_REFUSED)
-                            .contains(finding.code())
-                    || finding.details().containsKey(Finding.DETAIL_PLACE);
-            paragraph.print(2, finding.message() + (everywhere ? "" : " [" + someOf(names) + "]"));
+            Set<String> names = outline.viewsOf(finding);
+            paragraph.print(2, finding.message() + (names.isEmpty() ? "" : " [" + someOf(names) + "]"));
         }
         if (alike.size() > shown) {
             Set<String> nodes = new LinkedHashSet<>();
@@ -192,10 +109,7 @@ final class CheckText {
             paragraph.print(2, "And " + (alike.size() - SHOWN_OF_A_CODE) + " more" + which + ".");
         }
         paragraph.print(2, one.advice());
-        printCommands(alike.stream()
-                .flatMap(finding -> finding.repair().stream())
-                .filter(printed::add)
-                .toList());
+        printCommands(section.steps());
     }
 
     private void printCommands(List<RepairStep> steps) {
