@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 /** Finds replicas without a current copy, from INFO replication or ROLE of either side, DBSIZE and CLUSTER SHARDS. */
 public final class ReplicationCheck {
     private static final Pattern REPLICA = Pattern.compile("ip=([^,]*+),port=([0-9]++),state=([a-z_]++)");
+    /** As {@code link_tolerance} in the repair script. */
+    private static final int LINK_TOLERANCE_SECONDS = 3;
 
     private final Map<NodeId, ClusterNode> members = new HashMap<>();
     private final Map<String, ClusterNode> byAddress = new HashMap<>();
@@ -68,7 +70,9 @@ public final class ReplicationCheck {
         ClusterNode node = queried(facts);
         ClusterNode primary = node == null ? null : members.get(ViewFacts.primaryId(node));
         if (!info.getOrDefault("master_link_status", "up").equals("up")) {
-            report(node, reason(info, primary), findings);
+            if (node == null || isEmpty(node.id()) || !wasCurrentUntilFailure(facts, node)) {
+                report(node, reason(info, primary), findings);
+            }
         } else if (node != null && primary != null && isEmpty(node.id()) && keys.getOrDefault(primary.id(), 0L) > 0) {
             report(node, "its primary has " + keys.get(primary.id()) + " keys", findings);
         }
@@ -90,6 +94,31 @@ public final class ReplicationCheck {
                     .forEach(each ->
                             report(members.get(each.id()), "it is loading, or has received nothing yet", findings));
         }
+    }
+
+    /**
+     * Whether the link of a replica broke only when its primary went down, as {@code is_stale} of the repair script
+     * decides it. A primary that has replied is only cut off, and can have newer writes.
+     */
+    private boolean wasCurrentUntilFailure(ViewFacts facts, ClusterNode replica) {
+        Map<String, String> info = facts.observation.replication();
+        String seconds = info.getOrDefault("master_link_down_since_seconds", "");
+        NodeId primaryId = ViewFacts.primaryId(replica);
+        ClusterNode primary =
+                primaryId == null ? null : facts.view.node(primaryId).orElse(null);
+        if (primary == null
+                || ViewFacts.isHealthy(primary)
+                || primary.pongReceived() <= 0
+                || replies.containsKey(primary.id())
+                || "1".equals(info.get("master_sync_in_progress"))
+                || !seconds.matches("[0-9]{1,9}")) {
+            return false;
+        }
+        long now = facts.view.nodes().stream()
+                .mapToLong(ClusterNode::pongReceived)
+                .max()
+                .orElseThrow();
+        return Long.parseLong(seconds) - (now - primary.pongReceived()) / 1000 <= LINK_TOLERANCE_SECONDS;
     }
 
     private static String reason(Map<String, String> info, @Nullable ClusterNode primary) {
