@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * What the dangerous repairs of one cluster assume. Each premise is tested twice:
  *
  * <ol>
- *   <li>In the input. Any view can contradict it, also one from which no command may follow.
+ *   <li>In the input. Every view can veto a repair, even one too incomplete to justify a repair.
  *   <li>On the node, by a read-only step before the command, because an old file can look like a current one. The
  *       repair script makes these tests in {@code meet}, {@code require_no_other_cluster}, {@code reclaim},
  *       {@code require_known_cluster} and {@code require_down}.
