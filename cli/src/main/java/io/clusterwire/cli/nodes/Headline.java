@@ -1,6 +1,5 @@
 package io.clusterwire.cli.nodes;
 
-import io.clusterwire.cli.console.Counted;
 import io.clusterwire.nodes.ClusterInfo;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.TopologyFormat;
@@ -11,9 +10,9 @@ import io.clusterwire.nodes.dump.Dump;
 import io.clusterwire.nodes.dump.Observation;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 
 /** Puts the state of a report into words, for the check, the table and the map. */
@@ -23,10 +22,13 @@ final class Headline {
 
     private final CheckReport report;
     private final boolean showsSuspects;
+    private final KeyRefusal keys;
 
-    Headline(CheckReport report, Collection<Observation> observations) {
+    Headline(CheckReport report, Map<String, Observation> observations) {
         this.report = report;
-        this.showsSuspects = observations.stream().anyMatch(each -> !each.isOutdated() && showsSuspects(each.dump()));
+        this.showsSuspects =
+                observations.values().stream().anyMatch(each -> !each.isOutdated() && showsSuspects(each.dump()));
+        this.keys = new KeyRefusal(report, observations);
     }
 
     /**
@@ -58,11 +60,7 @@ final class Headline {
     String meaning() {
         int lost = report.slotsNotServed().orElse(0);
         return switch (report.state()) {
-            case DOWN ->
-                lost == 0
-                        ? outage()
-                        : (lacksSlots() ? "at least " : "") + lost + " of " + SlotHash.SLOT_COUNT
-                                + " slots are not served" + refusal();
+            case DOWN -> keys.ofLostMajority().orElseGet(() -> lost == 0 ? outage() : lostSlots(lost));
             case DEGRADED -> degraded();
             case OK -> allSlots() + (has(ProbeCheck.NOT_CHECKED) ? ", but some checks were not made" : "");
             case UNKNOWN -> "the input does not show whether all slots are served";
@@ -81,7 +79,10 @@ final class Headline {
                     case OK -> true;
                     case DEGRADED -> errors().isEmpty() && !isInDoubt();
                     case DOWN ->
-                        report.slotsNotServed().orElse(0) > 0 && !has(Finding.KEYS_REFUSED) && !hasSilentOwner();
+                        report.slotsNotServed().orElse(0) > 0
+                                && keys.servesOtherSlots()
+                                && !isInDoubt()
+                                && !lacksSlots();
                     case UNKNOWN -> false;
                 };
     }
@@ -133,18 +134,18 @@ final class Headline {
                 >= Math.max(1, report.views());
     }
 
-    private String refusal() {
-        long refusing = count(Finding.KEYS_REFUSED);
-        if (refusing == 0) {
-            return "";
+    private String lostSlots(int lost) {
+        String slots = (lacksSlots() ? "at least " : "") + lost + " of " + SlotHash.SLOT_COUNT + " slots ";
+        if (lost < SlotHash.SLOT_COUNT && keys.isLikely()) {
+            return slots + "have no working primary, and " + keys.refusal();
         }
-        return refusing >= report.views() - count(Finding.STRAY_NODE)
-                ? ", and all keys are refused"
-                : ", and all keys are refused at " + Counted.of(refusing, "node");
+        return slots + "are not served"
+                + (lost < SlotHash.SLOT_COUNT && servesTheRest() ? ", but the others are served" : "");
     }
 
-    private long count(String code) {
-        return report.findings().filter(finding -> finding.code().equals(code)).count();
+    /** Whether slots are refused even for reads, although their primaries are healthy. */
+    boolean mayRefuseAllKeys() {
+        return keys.isLikely();
     }
 
     private boolean has(String code) {

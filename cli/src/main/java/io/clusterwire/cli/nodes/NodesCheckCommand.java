@@ -99,7 +99,7 @@ final class NodesCheckCommand implements Callable<Integer> {
         ClusterCheck check = ignoreEpochs ? ClusterCheck.standard().ignoringEpochs() : ClusterCheck.standard();
         Diagnosis diagnosis =
                 zones.applyTo(cli.applyTo(check, terminal), dumps, terminal).diagnose(dumps.observations());
-        Verdict verdict = Verdict.of(diagnosis.report(), dumps.observations().values());
+        Verdict verdict = Verdict.of(diagnosis.report(), dumps.observations());
         CheckReport report = verdict.report();
         if (repair) {
             terminal.out().text(RepairScript.of(diagnosis, dumps.observations().values()));

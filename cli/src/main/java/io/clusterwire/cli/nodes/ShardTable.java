@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Prints the nodes of a cluster as a table: each primary with its replicas below it.
  *
  * <pre>
- * down: 3 shards, 6 nodes, 5461 of 16384 slots served
+ * ok: 3 shards, 6 nodes, 16384 of 16384 slots served
  *
  * NODE                ID        STATE      PONG      SLOTS  SHARE
  * 192.0.2.11:6379     07c37dfe  up, queried            5461   33.3%  0-5460

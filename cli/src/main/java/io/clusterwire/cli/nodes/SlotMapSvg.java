@@ -103,7 +103,9 @@ final class SlotMapSvg {
             case OK -> "#1b6e3c";
         };
         out.empty("rect", "width", 8, "height", HEADER - 12, "fill", colour);
-        out.element("text", map.headline(), "x", 20, "y", 32, "font-size", 28, "font-weight", "bold", "fill", colour);
+        // A bold character is at most about 0.6 em wide on average.
+        int size = Math.min(28, (WIDTH - 40) * 10 / (6 * map.headline().length()));
+        out.element("text", map.headline(), "x", 20, "y", 32, "font-size", size, "font-weight", "bold", "fill", colour);
         out.element("text", map.origin() + ". " + map.summary(), "x", 20, "y", 54, "fill", "#333");
     }
 

@@ -122,7 +122,7 @@ class NodesMapTest {
                     .contains("slot 0 is open: migrating from 10.0.0.0:7000 (00000000) to 10.0.0.1:7000 (00000000)")
                     .contains("id=\"uncovered\"")
                     .contains("No owner: 5458-5460")
-                    .contains("down: 3 of 16384 slots are not served")
+                    .contains("down: 3 of 16384 slots have no working primary")
                     .contains("uncovered-slots")
                     .contains("1: 10.0.0.0:7000 &lt;n&amp;0&gt;, 0000000000000000000000000000000000000001, 5458 slots"
                             + " 0-5457")

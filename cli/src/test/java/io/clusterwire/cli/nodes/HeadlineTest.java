@@ -1,0 +1,92 @@
+package io.clusterwire.cli.nodes;
+
+import static io.clusterwire.cli.nodes.SixNodes.info;
+import static io.clusterwire.cli.nodes.SixNodes.listing;
+import static io.clusterwire.cli.nodes.SixNodes.nodes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The first line says what clients see, and calls slots served only if the input shows it. */
+class HeadlineTest {
+    private static final String FAILED = listing(1, 60, "fail", "2");
+    private static final String ISOLATED = listing(1, 60, "fail?", "23456");
+    private static final String LOST = "5462 of 16384 slots have no working primary, and all keys are refused";
+
+    @TempDir
+    private Path folder;
+
+    private String svg(String text) throws IOException {
+        Path file = folder.resolve("map.svg");
+        nodes(text, "map", "-o", file.toString());
+        return Files.readString(file);
+    }
+
+    private void assertMeaning(String text, String meaning) throws IOException {
+        assertThat(nodes(text, "check").lines()[0].replaceFirst("( \\(\\d+ views\\))?\\.$", ""))
+                .isEqualTo("down: " + meaning);
+        assertThat(nodes(text, "show").out()).contains(meaning + "\n").doesNotContain("slots served");
+        assertThat(svg(text)).contains("<title>down: " + meaning + "</title>");
+    }
+
+    @Test
+    void shouldNameTheDefaultIfTheInputLacksTheState() throws IOException {
+        assertMeaning(FAILED, LOST + " unless cluster-require-full-coverage is no");
+    }
+
+    @Test
+    void shouldSayWhereKeysAreRefused() throws IOException {
+        String second = listing(3, 60, "fail", "2");
+
+        assertMeaning(FAILED + info(1, "fail") + second + info(3, "fail"), LOST);
+        assertMeaning(FAILED + info(1, "fail") + second + info(3, "ok"), LOST + " at 1 node");
+    }
+
+    @Test
+    void shouldCallTheOtherSlotsServedIfTheStateIsOk() throws IOException {
+        String text = FAILED + info(1, "ok");
+        String headline = "down: 5462 of 16384 slots are not served, but the others are served";
+
+        assertThat(nodes(text, "check").lines()[0]).isEqualTo(headline + ".");
+        assertThat(nodes(text, "show").out()).contains("\ndown: 3 shards, 6 nodes, 10922 of 16384 slots served\n");
+        assertThat(svg(text)).contains("<title>" + headline + "</title>");
+    }
+
+    @Test
+    void shouldClaimNothingIfTheStateIsFromBeforeTheFailure() throws IOException {
+        assertMeaning(FAILED + info(1, "ok") + "cluster_slots_ok:16384\n", "5462 of 16384 slots are not served");
+    }
+
+    @Test
+    void shouldNotTakeTheStateFromAnOlderReply() throws IOException {
+        assertMeaning(
+                listing(1, 10, "", "") + info(1, "ok") + FAILED, LOST + " unless cluster-require-full-coverage is no");
+    }
+
+    @Test
+    void shouldSpeakOnlyOfTheNodesThatHaveLostTheMajority() throws IOException {
+        assertMeaning(ISOLATED, "the queried node reaches no majority of the primaries, and refuses all keys");
+        assertMeaning(
+                ISOLATED + listing(2, 60, "fail?", "1") + info(2, "ok"),
+                "1 of 2 queried nodes reaches no majority of the primaries, and refuses all keys");
+        assertMeaning(SixNodes.moved(), "the queried nodes reach no majority of the primaries, and refuse all keys");
+    }
+
+    @Test
+    void shouldForgetAMajorityThatWasLostInAnOlderReply() throws IOException {
+        assertMeaning(ISOLATED + listing(1, 90, "fail", "2") + info(1, "fail"), LOST);
+    }
+
+    @Test
+    void shouldNotPromiseReadsWhileAllKeysAreRefused() throws IOException {
+        String text = "# clusterwire nodes collect\n" + listing(1, 60, "", "") + "%s192.0.2.1:6379> INFO memory\n"
+                + "# Memory\nused_memory:2000\nmaxmemory:1000\nmaxmemory_policy:noeviction\n";
+
+        assertThat(svg(text.replace("%s", info(1, "ok")))).contains("Served only for reads");
+        assertThat(svg(text.replace("%s", info(1, "fail")))).doesNotContain("Served only for reads");
+    }
+}
