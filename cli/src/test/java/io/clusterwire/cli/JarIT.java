@@ -34,6 +34,7 @@ class JarIT {
 
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.out()).startsWith("down: ").contains("CLUSTER FAILOVER TAKEOVER");
+        assertThat(run.out()).containsPattern("\n  java -jar .*clusterwire.jar'? nodes check --sample --repair\n");
         assertThat(run.err()).isEmpty();
     }
 

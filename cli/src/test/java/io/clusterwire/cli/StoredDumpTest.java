@@ -119,7 +119,7 @@ class StoredDumpTest {
         CliRun check = CliRun.of("nodes", "check", padded.toString());
 
         assertThat(check.err()).isEmpty();
-        assertThat(check.out())
+        assertThat(check.out().replace(padded.toString(), clean.toString()))
                 .isEqualTo(CliRun.of("nodes", "check", clean.toString()).out());
     }
 

@@ -10,29 +10,37 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The report in the fourth tutorial of <em>Getting started</em> is that of the command line. */
+/** The reports in the fourth tutorial of <em>Getting started</em> and in the handbook are those of the command line. */
 class TutorialTest {
+    private static final String TUTORIAL = "getting-started.md";
+
     @Test
     void shouldReportTheDumpAsThePageShows() throws IOException {
-        CliRun run = CliRun.with(textAfter("save these lines").getBytes(UTF_8), "nodes", "check");
+        CliRun run = CliRun.with(textAfter(TUTORIAL, "save these lines").getBytes(UTF_8), "nodes", "check");
 
         assertThat(run.status()).isEqualTo(1);
-        assertThat(run.out()).containsSubsequence(excerptAfter("nodes check ../tutorial/nodes.txt"));
+        assertThat(run.out()).containsSubsequence(excerptAfter(TUTORIAL, "nodes check ../tutorial/nodes.txt"));
         assertThat(run.lines()).as("repair commands").noneMatch(line -> line.matches(" +redis-cli .*"));
     }
 
+    @Test
+    void shouldReportTheSampleAsTheHandbookShows() throws IOException {
+        assertThat(CliRun.of("nodes", "check", "--sample").out())
+                .containsSubsequence(excerptAfter("operations/check-a-cluster.md", "nodes check --sample"));
+    }
+
     /** Returns the parts of a block between its line ends and ellipses. */
-    private static List<String> excerptAfter(String words) throws IOException {
+    private static List<String> excerptAfter(String page, String words) throws IOException {
         return Pattern.compile("\\R|…")
-                .splitAsStream(textAfter(words))
+                .splitAsStream(textAfter(page, words))
                 .map(String::strip)
                 .filter(part -> !part.isEmpty())
                 .toList();
     }
 
-    private static String textAfter(String words) throws IOException {
+    private static String textAfter(String page, String words) throws IOException {
         var block = Pattern.compile("(?s)" + Pattern.quote(words) + ".*?```text\\R(.*?)\\s*```")
-                .matcher(Files.readString(Path.of("../docs/getting-started.md")));
+                .matcher(Files.readString(Path.of("../docs", page)));
         assertThat(block.find()).as("a block of text after: " + words).isTrue();
         return block.group(1).stripIndent().indent(0);
     }

@@ -1,70 +1,85 @@
 package io.clusterwire.cli.nodes;
 
 import io.clusterwire.cli.console.Counted;
-import io.clusterwire.cli.console.EscapedText;
 import io.clusterwire.cli.console.Paragraph;
 import io.clusterwire.cli.console.Style;
 import io.clusterwire.cli.console.Style.Tone;
 import io.clusterwire.cli.console.Terminal;
+import io.clusterwire.cli.nodes.ReportOutline.Section;
 import io.clusterwire.nodes.check.CheckReport;
 import io.clusterwire.nodes.check.CheckReport.State;
 import io.clusterwire.nodes.check.Finding;
-import io.clusterwire.nodes.check.Finding.RepairStep;
 import io.clusterwire.nodes.check.Finding.Severity;
+import io.clusterwire.nodes.internal.check.facts.Findings;
 import io.clusterwire.slot.SlotSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
- * A report for people: the state in the first line, then the findings by code, each code with its advice and its commands.
+ * Prints a report for people. It says what clients see, what the cause is, and what to do next.
  *
  * <pre>
- * down: 5461 of 16384 slots are not served.
+ * down: 5461 of 16384 slots have no working primary, and all keys are refused (5 views).
  *
  * error failed-primary
  *   Primary 192.0.2.11:6379 (dd40a5e9) has failed and owns slots 0-5460 (5461), which are not served.
  *   Start the primary, or promote a healthy replica.
  *
- *     # Stop if this node is a primary, …
+ *   Repair (risk of data loss): Promote 192.0.2.14:6379 with CLUSTER FAILOVER FORCE; …
+ *   The script of --repair makes the checks for you. By hand, run one command at a time:
+ *
+ *     # Check: Stop if this node is a primary, …
  *     redis-cli -h 192.0.2.14 -p 6379 CLUSTER NODES
- *     # If master_link_status is up, …
- *     redis-cli -h 192.0.2.14 -p 6379 INFO replication
- *     # If this lists no keys, stop: …
- *     redis-cli -h 192.0.2.14 -p 6379 INFO keyspace
- *     # data-loss. Only if …
+ *     …
+ *     # Risk of data loss: Only if …
  *     redis-cli -h 192.0.2.14 -p 6379 CLUSTER FAILOVER FORCE
+ *
+ * Next: …
  * </pre>
  */
 final class CheckText {
     /** Number of findings printed for each code; further ones are only counted. */
     private static final int SHOWN_OF_A_CODE = 4;
+    /** Nodes often move all at once, and each has one short line. */
+    private static final int SHOWN_ADDRESSES = 8;
 
-    private static final int SHOWN_COMMANDS = 24;
-    private static final int LONGEST_COMMAND = 4000;
-    private static final int SHOWN_NAMES = 6;
-
+    private final Verdict verdict;
     private final CheckReport report;
-    private final Headline headline;
+    private final ReportOutline outline;
     private final Terminal terminal;
     private final Style style;
     private final Paragraph paragraph;
-    private final ReportOutline outline;
 
-    CheckText(CheckReport report, Headline headline, Terminal terminal) {
-        this.headline = headline;
-        this.outline = new ReportOutline(report);
-        this.report = report;
+    CheckText(Verdict verdict, Terminal terminal) {
+        this.verdict = verdict;
+        this.report = verdict.report();
+        this.outline = new ReportOutline(report, verdict.plan());
         this.terminal = terminal;
         this.style = new Style(terminal.colour());
         this.paragraph = new Paragraph(terminal);
     }
 
-    void print() {
+    /** Prints the report. The {@code limits} are sentences about what the input cannot show. */
+    void print(List<String> limits, RepairCall call) {
         terminal.out().line(state());
         outline.sections().forEach(this::print);
+        if (!outline.consequences().isEmpty()) {
+            printApart("These findings concern the same nodes as a repair above. Check again after that repair:");
+            outline.consequences()
+                    .forEach(alike -> paragraph.print(2, heading(alike.get(0)) + ": " + ConsequenceLine.of(alike)));
+        }
+        printApart(DistinctFinding.otherCommands(report, verdict.plan()));
+        limits.forEach(this::printApart);
+        printNext(call);
+    }
+
+    private void printApart(String text) {
+        if (!text.isEmpty()) {
+            terminal.out().line("");
+            paragraph.print(0, text);
+        }
     }
 
     /** The first line. */
@@ -76,67 +91,92 @@ final class CheckText {
         };
         boolean quiet =
                 report.state() == State.OK && report.findings().findAny().isEmpty();
+        Headline headline = verdict.headline();
         return style.paint(tone, headline.state()) + ": " + headline.meaning()
                 + (quiet ? ", no problem found" : "")
                 + (report.views() > 1 ? " (" + Counted.of(report.views(), "view") + ")" : "") + ".";
     }
 
-    private void print(ReportOutline.Section section) {
-        List<Finding> alike = section.findings();
-        Finding one = alike.get(0);
-        String head = one.severity().name().toLowerCase(Locale.ROOT) + " " + one.code();
+    private static String heading(Finding finding) {
+        return finding.severity().name().toLowerCase(Locale.ROOT) + " " + finding.code();
+    }
+
+    private void print(Section section) {
+        List<DistinctFinding> alike = section.findings();
+        Finding one = section.first();
         Tone tone = one.severity() == Severity.ERROR ? Tone.ERROR : Tone.WARNING;
-        // There is one finding for each check that was not made, and there are few checks.
-        int shown = one.code().equals(ProbeCheck.NOT_CHECKED) ? alike.size() : Math.min(SHOWN_OF_A_CODE, alike.size());
-        terminal.out().line("").line(one.severity() == Severity.INFO ? head : style.paint(tone, head));
-        for (Finding finding : alike.subList(0, shown)) {
-            Set<String> names = outline.viewsOf(finding);
-            paragraph.print(2, finding.message() + (names.isEmpty() ? "" : " [" + someOf(names) + "]"));
+        terminal.out().line("").line(one.severity() == Severity.INFO ? heading(one) : style.paint(tone, heading(one)));
+        if (one.code().equals(Finding.ADDRESS_DIFFERS)) {
+            paragraph.print(
+                    2,
+                    alike.size() == 1
+                            ? "A node seems to have moved to a new address, and not all nodes know that:"
+                            : alike.size()
+                                    + " nodes seem to have moved to new addresses, and not all nodes know that:");
         }
+        int shown = Math.min(alike.size(), mostShown(one.code()));
+        alike.subList(0, shown)
+                .forEach(each -> paragraph.print(2, each.finding().message() + views(each)));
         if (alike.size() > shown) {
-            Set<String> nodes = new LinkedHashSet<>();
-            alike.subList(SHOWN_OF_A_CODE, alike.size())
-                    .forEach(finding -> finding.nodes().stream()
-                            .limit(1)
-                            .map(NodeNames::shortened)
-                            .forEach(nodes::add));
-            String which = nodes.isEmpty() ? "" : ": " + someOf(nodes);
-            if (one.code().startsWith(Finding.OPEN_SLOT)) {
-                SlotSet slots =
-                        alike.stream().skip(SHOWN_OF_A_CODE).map(Finding::slots).reduce(SlotSet.EMPTY, SlotSet::union);
-                which = slots.isEmpty() ? which : (slots.size() == 1 ? ": slot " : ": slots ") + NodeNames.slots(slots);
-            }
-            paragraph.print(2, "And " + (alike.size() - SHOWN_OF_A_CODE) + " more" + which + ".");
+            paragraph.print(
+                    2,
+                    rest(alike.stream()
+                            .skip(shown)
+                            .map(DistinctFinding::finding)
+                            .toList()));
         }
         paragraph.print(2, one.advice());
-        printCommands(section.steps());
+        if (!section.repairedUnder().isEmpty()) {
+            paragraph.print(2, "Repair: see " + String.join(" and ", section.repairedUnder()) + " above.");
+        }
+        RepairText.print(section.repairs(), terminal);
     }
 
-    private void printCommands(List<RepairStep> steps) {
-        if (steps.isEmpty()) {
+    private static int mostShown(String code) {
+        return switch (code) {
+            // There is one finding for each check that was not made, and there are few checks.
+            case ProbeCheck.NOT_CHECKED -> Integer.MAX_VALUE;
+            case Finding.ADDRESS_DIFFERS -> SHOWN_ADDRESSES;
+            default -> SHOWN_OF_A_CODE;
+        };
+    }
+
+    private String views(DistinctFinding finding) {
+        Set<String> names = outline.viewsOf(finding);
+        return names.isEmpty()
+                ? ""
+                : " [in the " + (names.size() == 1 ? "view" : "views") + " of " + Findings.list(names) + "]";
+    }
+
+    /** Counts the findings that are not printed, and names their nodes or open slots. */
+    private static String rest(List<Finding> rest) {
+        Set<String> nodes = new LinkedHashSet<>();
+        rest.forEach(finding ->
+                finding.nodes().stream().limit(1).map(NodeNames::shortened).forEach(nodes::add));
+        String which = nodes.isEmpty() ? "" : ": " + Findings.list(nodes);
+        if (rest.get(0).code().startsWith(Finding.OPEN_SLOT)) {
+            SlotSet slots = rest.stream().map(Finding::slots).reduce(SlotSet.EMPTY, SlotSet::union);
+            which = slots.isEmpty() ? which : (slots.size() == 1 ? ": slot " : ": slots ") + NodeNames.slots(slots);
+        }
+        return "And " + rest.size() + " more" + which + ".";
+    }
+
+    private void printNext(RepairCall call) {
+        List<String> codes = outline.sections().stream()
+                .filter(section -> !section.repairs().isEmpty())
+                .map(section -> section.first().code())
+                .distinct()
+                .toList();
+        if (codes.isEmpty()) {
             return;
         }
+        printApart(("Next: the script of --repair has the " + (codes.size() == 1 ? "repair" : "repairs") + " for "
+                        + String.join(", ", codes)
+                        + ". Without options it is a dry run, and says which options it needs. " + call.preparation())
+                .strip());
         terminal.out().line("");
-        String before = "";
-        List<RepairStep> shown = steps.stream()
-                .limit(SHOWN_COMMANDS)
-                .takeWhile(step -> step.command().length() <= LONGEST_COMMAND)
-                .toList();
-        for (RepairStep step : shown) {
-            String risk = step.risk() == RepairStep.Risk.NONE ? "" : step.risk() + ". ";
-            if (!before.equals(risk + step.note())) {
-                paragraph.print("    # ", risk + step.note());
-            }
-            before = risk + step.note();
-            terminal.out().line("    " + style.paint(Tone.STRONG, EscapedText.harmless(step.command())));
-        }
-        if (steps.size() > shown.size()) {
-            paragraph.print("    # ", (steps.size() - shown.size()) + " more commands: see --repair");
-        }
-    }
-
-    private static String someOf(Set<String> names) {
-        String first = names.stream().limit(SHOWN_NAMES).collect(Collectors.joining(", "));
-        return names.size() > SHOWN_NAMES ? first + " and " + (names.size() - SHOWN_NAMES) + " more" : first;
+        call.commands().forEach(command -> terminal.out().line("  " + style.paint(Tone.STRONG, command)));
+        printApart("If a check says to stop, run no further command of that repair. Unless it says what to do instead,"
+                + " collect a new dump and check that. After a repair, collect and check again.");
     }
 }

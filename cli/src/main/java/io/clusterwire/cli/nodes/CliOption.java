@@ -51,8 +51,21 @@ final class CliOption {
         return command == null ? check : check.withCli(words(terminal));
     }
 
+    /** The arguments that give this option again, without a password. */
+    List<String> options() {
+        return command == null ? List.of() : List.of("--cli", String.join(" ", quotedWords()));
+    }
+
     /** The command as shell words. */
     String words(Terminal terminal) {
+        List<String> printed = quotedWords();
+        if (printed.stream().anyMatch(word -> word.endsWith(PASSWORD))) {
+            terminal.complain("--cli: the password is not printed (set REDISCLI_AUTH where the commands run)");
+        }
+        return String.join(" ", printed);
+    }
+
+    private List<String> quotedWords() {
         List<String> words = split(command == null ? "redis-cli" : command);
         int program = IntStream.range(0, words.size())
                 .filter(i -> words.get(i).matches("(.*/)?(redis|valkey|keydb)-cli"))
@@ -78,10 +91,7 @@ final class CliOption {
                 }
             }
         }
-        if (printed.stream().anyMatch(word -> word.endsWith(PASSWORD))) {
-            terminal.complain("--cli: the password is not printed (set REDISCLI_AUTH where the commands run)");
-        }
-        return String.join(" ", printed);
+        return printed;
     }
 
     /**

@@ -65,6 +65,11 @@ final class DumpInputs {
         return sample;
     }
 
+    /** The arguments that read the inputs in the same way again. */
+    List<String> options() {
+        return command == null ? List.of() : List.of("--input", command.toString());
+    }
+
     /** The files for which an input stands. */
     List<String> files(String name) {
         return sample ? List.of(name) : DumpFiles.of(name);

@@ -2,13 +2,14 @@ package io.clusterwire.cli.nodes;
 
 import io.clusterwire.cli.console.ExitStatus;
 import io.clusterwire.cli.console.Format;
-import io.clusterwire.cli.console.Paragraph;
 import io.clusterwire.cli.console.Terminal;
 import io.clusterwire.cli.console.Version;
 import io.clusterwire.nodes.check.CheckReport;
 import io.clusterwire.nodes.check.ClusterCheck;
 import io.clusterwire.nodes.check.Diagnosis;
 import io.clusterwire.nodes.check.Finding.Severity;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -99,22 +100,14 @@ final class NodesCheckCommand implements Callable<Integer> {
         ClusterCheck check = ignoreEpochs ? ClusterCheck.standard().ignoringEpochs() : ClusterCheck.standard();
         Diagnosis diagnosis =
                 zones.applyTo(cli.applyTo(check, terminal), dumps, terminal).diagnose(dumps.observations());
-        Verdict verdict = Verdict.of(diagnosis.report(), dumps.observations());
+        Verdict verdict = Verdict.of(diagnosis, dumps.observations());
         CheckReport report = verdict.report();
         if (repair) {
             terminal.out().text(RepairScript.of(diagnosis, dumps.observations().values()));
         } else if (format == Format.json) {
             terminal.out().json(json -> ReportJson.write(report, dumps.flaws(), json));
         } else {
-            new CheckText(report, verdict.headline(), terminal).print();
-            if (!verdict.headline().showsSuspects() && report.state() != CheckReport.State.DOWN) {
-                terminal.out().line("");
-                new Paragraph(terminal).print(0, NO_SUSPECTS);
-            }
-            if (!ProbeCheck.hasProbes(dumps.observations().values())) {
-                terminal.out().line("");
-                new Paragraph(terminal).print(0, UNSHOWN);
-            }
+            new CheckText(verdict, terminal).print(limits(verdict, dumps), repairCall());
         }
         terminal.out().flush();
         if (format == Format.text) {
@@ -124,5 +117,27 @@ final class NodesCheckCommand implements Callable<Integer> {
         boolean failed =
                 report.findings().anyMatch(finding -> finding.severity().compareTo(failOn.severity) <= 0);
         return ExitStatus.gravest(dumps.status(), flawed || failed ? ExitStatus.FINDINGS : ExitStatus.OK);
+    }
+
+    private static List<String> limits(Verdict verdict, DumpViews dumps) {
+        List<String> limits = new ArrayList<>();
+        if (!verdict.headline().showsSuspects() && verdict.report().state() != CheckReport.State.DOWN) {
+            limits.add(NO_SUSPECTS);
+        }
+        if (!ProbeCheck.hasProbes(dumps.observations().values())) {
+            limits.add(UNSHOWN);
+        }
+        return limits;
+    }
+
+    /** This command with --repair, and with all options that can change the repairs. */
+    private RepairCall repairCall() {
+        List<String> options = new ArrayList<>(inputs.options());
+        options.addAll(cli.options());
+        zones.byHost().forEach((host, zone) -> options.add("--zone=" + host + "=" + zone));
+        if (ignoreEpochs) {
+            options.add("--ignore-epochs");
+        }
+        return inputs.isSample() ? RepairCall.ofSample(options) : RepairCall.of(options, inputs.names(terminal));
     }
 }

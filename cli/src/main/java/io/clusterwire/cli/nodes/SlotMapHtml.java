@@ -3,6 +3,7 @@ package io.clusterwire.cli.nodes;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.check.Finding;
 import io.clusterwire.nodes.check.Finding.RepairStep;
+import io.clusterwire.nodes.internal.check.repairs.Repair;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -13,6 +14,8 @@ import java.util.stream.Collectors;
  */
 final class SlotMapHtml {
     private static final int MOST_FINDINGS = 200;
+    private static final String HOW_TO_REPAIR = "The script of clusterwire nodes check --repair makes the checks for"
+            + " you. By hand, run one command at a time. If a check says to stop, collect a new dump and check that.";
     private static final String STYLE = """
         :root{color-scheme:light}
         body{font:15px/1.45 system-ui,sans-serif;margin:1rem auto;max-width:1640px;padding:0 1rem;color:#111;background:#fff}
@@ -62,16 +65,17 @@ final class SlotMapHtml {
         out.element("h1", map.headline());
         out.element("h2", "Findings");
         out.open("table", "class", "findings").open("tbody");
-        for (Finding finding :
-                map.findings().subList(0, Math.min(MOST_FINDINGS, map.findings().size()))) {
+        for (DistinctFinding each : map.distinctFindings()
+                .subList(0, Math.min(MOST_FINDINGS, map.findings().size()))) {
+            Finding finding = each.finding();
             String severity = finding.severity().name().toLowerCase(Locale.ROOT);
             out.open("tr", "class", severity);
             out.element("td", severity + " " + finding.code());
             out.open("td").text(finding.message() + " " + finding.advice());
-            if (!finding.repair().isEmpty()) {
+            for (Repair repair : each.repairs()) {
+                out.element("p", RepairWords.heading(List.of(repair), true));
                 out.element(
-                        "pre",
-                        finding.repair().stream().map(SlotMapHtml::command).collect(Collectors.joining("\n")));
+                        "pre", repair.steps().stream().map(SlotMapHtml::command).collect(Collectors.joining("\n")));
             }
             out.close("td").close("tr");
         }
@@ -79,11 +83,16 @@ final class SlotMapHtml {
         if (map.findings().size() > MOST_FINDINGS) {
             out.element("p", (map.findings().size() - MOST_FINDINGS) + " more findings are not listed.");
         }
+        if (!map.otherCommands().isEmpty()) {
+            out.element("p", map.otherCommands());
+        }
+        if (map.distinctFindings().stream().anyMatch(each -> !each.repairs().isEmpty())) {
+            out.element("p", HOW_TO_REPAIR);
+        }
     }
 
     private static String command(RepairStep step) {
-        String risk = step.risk() == RepairStep.Risk.NONE ? "" : step.risk() + ". ";
-        return "# " + risk + step.note() + "\n" + step.command();
+        return "# " + RepairWords.note(step) + "\n" + step.command();
     }
 
     private void shards() {

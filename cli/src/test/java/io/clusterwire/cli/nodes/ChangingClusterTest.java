@@ -127,7 +127,7 @@ class ChangingClusterTest {
                 view('a', "0-99 [5->-<b>]", "100-16383") + view('b', "0-99", "100-16383 [5-<-<a>]") + changes('a', "");
         String running = open + "migration_running:1\n";
 
-        assertThat(nodes(open, "check").out()).contains("# data-loss").doesNotContain("topology-changed");
+        assertThat(nodes(open, "check").out()).contains("# Risk of data loss").doesNotContain("topology-changed");
         assertThat(nodes(running, "check").out()).contains("Let it finish").doesNotContain("redis-cli");
         assertThat(nodes(running, "check --repair").out()).doesNotContain("\nstep ");
         assertThat(nodes(running.replace(" [5-<-<a>]", ""), "check").out()).contains("error open-slot-source-only");
@@ -165,7 +165,7 @@ class ChangingClusterTest {
         String known = first + view('b', "0-99", "100-16383");
         String unknown = first + view('c', "0-99", "100-16383");
 
-        assertThat(nodes(known, "check").out()).contains("member-missing").doesNotContain("data-loss");
+        assertThat(nodes(known, "check").out()).contains("member-missing").doesNotContain("data loss");
         assertThat(nodes(unknown, "check").out())
                 .contains("CLUSTER MEET \"$(getent ahostsv4 h | awk '{ print $1; exit }')\" 3");
     }
@@ -373,7 +373,7 @@ class ChangingClusterTest {
         String report = nodes(dump, "check").out();
 
         assertThat(report).contains("-p 3 CLUSTER MEET");
-        assertThat(report.contains("data-loss")).as(report).isEqualTo(risky);
+        assertThat(report.contains("data loss")).as(report).isEqualTo(risky);
     }
 
     /** The MEET comes after the empty node has claimed the slots of a, whose replicas then delete their keys. */

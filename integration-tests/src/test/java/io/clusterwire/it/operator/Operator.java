@@ -269,7 +269,7 @@ final class Operator implements AutoCloseable {
     /** Asserts that the running servers are one cluster with every key, and that a new report has no other warnings than these. */
     void assertWhole(String... warnings) throws IOException {
         cluster.await("agreement", () -> LiveServers.agree(living()));
-        awaitReport("^(ok|degraded): (?!.*\n(error|warning) (?!(" + String.join("|", warnings) + ")\n))");
+        awaitReport("^(ok|degraded): (?!.*\n *(error|warning) (?!(" + String.join("|", warnings) + ")[\n:]))");
         atOwners(
                 keys,
                 (owner, key) -> assertThat(owner.get(key))

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.text.NodesTextReader;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,6 +16,8 @@ import java.util.stream.Stream;
 /** Runs the commands of a report as a person does who obeys their notes. */
 final class PrintedSteps {
     private static final Pattern STEP = Pattern.compile("(?m)((?:^    # .*\n)*)^    (sh .*)$");
+    private static final Pattern SHARED_NOTE = Pattern.compile("    # (\\d+)(?:-(\\d+))?\\. (.*)");
+    private static final Pattern NAMES = Pattern.compile("    # NODE is (\\S+), PEER is (\\S+), ID is (\\S+)");
 
     private PrintedSteps() {}
 
@@ -20,10 +25,10 @@ final class PrintedSteps {
     static String follow(Operator operator, String report, String last) throws Exception {
         assertThat(report).contains(last);
         String note = "";
-        for (Matcher step = STEP.matcher(report); step.find(); ) {
+        for (Matcher step = STEP.matcher(withOwnNotes(report)); step.find(); ) {
             note = step.group(1).isEmpty()
                     ? note
-                    : step.group(1).replace("    # ", "").replace('\n', ' ');
+                    : step.group(1).replace("    # ", "").replace("Check: ", "").replace('\n', ' ');
             String command = step.group(2);
             String reply = operator.run(command);
             if (note.contains("Stop ") && saysStop(operator, note, command, reply)) {
@@ -35,6 +40,35 @@ final class PrintedSteps {
             }
         }
         throw new AssertionError("no step has " + last + ":\n" + report);
+    }
+
+    /** Puts the numbered notes that several blocks share before their commands, with the names of each block. */
+    private static String withOwnNotes(String report) {
+        StringBuilder text = new StringBuilder();
+        List<String> shared = new ArrayList<>();
+        List<String> block = new ArrayList<>();
+        for (String line : report.lines().toList()) {
+            Matcher note = SHARED_NOTE.matcher(line);
+            Matcher names = NAMES.matcher(line);
+            if (!line.isEmpty() && !line.startsWith("    ")) {
+                shared.clear();
+                block.clear();
+            } else if (line.isEmpty()) {
+                block = new ArrayList<>(shared);
+            } else if (note.matches() && !line.endsWith("see above.")) {
+                int last = Integer.parseInt(note.group(note.group(2) == null ? 1 : 2));
+                shared.addAll(Collections.nCopies(last - shared.size(), note.group(3)));
+            } else if (names.matches()) {
+                block.replaceAll(each -> each.replaceAll("\\bNODE\\b", names.group(1))
+                        .replace("PEER", names.group(2))
+                        .replaceAll("\\bID\\b", names.group(3)));
+            } else if (block.isEmpty()) {
+                text.append(line).append('\n');
+            } else if (!line.startsWith("    #")) {
+                text.append("    # " + block.remove(0) + "\n" + line + "\n");
+            }
+        }
+        return text.toString();
     }
 
     private static boolean saysStop(Operator operator, String note, String command, String reply) throws Exception {

@@ -1,6 +1,7 @@
 package io.clusterwire.nodes.check;
 
 import io.clusterwire.nodes.check.Finding.RepairStep.Risk;
+import io.clusterwire.nodes.internal.check.repairs.RepairPlan;
 import java.util.List;
 
 /** A report, and its repairs as one sequence for a program that carries them out. Immutable, safe to share. */
@@ -33,10 +34,10 @@ public final class Diagnosis {
         }
     }
 
-    Diagnosis(CheckReport report, String cli, List<Action> actions) {
+    Diagnosis(CheckReport report, String cli, RepairPlan actions) {
         this.report = report;
         this.cli = cli;
-        this.actions = List.copyOf(actions);
+        this.actions = actions;
     }
 
     /** {@return the state and the findings} */

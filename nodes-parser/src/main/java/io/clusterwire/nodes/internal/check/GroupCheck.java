@@ -2,7 +2,6 @@ package io.clusterwire.nodes.internal.check;
 
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.TopologyFormat;
-import io.clusterwire.nodes.check.Diagnosis;
 import io.clusterwire.nodes.check.Finding;
 import io.clusterwire.nodes.internal.check.facts.Changes;
 import io.clusterwire.nodes.internal.check.facts.FindingCopy;
@@ -13,6 +12,7 @@ import io.clusterwire.nodes.internal.check.facts.ViewGroup;
 import io.clusterwire.nodes.internal.check.repairs.PlacementRepair;
 import io.clusterwire.nodes.internal.check.repairs.Premises;
 import io.clusterwire.nodes.internal.check.repairs.Repair;
+import io.clusterwire.nodes.internal.check.repairs.RepairPlan;
 import io.clusterwire.nodes.internal.check.repairs.Repairs;
 import io.clusterwire.nodes.internal.check.rules.AgreementCheck;
 import io.clusterwire.nodes.internal.check.rules.HealthCheck;
@@ -65,7 +65,7 @@ public final class GroupCheck {
      * @param viewChecks the findings about differences between the views
      * @param actions their repairs, in the order to run them
      */
-    public record Result(List<Finding> checks, List<Finding> viewChecks, List<Diagnosis.Action> actions) {}
+    public record Result(List<Finding> checks, List<Finding> viewChecks, RepairPlan actions) {}
 
     public GroupCheck(ViewGroup group, UnplacedViews unplaced, boolean epochsMatter) {
         this.group = group;

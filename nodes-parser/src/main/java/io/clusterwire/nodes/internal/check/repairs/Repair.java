@@ -33,7 +33,7 @@ public record Repair(
     record Batch(SlotSet slots, List<String> nodes, Function<SlotSet, String> summary) {}
 
     /** In the order to run them: links between nodes, owners of slots, second copies, then what is not urgent. */
-    enum Kind {
+    public enum Kind {
         MEET,
         MEET_IF_THERE,
         RESTORE,

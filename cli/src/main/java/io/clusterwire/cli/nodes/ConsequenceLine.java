@@ -1,0 +1,58 @@
+package io.clusterwire.cli.nodes;
+
+import io.clusterwire.cli.console.Counted;
+import io.clusterwire.nodes.check.Finding;
+import io.clusterwire.nodes.internal.check.facts.Details;
+import io.clusterwire.nodes.internal.check.facts.Findings;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Puts findings of one code into one line, because a repair of their nodes probably ends them. */
+final class ConsequenceLine {
+    /** Names the cause of several failures at once. */
+    private static final Pattern LOST_HOST = Pattern.compile("All \\d+ unreachable nodes are on host .*");
+
+    private ConsequenceLine() {}
+
+    /** The only message or else the nodes, and the advice that protects data. */
+    static String of(List<Finding> alike) {
+        Set<String> sentences = new LinkedHashSet<>();
+        Set<String> nodes = new LinkedHashSet<>();
+        alike.forEach(finding -> finding.nodes().forEach(id -> nodes.add(NodeNames.shortened(id))));
+        if (alike.size() == 1) {
+            sentences.add(alike.get(0).message());
+        } else {
+            sentences.add(Counted.of(nodes.size(), "node") + " (" + Findings.list(nodes) + ").");
+            alike.stream()
+                    .filter(finding -> !finding.details().containsKey(Details.REPLIED))
+                    .map(finding -> LOST_HOST.matcher(finding.message()))
+                    .filter(Matcher::find)
+                    .limit(1)
+                    .forEach(remark -> sentences.add(remark.group()));
+        }
+        alike.forEach(finding -> sentences.add(protectingAdvice(finding)));
+        sentences.remove("");
+        return String.join(" ", sentences);
+    }
+
+    private static String protectingAdvice(Finding finding) {
+        if (finding.details().containsKey(Details.REPLIED)) {
+            return "";
+        }
+        String advice = finding.advice();
+        return switch (finding.code()) {
+            // The rest of its advice looks for the cause.
+            case Finding.REPLICA_NOT_SYNCED -> "Promoting such a replica would lose keys.";
+            case Finding.FAILED_MEMBER,
+                    Finding.UNKNOWN_PRIMARY,
+                    Finding.STRAY_NODE,
+                    Finding.SHARD_ID_MISMATCH,
+                    Finding.SLOT_OWNER_DIFFERS -> advice;
+            default ->
+                finding.details().containsKey(Details.SUCCESSOR) || Findings.isMoveToDeadNode(finding) ? advice : "";
+        };
+    }
+}
