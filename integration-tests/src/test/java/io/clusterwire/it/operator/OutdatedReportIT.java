@@ -45,7 +45,7 @@ class OutdatedReportIT {
             operator.write(IntStream.range(0, 30).mapToObj(i -> "after the report " + i));
 
             assertThat(follow(operator, report, "FAILOVER FORCE")).contains("has recovered");
-            String withoutFlags = report.substring(report.indexOf("    # If master_link_status"));
+            String withoutFlags = report.substring(report.indexOf("    # Check: If master_link_status"));
             assertThat(follow(operator, withoutFlags, "FAILOVER FORCE")).contains("the primary runs");
             assertThat(refusal(operator, script)).contains("replies");
             assertThat(primary.isPrimary()).isTrue();
