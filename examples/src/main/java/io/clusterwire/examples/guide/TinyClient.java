@@ -47,7 +47,7 @@ final class TinyClient {
             ReplyStream replies = new ReplyStream(socket.getInputStream());
             if (asking) {
                 RespWriter.writeCommand(socket.getOutputStream(), "ASKING");
-                replies.read();
+                replies.read(ReplyDecoder.STRING); // OK
             }
             RespWriter.writeCommand(socket.getOutputStream(), words);
             return replies.read();
