@@ -11,11 +11,13 @@ import io.clusterwire.nodes.check.CheckReport.State;
 import io.clusterwire.nodes.check.Finding;
 import io.clusterwire.nodes.check.Finding.Severity;
 import io.clusterwire.nodes.internal.check.facts.Findings;
+import io.clusterwire.nodes.internal.check.repairs.Repair;
 import io.clusterwire.slot.SlotSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Prints a report for people. It says what clients see, what the cause is, and what to do next.
@@ -28,7 +30,7 @@ import java.util.Set;
  *   Start the primary, or promote a healthy replica.
  *
  *   Repair (risk of data loss): Promote 192.0.2.14:6379 with CLUSTER FAILOVER FORCE; …
- *   The script of --repair makes the checks for you. By hand, run one command at a time:
+ *   The script of --repair makes the checks for you. By hand, run one line at a time:
  *
  *     # Check: Stop if this node is a primary, …
  *     redis-cli -h 192.0.2.14 -p 6379 CLUSTER NODES
@@ -66,7 +68,8 @@ final class CheckText {
         terminal.out().line(state());
         outline.sections().forEach(this::print);
         if (!outline.consequences().isEmpty()) {
-            printApart("These findings concern the same nodes as a repair above. Check again after that repair:");
+            printApart(
+                    "These findings concern the same nodes as a repair above. Act on them only if they remain after it:");
             outline.consequences()
                     .forEach(alike -> paragraph.print(2, heading(alike.get(0)) + ": " + ConsequenceLine.of(alike)));
         }
@@ -162,21 +165,43 @@ final class CheckText {
     }
 
     private void printNext(RepairCall call) {
-        List<String> codes = outline.sections().stream()
-                .filter(section -> !section.repairs().isEmpty())
-                .map(section -> section.first().code())
-                .distinct()
-                .toList();
-        if (codes.isEmpty()) {
+        List<String> ordinary = codes(repairs -> repairs.stream().anyMatch(each -> !isOnlyIfGone(each)));
+        List<String> lastResorts =
+                codes(repairs -> !repairs.isEmpty() && repairs.stream().allMatch(CheckText::isOnlyIfGone));
+        if (ordinary.isEmpty() && lastResorts.isEmpty()) {
             return;
         }
-        printApart(("Next: the script of --repair has the " + (codes.size() == 1 ? "repair" : "repairs") + " for "
-                        + String.join(", ", codes)
-                        + ". Without options it is a dry run, and says which options it needs. " + call.preparation())
+        String next = ordinary.isEmpty()
+                ? "Next: try the advice under " + String.join(", ", lastResorts) + " before its repair."
+                : "Next: the script of --repair has " + repairsFor(ordinary) + ".";
+        if (!lastResorts.isEmpty()) {
+            next += " Only for nodes that will never return, the script of --repair has " + repairsFor(lastResorts)
+                    + ", if you give it --gone.";
+        }
+        printApart((next + " The commands below change nothing in the cluster. The script makes a dry run, and says"
+                        + " which options apply the repair. " + call.preparation())
                 .strip());
         terminal.out().line("");
         call.commands().forEach(command -> terminal.out().line("  " + style.paint(Tone.STRONG, command)));
         printApart("If a check says to stop, run no further command of that repair. Unless it says what to do instead,"
-                + " collect a new dump and check that. After a repair, collect and check again.");
+                + " collect a new dump (see clusterwire nodes collect) and check that. After a repair, collect and"
+                + " check again.");
+    }
+
+    /** The codes of the sections whose repairs meet a condition. */
+    private List<String> codes(Predicate<List<Repair>> condition) {
+        return outline.sections().stream()
+                .filter(section -> condition.test(section.repairs()))
+                .map(section -> section.first().code())
+                .distinct()
+                .toList();
+    }
+
+    private static boolean isOnlyIfGone(Repair repair) {
+        return repair.action().onlyIfGone();
+    }
+
+    private static String repairsFor(List<String> codes) {
+        return (codes.size() == 1 ? "the repair for " : "the repairs for ") + String.join(", ", codes);
     }
 }

@@ -69,7 +69,7 @@ final class RepairText {
             terminal.out().line("");
             paragraph.print(
                     2,
-                    "Left out for their length: " + Counted.of(count, "more command")
+                    "Left out for their length: " + Counted.of(count, shown == 0 ? "command" : "more command")
                             + ". Use the script of --repair, or see --format json.");
         }
     }
@@ -106,8 +106,15 @@ final class RepairText {
     private void printHow(Repair repair) {
         if (repair.steps().stream().allMatch(RepairWords::isCheck)) {
             paragraph.print(2, "This needs the script of --repair. By hand, you can only check:");
+        } else if (repair.steps().stream().noneMatch(RepairWords::isCheck)) {
+            paragraph.print(2, "Use the script of --repair, or run one line at a time:");
+        } else if (repair.kind() == Repair.Kind.FINISH_MOVE) {
+            paragraph.print(
+                    2,
+                    "Only the script of --repair moves keys. By hand, make the checks, and then run a line only if its"
+                            + " condition holds:");
         } else if (!saidByHand) {
-            paragraph.print(2, "The script of --repair makes the checks for you. By hand, run one command at a time:");
+            paragraph.print(2, "The script of --repair makes the checks for you. By hand, run one line at a time:");
             saidByHand = true;
         }
     }
@@ -126,7 +133,7 @@ final class RepairText {
 
     private void printWithSharedNotes(List<Repair> alike) {
         List<String> notes = sharedNotes(alike.get(0));
-        paragraph.print(COMMENT, "For the commands of each block below:");
+        paragraph.print(COMMENT, "These notes apply to the commands of each block below, in their order:");
         for (int i = 0; i < notes.size(); i = endOfNote(notes, i)) {
             paragraph.print(COMMENT, numbers(notes, i) + notes.get(i));
         }
@@ -185,13 +192,13 @@ final class RepairText {
         }
 
         String generalize(String note) {
-            return note.replaceAll("(?<=returns |returned )" + Pattern.quote(id), "ID")
-                    .replaceAll("(?<= )" + Pattern.quote(node) + "(?![0-9])", "NODE")
-                    .replaceAll("(?<= )" + Pattern.quote(peer) + "(?![0-9])", "PEER");
+            return note.replaceAll("(?<=returns |returned )" + Pattern.quote(id), "<id>")
+                    .replaceAll("(?<= )" + Pattern.quote(node) + "(?![0-9])", "<node>")
+                    .replaceAll("(?<= )" + Pattern.quote(peer) + "(?![0-9])", "<peer>");
         }
 
         String legend() {
-            return "NODE is " + node + ", PEER is " + peer + ", ID is " + id;
+            return "<node> is " + node + ", <peer> is " + peer + ", <id> is " + id;
         }
     }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 final class SlotMapHtml {
     private static final int MOST_FINDINGS = 200;
     private static final String HOW_TO_REPAIR = "The script of clusterwire nodes check --repair makes the checks for"
-            + " you. By hand, run one command at a time. If a check says to stop, collect a new dump and check that.";
+            + " you. By hand, run one line at a time. If a check says to stop, collect a new dump and check that.";
     private static final String STYLE = """
         :root{color-scheme:light}
         body{font:15px/1.45 system-ui,sans-serif;margin:1rem auto;max-width:1640px;padding:0 1rem;color:#111;background:#fff}

@@ -27,7 +27,7 @@ class CheckTextTest {
         assertThat(check(FAILED))
                 .containsSubsequence(
                         "\n  Repair (risk of data loss): Promote 192.0.2.5:6379 with CLUSTER FAILOVER FORCE; writes",
-                        "\n  The script of --repair makes the checks for you. By hand, run one command at a time:",
+                        "\n  The script of --repair makes the checks for you. By hand, run one line at a time:",
                         "\n    # Check: Stop if this node is a primary",
                         "\n    # Check: If master_link_status is up",
                         "\n    # Check: If this lists no keys, stop",
@@ -35,6 +35,26 @@ class CheckTextTest {
                         FAILOVER,
                         "\nNext: the script of --repair has the repair for failed-primary.")
                 .containsOnlyOnce("If a check says to stop");
+    }
+
+    @Test
+    void shouldAdviseARestartBeforeGivingUpAShard() {
+        String withoutReplica = FAILED.replaceAll("(?m)^" + id(5) + ".*\n", "");
+
+        assertThat(check(withoutReplica))
+                .contains(
+                        "start the primary again",
+                        "\nNext: try the advice under failed-primary before its repair. Only for nodes that"
+                                + " will never return, the script of --repair has the repair for failed-primary, if you give"
+                                + " it --gone.");
+    }
+
+    @Test
+    void shouldSeparateAFailoverFromTheRemovalOfANode() {
+        assertThat(check(listing(1, 60, "fail", "26")))
+                .contains("\n  Use the script of --repair, or run one line at a time:\n\n    # Risk of an outage")
+                .contains("has the repair for failed-primary. Only for nodes that will never return, the script of"
+                        + " --repair has the repair for failed-member");
     }
 
     @Test
@@ -54,10 +74,10 @@ class CheckTextTest {
                 .containsSubsequence(
                         "error address-differs\n  6 nodes seem to have moved to new addresses",
                         "Node 22222222 has the address 192.0.2.22:6379 in its own view, but 192.0.2.2:6379 in 5 other",
-                        "# 1. Check: Stop unless it returns ID.",
-                        "# 2. Check: Compare with CLUSTER NODES at PEER. Stop if",
-                        "# 3. Risk of data loss: Only if NODE returned ID: MEET",
-                        "# NODE is 192.0.2.22:6379, PEER is 192.0.2.21:6379, ID is " + id(2) + "\n"
+                        "# 1. Check: Stop unless it returns <id>.",
+                        "# 2. Check: Compare with CLUSTER NODES at <peer>. Run that yourself",
+                        "# 3. Risk of data loss: Only if <node> returned <id>: MEET",
+                        "# <node> is 192.0.2.22:6379, <peer> is 192.0.2.21:6379, <id> is " + id(2) + "\n"
                                 + "    redis-cli -h 192.0.2.22 -p 6379 CLUSTER MYID\n"
                                 + "    redis-cli -h 192.0.2.22 -p 6379 CLUSTER NODES\n"
                                 + "    # 3. Risk of data loss, see above.\n"
@@ -134,6 +154,7 @@ class CheckTextTest {
                 .collect(Collectors.joining());
 
         assertThat(check(listing(1, 60, "", "").replace(" 0-5460", " 0-5460" + marks)))
+                .contains("Only the script of --repair moves keys.")
                 .contains("There are 8 such repairs.", "SETSLOT 60 STABLE", "8 more commands. Use the script")
                 .doesNotContain("COUNTKEYSINSLOT 70");
     }

@@ -88,7 +88,7 @@ class TrueTextTest {
                 .replace("&#39;", "'")
                 .replace("&gt;", ">")
                 .replace("&amp;", "&");
-        int leftOut = Pattern.compile("Left out for their length: (\\d+) more")
+        int leftOut = Pattern.compile("Left out for their length: (\\d+) ")
                 .matcher(text)
                 .results()
                 .mapToInt(found -> Integer.parseInt(found.group(1)))
@@ -115,7 +115,7 @@ class TrueTextTest {
 
     /** Notes that several repairs share have words in the place of ids and addresses. */
     private static String withoutNames(String text) {
-        return text.replaceAll("\\b(ID|NODE|PEER|[0-9a-f]{40})\\b|[\\w.:-]+:\\d+", "…");
+        return text.replaceAll("<(id|node|peer)>|\\b[0-9a-f]{40}\\b|[\\w.:-]+:\\d+", "…");
     }
 
     @ParameterizedTest

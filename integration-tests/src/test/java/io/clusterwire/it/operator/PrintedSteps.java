@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class PrintedSteps {
     private static final Pattern STEP = Pattern.compile("(?m)((?:^    # .*\n)*)^    (sh .*)$");
     private static final Pattern SHARED_NOTE = Pattern.compile("    # (\\d+)(?:-(\\d+))?\\. (.*)");
-    private static final Pattern NAMES = Pattern.compile("    # NODE is (\\S+), PEER is (\\S+), ID is (\\S+)");
+    private static final Pattern NAMES = Pattern.compile("    # <node> is (\\S+), <peer> is (\\S+), <id> is (\\S+)");
 
     private PrintedSteps() {}
 
@@ -59,9 +59,9 @@ final class PrintedSteps {
                 int last = Integer.parseInt(note.group(note.group(2) == null ? 1 : 2));
                 shared.addAll(Collections.nCopies(last - shared.size(), note.group(3)));
             } else if (names.matches()) {
-                block.replaceAll(each -> each.replaceAll("\\bNODE\\b", names.group(1))
-                        .replace("PEER", names.group(2))
-                        .replaceAll("\\bID\\b", names.group(3)));
+                block.replaceAll(each -> each.replace("<node>", names.group(1))
+                        .replace("<peer>", names.group(2))
+                        .replace("<id>", names.group(3)));
             } else if (block.isEmpty()) {
                 text.append(line).append('\n');
             } else if (!line.startsWith("    #")) {

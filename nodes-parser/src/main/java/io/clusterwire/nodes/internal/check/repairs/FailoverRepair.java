@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class FailoverRepair {
     private static final String EMPTY =
-            "If this lists no keys, stop: the replica has no data, and the old primary would delete its keys. Start the old"
-                    + " primary instead.";
+            "If this lists no keys, stop, and start the old primary instead. After a promotion, it would copy the"
+                    + " empty replica, and lose its own keys.";
     private static final String WIPED =
             "If this lists no keys, the replica has copied its empty primary, and the keys are gone: restore a backup, or go on with empty slots.";
     private static final String COMPARE =
@@ -33,8 +33,8 @@ final class FailoverRepair {
             "Only if no replica was promoted within a few node timeouts. Loses the writes that this replica has not"
                     + " received.";
     private static final String TAKEOVER =
-            "Only if the old primary is really down: otherwise both accept writes, and those of one are lost. Start"
-                    + " the old nodes after this, not before.";
+            "Only if the old primary is really down: otherwise both accept writes, and those of one are lost. If you"
+                    + " run this, keep the old nodes stopped until it has succeeded.";
 
     private final ViewFacts facts;
     private final Set<NodeId> alive;

@@ -170,9 +170,9 @@ public final class Premises {
 
     /** A node keeps its id in another cluster. The slots of a forgotten primary can have a new owner. */
     static RepairStep askForCluster(NodeCli node, NodeCli other) {
-        String note = "Compare with CLUSTER NODES at " + other.address() + ". Stop if a healthy primary is in only one"
-                + " reply, and the other reply has a different owner for any of its slots. That primary is in"
-                + " another cluster, or has been replaced.";
+        String note = "Compare with CLUSTER NODES at " + other.address() + ". Run that yourself, and compare node ids,"
+                + " not addresses. Stop if a healthy primary is in only one reply, and the other reply has a different"
+                + " owner for any of its slots. That primary is in another cluster, or has been replaced.";
         return node.step(Risk.NONE, note, "CLUSTER NODES");
     }
 
