@@ -33,7 +33,6 @@ final class NodeConnection {
     private final Transport transport;
     private final int link;
     private final InetSocketAddress node;
-    private final Driver.Input progress;
 
     private Runnable cancelLookup = () -> {};
     private @Nullable Channel channel;
@@ -51,7 +50,6 @@ final class NodeConnection {
         this.transport = transport;
         this.link = link;
         this.node = node;
-        progress = core -> core.sent(link, Driver.now());
     }
 
     void open(Lookups lookups) {
@@ -166,7 +164,7 @@ final class NodeConnection {
             while (out.readableBytes() > PIECE) {
                 open.write(out.readRetainedSlice(PIECE)).addListener(done -> {
                     if (done.isSuccess()) {
-                        driver.post(progress);
+                        driver.post(same -> same.sent(link, Driver.now()));
                     } else {
                         fail(open, done.cause());
                     }
@@ -239,7 +237,7 @@ final class NodeConnection {
         @Override
         public void channelWritabilityChanged(ChannelHandlerContext context) {
             if (context.channel().isWritable()) {
-                driver.post(progress); // After any input, the core repeats the output that was skipped.
+                driver.post(Driver::resume);
             }
         }
 

@@ -4,13 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.client.CallOptions;
+import io.clusterwire.client.ClientException;
 import io.clusterwire.client.ClientException.Reason;
+import io.clusterwire.client.ClientOptions;
 import io.clusterwire.resp.RespValue;
+import io.clusterwire.testing.PlainClient;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.time.Duration;
 import java.util.List;
@@ -85,6 +90,24 @@ class PauseTest {
         } finally {
             isOver.set(true);
         }
+    }
+
+    @Test
+    void shouldNotTakeAChannelThatIsWritableAgainForASignOfLife() throws Exception {
+        node.transport.option(ChannelOption.WRITE_BUFFER_WATER_MARK, new WriteBufferWaterMark(8, 16));
+        ClientOptions options = ClientOptions.DEFAULT.withFailFast(true).withTimeout(Duration.ofDays(1));
+        ClusterClient client = node.client().options(options).connect();
+        client.call("GET", "first").get();
+        List.of("SET", "PING", "HELLO", "CLUSTER").forEach(name -> node.replies.put(name, ""));
+
+        CompletableFuture<ClientException> first = new CompletableFuture<>();
+        PlainClient.await(() -> {
+            client.call("SET", "k", "above the high water mark")
+                    .whenComplete((reply, failure) -> first.complete((ClientException) failure));
+            return first.isDone();
+        });
+
+        assertThat(first.get().isNodeFailing()).isTrue();
     }
 
     private void keepLate(AtomicBoolean isOver) {
