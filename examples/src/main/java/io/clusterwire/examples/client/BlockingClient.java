@@ -123,6 +123,10 @@ public final class BlockingClient implements AutoCloseable {
             }
             Thread.yield(); // In the queue of the lock, a virtual thread without a carrier would stop those after it.
         }
+        updateAndUnlock(input);
+    }
+
+    private void updateAndUnlock(Runnable input) {
         try {
             input.run();
             if (lock.getHoldCount() == 1) {
@@ -272,8 +276,8 @@ public final class BlockingClient implements AutoCloseable {
 
     @Override
     public void close() {
-        if (!lock.isHeldInExit()) {
-            update(core::close);
+        if (lock.lockUnlessHeldInExit()) {
+            updateAndUnlock(core::close);
         }
         close(selector);
         threads.shutdown();

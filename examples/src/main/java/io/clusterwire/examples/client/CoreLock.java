@@ -1,14 +1,41 @@
 package io.clusterwire.examples.client;
 
 import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** The lock that is held while callbacks run. */
 final class CoreLock extends ReentrantLock {
     private static final long serialVersionUID = 1;
+    private static final long POLL_MILLIS = 10;
 
-    /** Returns whether a callback has called {@link System#exit}. A shutdown hook would wait for the lock for ever. */
-    boolean isHeldInExit() {
+    /**
+     * Takes the lock, also in an interrupted thread. Returns false if its owner calls {@link System#exit}, because a
+     * shutdown hook would then wait for ever.
+     */
+    boolean lockUnlessHeldInExit() {
+        boolean isInterrupted = false;
+        try {
+            while (true) {
+                try {
+                    if (tryLock(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+                        return true;
+                    }
+                    if (isHeldInExit()) {
+                        return false;
+                    }
+                } catch (InterruptedException e) {
+                    isInterrupted = true;
+                }
+            }
+        } finally {
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private boolean isHeldInExit() {
         Thread owner = getOwner();
         return owner != null
                 && Arrays.stream(owner.getStackTrace())

@@ -183,6 +183,33 @@ class HostTroubleTest {
         assertThat(runToExit(Exiting.class)).contains("close has returned");
     }
 
+    @Test
+    void shouldLetTheJvmEndIfACallbackExitsWhileAHookWaits() throws Exception {
+        assertThat(runToExit(ExitingLater.class)).contains("close has returned");
+    }
+
+    static final class ExitingLater {
+        private ExitingLater() {}
+
+        public static void main(String[] arguments) throws IOException {
+            ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+            BlockingClient client = BlockingClient.connect((InetSocketAddress) silent.getLocalSocketAddress());
+            Thread hook = new Thread(() -> {
+                client.close();
+                System.out.println("close has returned");
+            });
+            Runtime.getRuntime().addShutdownHook(hook);
+            client.send("PING").whenComplete((reply, failure) -> {
+                new Thread(() -> System.exit(7)).start();
+                while (hook.getState() != Thread.State.WAITING && hook.getState() != Thread.State.TIMED_WAITING) {
+                    Thread.onSpinWait();
+                }
+                System.exit(7);
+            });
+            client.close();
+        }
+    }
+
     static final class Exiting {
         private Exiting() {}
 

@@ -247,7 +247,9 @@ public final class NodeBuilder {
      * @return the node, which knows its addresses and has to be closed
      * @throws IOException if a port is taken or the folder is in use
      * @throws IllegalArgumentException if settings contradict each other
-     * @throws OutOfMemoryError if a thread of the node cannot start. Nothing stays open, and the call may be repeated
+     * @throws IllegalStateException if the process has no file descriptor for the node's own event loop
+     * @throws OutOfMemoryError if a thread of the node cannot start. For an event loop of the caller, it can be the
+     *     cause of an {@code IOException}. Nothing stays open, and the call may be repeated
      */
     public NettyNode bind() throws IOException {
         if (busTls == null && (clientTls == null) != (plainPort == 0)) {

@@ -32,6 +32,14 @@ public final class Lifetime {
         STOPPED
     }
 
+    private static final class LoopInExit extends IllegalStateException {
+        private static final long serialVersionUID = 1;
+
+        LoopInExit() {
+            super("the event loop is blocked in System.exit");
+        }
+    }
+
     private static final long POLL_MILLIS = 10;
 
     private final Network network;
@@ -42,6 +50,7 @@ public final class Lifetime {
     private final AtomicReference<State> state = new AtomicReference<>(State.RUNNING);
     private volatile @Nullable Throwable failure;
     private volatile @Nullable Thread watchedThread;
+    private volatile boolean hasEndedResources;
 
     public Lifetime(Network network, NodeLog log) {
         this.network = network;
@@ -136,7 +145,7 @@ public final class Lifetime {
             backlog.runRejected();
             return task.call();
         });
-        if (!network.await(result)) {
+        if (!network.await(result, this::requireLoopOutsideExit)) {
             throw new RejectedExecutionException("the event loop has ended");
         }
         return result.syncUninterruptibly().getNow();
@@ -175,14 +184,32 @@ public final class Lifetime {
         }
     }
 
-    /** Returns whether the loop of a running node waits for the shutdown hooks, so that no hook may wait for it. */
-    public boolean isBlockedInExit() {
+    /** Ends a wait for the loop if the loop waits for the shutdown hooks, because the caller may be one of them. */
+    private void requireLoopOutsideExit() {
         Thread thread = watchedThread;
-        return isRunning()
-                && thread != null
+        if (thread != null
                 && Arrays.stream(thread.getStackTrace())
                         .anyMatch(frame -> frame.getClassName().equals(Runtime.class.getName())
-                                && frame.getMethodName().equals("exit"));
+                                && frame.getMethodName().equals("exit"))) {
+            throw new LoopInExit();
+        }
+    }
+
+    /** Waits for a result of the loop, also in an interrupted thread. Not on the loop. */
+    public void join(CompletableFuture<?> result) {
+        CountDownLatch done = new CountDownLatch(1);
+        result.whenComplete((value, cause) -> done.countDown());
+        while (!result.isDone()) {
+            pauseForLoop(done);
+        }
+        result.join();
+    }
+
+    private void pauseForLoop(CountDownLatch done) {
+        pause(done);
+        if (done.getCount() > 0) {
+            requireLoopOutsideExit();
+        }
     }
 
     /** Ends the node. Returns what went wrong during the end, if this call has caused it. */
@@ -190,12 +217,16 @@ public final class Lifetime {
         if (network.loop().inEventLoop()) {
             return end(save) ? failure : null;
         }
-        if (isBlockedInExit()) {
-            // The store may be in the middle of a change, so it must not be saved from another thread.
-            return new IllegalStateException("the store is not stopped: the event loop is blocked in System.exit");
+        boolean isFirst = false;
+        try {
+            isFirst = endFromOutside(save);
+            awaitEnd();
+        } catch (LoopInExit e) {
+            if (!hasEndedResources) {
+                // The store may be in the middle of a change, so it must not be saved from another thread.
+                return new IllegalStateException("the store is not stopped: " + e.getMessage());
+            }
         }
-        boolean isFirst = endFromOutside(save);
-        awaitEnd();
         return isFirst ? failure : null;
     }
 
@@ -209,7 +240,7 @@ public final class Lifetime {
         boolean hasReporter = false;
         while (!ended.isDone()) {
             boolean isDue = hasEndedWithLoop();
-            pause(done);
+            pauseForLoop(done);
             if (isDue && !hasReporter && !ended.isDone()) {
                 try {
                     new Thread(this::complete, "clusterwire-node-end").start();
@@ -267,6 +298,7 @@ public final class Lifetime {
                 }
             }
         } finally {
+            hasEndedResources = true;
             state.set(State.STOPPED);
             network.end(this::complete);
         }
