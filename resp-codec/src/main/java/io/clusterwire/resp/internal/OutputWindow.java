@@ -27,7 +27,7 @@ public final class OutputWindow {
     private int end = STAGE;
     /** Where the destination starts in its own array; while {@link #stage} is used, where that goes in it. */
     private int offset;
-    /** The destination's writer index at {@link #open()}. */
+    /** While {@link #stage} is used, the destination's writer index. */
     private int writerIndex;
 
     private @Nullable ByteBuf out;
@@ -54,28 +54,35 @@ public final class OutputWindow {
     /** Starts at the writer index of the destination. Pieces that were not committed are discarded. */
     public void open() {
         ByteBuf destination = destination();
-        int index = Words.writerIndex(destination);
-        writerIndex = index;
-        moveTo(destination, index);
+        if (destination.hasArray()) {
+            openArray(destination, destination.writerIndex());
+        } else {
+            openStage(destination, Words.writerIndex(destination));
+        }
     }
 
     /** Lets the next piece start at an index of the destination. */
     private void moveTo(ByteBuf destination, int index) {
         if (destination.hasArray()) {
-            byte[] array = destination.array();
-            // Storing a reference costs a write barrier of the garbage collector (WriteCommandBenchmark, command ping).
-            if (bytes != array) {
-                bytes = array;
-            }
-            offset = destination.arrayOffset();
-            at = offset + index;
-            end = offset + destination.capacity();
+            openArray(destination, index);
         } else {
-            openStage(index);
+            openStage(destination, index);
         }
     }
 
-    private void openStage(int index) {
+    private void openArray(ByteBuf destination, int index) {
+        byte[] array = destination.array();
+        // Storing a reference costs a write barrier of the garbage collector (WriteCommandBenchmark, command ping).
+        if (bytes != array) {
+            bytes = array;
+        }
+        offset = destination.arrayOffset();
+        at = offset + index;
+        end = offset + destination.capacity();
+    }
+
+    private void openStage(ByteBuf destination, int index) {
+        writerIndex = Words.writerIndex(destination);
         offset = index;
         if (bytes != stage) {
             bytes = stage;
@@ -87,18 +94,29 @@ public final class OutputWindow {
     /** Moves the writer index of the destination after all pieces. */
     public void commit() {
         ByteBuf destination = destination();
-        destination.writerIndex(store(destination));
+        requireUnchanged(destination);
+        // Each of the two calls sees fewer classes of buffers than a common one would (WriteTrafficBenchmark).
+        if (bytes != stage) {
+            destination.writerIndex(at - offset);
+        } else {
+            destination.writerIndex(storeStage(destination));
+        }
     }
 
     /** Puts all pieces into the destination, and returns the index after them. Continue with {@link #moveTo}. */
     private int store(ByteBuf destination) {
+        requireUnchanged(destination);
+        return bytes != stage ? at - offset : storeStage(destination);
+    }
+
+    private void requireUnchanged(ByteBuf destination) {
         if (bytes != stage ? destination.array() != bytes : Words.writerIndex(destination) != writerIndex) {
             throw new IllegalStateException("the buffer was changed while a command was half-built"
                     + " (expected: no other use until the command is complete)");
         }
-        if (bytes != stage) {
-            return at - offset;
-        }
+    }
+
+    private int storeStage(ByteBuf destination) {
         if (at > 0) {
             BufferCopy.putPadded(stage, at, destination, offset);
         }
@@ -118,7 +136,7 @@ public final class OutputWindow {
         int index = store(destination);
         moveTo(destination, index);
         if (!fits(0)) {
-            openStage(index);
+            openStage(destination, index);
         }
     }
 
