@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replica whose link broke with the crash of its primary has the newest copy. The crash was 120 seconds ago. */
@@ -33,6 +34,14 @@ class CurrentReplicaTest {
     void shouldWarnOfALinkThatBrokeEarlierOrWasNeverUp(int seconds) {
         assertThat(nodes(dump(seconds), "check").out())
                 .contains(FAILOVER, WARNING, "would lose keys", "This replica is not synchronised.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1700000008500, false", "1700000008501, true"})
+    void shouldWarnIfOtherNodesHeardThePrimaryMuchLater(String pong, boolean warns) {
+        String other = listing(1, 120, "fail", "2").replace("1700000000000", pong);
+
+        assertThat(nodes(dump(5) + other, "check").out().contains(WARNING)).isEqualTo(warns);
     }
 
     @Test

@@ -25,17 +25,23 @@ public final class ReplicationCheck {
     private static final Pattern REPLICA = Pattern.compile("ip=([^,]*+),port=([0-9]++),state=([a-z_]++)");
     /** As {@code link_tolerance} in the repair script. */
     private static final int LINK_TOLERANCE_SECONDS = 3;
+    /** Half of the default node timeout, after which a node sends a PING, and the second that gossip rounds off. */
+    private static final int PONG_SPREAD_MILLIS = 8_500;
 
     private final Map<NodeId, ClusterNode> members = new HashMap<>();
     private final Map<String, ClusterNode> byAddress = new HashMap<>();
     private final Map<NodeId, Long> keys = new HashMap<>();
     private final Map<NodeId, Map<String, String>> replies = new HashMap<>();
     private final Map<NodeId, Observation> observations = new HashMap<>();
+    private final Map<NodeId, Long> latestPongs = new HashMap<>();
     private final Set<NodeId> unsynced = new HashSet<>();
 
     public ReplicationCheck(List<ViewFacts> views) {
         for (ViewFacts facts : views) {
             for (ClusterNode node : facts.view.nodes()) {
+                if (!ViewFacts.isHealthy(node)) {
+                    latestPongs.merge(node.id(), node.pongReceived(), Math::max);
+                }
                 if (members.putIfAbsent(node.id(), node) == null) {
                     byAddress.put(node.host() + ":" + node.portOrTlsPort(), node);
                     if (node.hostname() != null) {
@@ -98,7 +104,8 @@ public final class ReplicationCheck {
 
     /**
      * Whether the link of a replica broke only when its primary went down, as {@code is_stale} of the repair script
-     * decides it. A primary that has replied is only cut off, and can have newer writes.
+     * decides it. A primary that has replied is only cut off, and can have newer writes. So can one that other nodes
+     * heard much later: a replica that was cut off notices the broken link late.
      */
     private boolean wasCurrentUntilFailure(ViewFacts facts, ClusterNode replica) {
         Map<String, String> info = facts.observation.replication();
@@ -110,6 +117,7 @@ public final class ReplicationCheck {
                 || ViewFacts.isHealthy(primary)
                 || primary.pongReceived() <= 0
                 || replies.containsKey(primary.id())
+                || latestPongs.getOrDefault(primary.id(), 0L) - primary.pongReceived() > PONG_SPREAD_MILLIS
                 || "1".equals(info.get("master_sync_in_progress"))
                 || !seconds.matches("[0-9]{1,9}")) {
             return false;
