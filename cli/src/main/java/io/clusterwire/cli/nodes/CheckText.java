@@ -68,8 +68,8 @@ final class CheckText {
         terminal.out().line(state());
         outline.sections().forEach(this::print);
         if (!outline.consequences().isEmpty()) {
-            printApart(
-                    "These findings concern the same nodes as a repair above. Act on them only if they remain after it:");
+            printApart("These findings concern the same nodes as a repair above."
+                    + " Act on them only if they remain after it:");
             outline.consequences()
                     .forEach(alike -> paragraph.print(2, heading(alike.get(0)) + ": " + ConsequenceLine.of(alike)));
         }
@@ -184,8 +184,8 @@ final class CheckText {
         terminal.out().line("");
         call.commands().forEach(command -> terminal.out().line("  " + style.paint(Tone.STRONG, command)));
         printApart("If a check says to stop, run no further command of that repair. Unless it says what to do instead,"
-                + " collect a new dump (see clusterwire nodes collect) and check that. After a repair, collect and"
-                + " check again.");
+                + " collect a new dump (see clusterwire nodes collect) and check that. After a repair, wait a few"
+                + " node timeouts, and then collect and check again.");
     }
 
     /** The codes of the sections whose repairs meet a condition. */

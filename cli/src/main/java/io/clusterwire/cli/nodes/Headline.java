@@ -8,6 +8,7 @@ import io.clusterwire.nodes.check.Finding;
 import io.clusterwire.nodes.check.Finding.Severity;
 import io.clusterwire.nodes.dump.Dump;
 import io.clusterwire.nodes.dump.Observation;
+import io.clusterwire.nodes.internal.check.facts.Details;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
 import java.util.List;
@@ -137,7 +138,10 @@ final class Headline {
     private String lostSlots(int lost) {
         String slots = (lacksSlots() ? "at least " : "") + lost + " of " + SlotHash.SLOT_COUNT + " slots ";
         if (lost < SlotHash.SLOT_COUNT && keys.isLikely()) {
-            return slots + "have no working primary, and " + keys.refusal();
+            boolean primaryRuns = report.findings()
+                    .anyMatch(finding -> finding.code().equals(Finding.FAILED_PRIMARY)
+                            && finding.details().containsKey(Details.REPLIED));
+            return slots + (primaryRuns ? "are not served" : "have no working primary") + ", and " + keys.refusal();
         }
         return slots + "are not served"
                 + (lost < SlotHash.SLOT_COUNT && servesTheRest() ? ", but the others are served" : "");

@@ -74,9 +74,10 @@ record RepairCall(String preparation, List<String> commands) {
         return isSameFile(dump, ".") || isSameFile(dump, "..");
     }
 
-    /** The name, changed so that writing to it destroys no input. */
-    private static String unused(String name, List<String> dumps) {
-        return dumps.stream().anyMatch(dump -> isSameFile(dump, name)) ? unused(name + ".new", dumps) : name;
+    /** The name, changed so that writing to it destroys no input and no other file, such as an earlier script. */
+    static String unused(String name, List<String> dumps) {
+        boolean isTaken = new File(name).exists() || dumps.stream().anyMatch(dump -> isSameFile(dump, name));
+        return isTaken ? unused(name + ".new", dumps) : name;
     }
 
     private static boolean isSameFile(String one, String other) {

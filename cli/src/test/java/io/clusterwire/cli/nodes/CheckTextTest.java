@@ -45,8 +45,8 @@ class CheckTextTest {
                 .contains(
                         "start the primary again",
                         "\nNext: try the advice under failed-primary before its repair. Only for nodes that"
-                                + " will never return, the script of --repair has the repair for failed-primary, if you give"
-                                + " it --gone.");
+                                + " will never return, the script of --repair has the repair for failed-primary, if"
+                                + " you give it --gone.");
     }
 
     @Test

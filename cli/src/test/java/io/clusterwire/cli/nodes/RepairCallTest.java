@@ -22,6 +22,14 @@ class RepairCallTest {
     @TempDir
     private Path folder;
 
+    @Test
+    void shouldNotOverwriteAnEarlierScript() throws IOException {
+        String script = folder.resolve("repair.sh").toString();
+        assertThat(RepairCall.unused(script, List.of())).isEqualTo(script);
+        Files.createFile(Path.of(script));
+        assertThat(RepairCall.unused(script, List.of())).isEqualTo(script + ".new");
+    }
+
     private static CliRun check(String... words) {
         return SixNodes.nodes(
                 "", Stream.concat(Stream.of("check"), Stream.of(words)).toArray(String[]::new));
