@@ -69,7 +69,7 @@ final class RepairText {
             terminal.out().line("");
             paragraph.print(
                     2,
-                    "Left out for their length: " + Counted.of(count, shown == 0 ? "command" : "more command")
+                    "There are more commands than fit here. Left out: " + Counted.of(count, "command")
                             + ". Use the script of --repair, or see --format json.");
         }
     }

@@ -155,7 +155,7 @@ class CheckTextTest {
 
         assertThat(check(listing(1, 60, "", "").replace(" 0-5460", " 0-5460" + marks)))
                 .contains("Only the script of --repair moves keys.")
-                .contains("There are 8 such repairs.", "SETSLOT 60 STABLE", "8 more commands. Use the script")
+                .contains("There are 8 such repairs.", "SETSLOT 60 STABLE", "Left out: 8 commands. Use the script")
                 .doesNotContain("COUNTKEYSINSLOT 70");
     }
 }

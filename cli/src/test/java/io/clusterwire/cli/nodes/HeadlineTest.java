@@ -78,8 +78,8 @@ class HeadlineTest {
 
     @Test
     void shouldNotSayThatAPrimaryDoesNotWorkIfItHasReplied() {
-        String text = "# clusterwire nodes collect\n" + listing(1, 60, "fail", "2") + info(1, "fail")
-                + listing(2, 60, "", "") + info(2, "ok");
+        String running = listing(2, 60, "", "") + info(2, "ok") + SixNodes.replication(2, 0);
+        String text = listing(1, 60, "fail", "2") + info(1, "fail") + running;
 
         assertThat(SixNodes.nodes(text, "check").out())
                 .startsWith("down: 5462 of 16384 slots are not served, and all keys are refused at 1 node");

@@ -88,7 +88,7 @@ class TrueTextTest {
                 .replace("&#39;", "'")
                 .replace("&gt;", ">")
                 .replace("&amp;", "&");
-        int leftOut = Pattern.compile("Left out for their length: (\\d+) ")
+        int leftOut = Pattern.compile("Left out: (\\d+) ")
                 .matcher(text)
                 .results()
                 .mapToInt(found -> Integer.parseInt(found.group(1)))
