@@ -58,13 +58,15 @@ class FunctionCallProperties {
         }
     }
 
-    /** Messages are compared without the name of the decoder. */
+    /** Messages are compared without the name of the decoder, and the expected size, which only a tuple knows. */
     private Object outcome(Callable<Object> read) {
         calls.clear();
         Object result = EntryPoints.outcome(read);
         return Arrays.asList(
                 result instanceof EntryPoints.Refusal refusal
-                        ? refusal.exception().replaceAll("expects (an array|\\w+Of).*", "")
+                        ? refusal.exception()
+                                .replaceAll("expects (an array|\\w+Of).*", "")
+                                .replaceAll("at least \\d+", "more")
                         : result,
                 List.copyOf(calls));
     }
