@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -124,7 +125,7 @@ public abstract class FailedWriteContract<W> {
             for (int limit = BEFORE.length; limit < whole.readableBytes(); limit++) {
                 for (int kind = limit % STRIDE; kind < kinds.size(); kind += STRIDE) {
                     ByteBuf out = kinds.get(kind).apply(limit);
-                    Supplier<String> where = () -> name + " into " + out;
+                    Supplier<@Nullable String> where = () -> name + " into " + out;
                     Class<? extends RuntimeException> full =
                             out.isReadOnly() ? RuntimeException.class : IndexOutOfBoundsException.class;
                     assertThrows(full, () -> item.write(writer, out, caller), where);

@@ -70,8 +70,9 @@ final class RespGuide {
             @Nullable List<@Nullable String> words,
             @Nullable String client) {}
 
-    static final ReplyDecoder<List<@Nullable SlowCommand>> SLOWLOG = listOf(arrayOf(entry -> new SlowCommand(
-            entry.get(2, LONG), entry.get(3, listOf(STRING)), entry.size() > 4 ? entry.get(4, STRING) : null)));
+    static final ReplyDecoder<List<@Nullable String>> WORDS = listOf(STRING);
+    static final ReplyDecoder<List<@Nullable SlowCommand>> SLOWLOG = listOf(arrayOf(entry ->
+            new SlowCommand(entry.get(2, LONG), entry.get(3, WORDS), entry.size() > 4 ? entry.get(4, STRING) : null)));
 
     static void readBuffer() {
         ByteBuf in = Unpooled.copiedBuffer("$5\r\nhello\r\n$-1\r\n$5\r\nwor", UTF_8);

@@ -9,6 +9,7 @@ import io.clusterwire.resp.ReplyStream;
 import io.clusterwire.resp.RespException;
 import io.clusterwire.resp.RespRequestReader;
 import io.netty.buffer.Unpooled;
+import io.netty.util.NetUtil;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ class RequestErrorsIT {
                 RespException ours = assertThatExceptionOfType(RespException.class)
                         .isThrownBy(() -> new RespRequestReader().next(Unpooled.wrappedBuffer(bytes)))
                         .actual();
-                try (Socket socket = new Socket("127.0.0.1", server.port())) {
+                try (Socket socket = new Socket(NetUtil.LOCALHOST4, server.port())) {
                     socket.setSoTimeout(60_000);
                     socket.getOutputStream().write(bytes);
                     assertThat(ours.serverText())
