@@ -44,6 +44,15 @@ class CurrentReplicaTest {
         assertThat(nodes(dump(5) + other, "check").out().contains(WARNING)).isEqualTo(warns);
     }
 
+    /** The primary has not replied to the collect script, but it runs. */
+    @Test
+    void shouldWarnIfOtherNodesStillHearThePrimary() {
+        String cutOff = listing(5, 120, "fail?", "2") + replication(5, 119);
+
+        assertThat(nodes(cutOff, "check").out()).doesNotContain(WARNING);
+        assertThat(nodes(cutOff + listing(1, 120, "", ""), "check").out()).contains(WARNING);
+    }
+
     @Test
     void shouldWarnOfAnEmptyReplica() {
         assertThat(nodes(dump(119) + "192.0.2.5:6379> DBSIZE\n(integer) 0\n", "check")

@@ -39,9 +39,7 @@ public final class ReplicationCheck {
     public ReplicationCheck(List<ViewFacts> views) {
         for (ViewFacts facts : views) {
             for (ClusterNode node : facts.view.nodes()) {
-                if (!ViewFacts.isHealthy(node)) {
-                    latestPongs.merge(node.id(), node.pongReceived(), Math::max);
-                }
+                latestPongs.merge(node.id(), node.pongReceived(), Math::max);
                 if (members.putIfAbsent(node.id(), node) == null) {
                     byAddress.put(node.host() + ":" + node.portOrTlsPort(), node);
                     if (node.hostname() != null) {
