@@ -10,11 +10,11 @@ import io.clusterwire.client.ClientOptions;
 import io.clusterwire.examples.node.LocalCluster;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespWriter;
+import io.clusterwire.testing.ChildJvm;
 import io.clusterwire.testing.ThreadLimit;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
@@ -24,13 +24,10 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.channels.SocketChannel;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,7 +35,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The process of a {@link BlockingClient} pauses, exits, or lacks a thread or a socket. */
 @Timeout(120)
@@ -46,9 +42,6 @@ import org.junit.jupiter.api.io.TempDir;
 class HostTroubleTest {
     @AutoClose
     private static LocalCluster cluster;
-
-    @TempDir
-    Path folder;
 
     private final List<SocketChannel> sockets = new CopyOnWriteArrayList<>();
     private final AtomicBoolean lacksSocket = new AtomicBoolean();
@@ -180,12 +173,12 @@ class HostTroubleTest {
 
     @Test
     void shouldLetTheJvmEndIfACallbackExitsAndAHookCloses() throws Exception {
-        assertThat(runToExit(Exiting.class)).contains("close has returned");
+        assertThat(ChildJvm.runToExit(7, Exiting.class)).contains("close has returned");
     }
 
     @Test
     void shouldLetTheJvmEndIfACallbackExitsWhileAHookWaits() throws Exception {
-        assertThat(runToExit(ExitingLater.class)).contains("close has returned");
+        assertThat(ChildJvm.runToExit(7, ExitingLater.class)).contains("close has returned");
     }
 
     static final class ExitingLater {
@@ -222,30 +215,6 @@ class HostTroubleTest {
             }));
             client.send("PING").whenComplete((reply, failure) -> System.exit(7));
             client.close();
-        }
-    }
-
-    /** Runs a main class in another JVM, which must end by itself with status 7. Returns what it has printed. */
-    private String runToExit(Class<?> main) throws Exception {
-        Path output = folder.resolve("output");
-        String classes =
-                System.getProperty("java.class.path") + File.pathSeparator + System.getProperty("jdk.module.path", "");
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        classes,
-                        main.getName())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            assertThat(process.waitFor(1, TimeUnit.MINUTES))
-                    .as("the JVM has ended")
-                    .isTrue();
-            assertThat(process.exitValue()).as(Files.readString(output)).isEqualTo(7);
-            return Files.readString(output);
-        } finally {
-            process.destroyForcibly().waitFor();
         }
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.nodes.text.NodesTextReader;
+import io.clusterwire.testing.ChildJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +64,7 @@ class ShutdownLogTest {
                         "-Djava.util.logging.config.file="
                                 + Files.writeString(folder.resolve("logging.properties"), "off.level=OFF"),
                         "-cp",
-                        SmallProcessTest.classPath(),
+                        ChildJvm.classPath(),
                         Main.class.getName(),
                         logger,
                         closer)

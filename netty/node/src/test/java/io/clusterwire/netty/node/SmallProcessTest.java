@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.nodes.text.NodesTextReader;
+import io.clusterwire.testing.ChildJvm;
 import io.clusterwire.testing.PlainClient;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -93,15 +93,6 @@ class SmallProcessTest extends NodeFixture {
         }
     }
 
-    /** Maven runs the tests on the module path, with their classes patched into the module. */
-    static String classPath() {
-        return String.join(
-                File.pathSeparator,
-                System.getProperty("java.class.path"),
-                System.getProperty("jdk.module.path", "."),
-                "target/test-classes");
-    }
-
     private PlainClient start(String... prefix) throws Exception {
         return start(List.of("-Xmx32m"), prefix);
     }
@@ -110,7 +101,8 @@ class SmallProcessTest extends NodeFixture {
         List<String> command = new ArrayList<>(List.of(prefix));
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(options);
-        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", classPath(), Main.class.getName(), folder.toString()));
+        command.addAll(List.of(
+                "-XX:TieredStopAtLevel=1", "-cp", ChildJvm.classPath(), Main.class.getName(), folder.toString()));
         process = new ProcessBuilder(command)
                 .redirectError(folder.resolve("log").toFile())
                 .start();
