@@ -260,38 +260,47 @@ public final class OutputWindow {
         encoded(type, text, chars);
     }
 
+    /**
+     * Does the same for any text. Do not split this method: HotSpot inlines up to 325 bytes of bytecode, and the path
+     * for short texts then becomes too large to be inlined itself (WriteTrafficBenchmark, kind get).
+     */
     private void encoded(char type, CharSequence text, int chars) {
         TextEncoder chunks = encoder(chars);
-        int first = chunks.chunkEnd(text, 0);
-        int count = chunks.encode(text, 0, first);
-        if (first == chars) {
-            lengthPrefixed(type, chunks.bytes, count);
-        } else {
-            longText(type, text, chunks, first, count);
+        int next = chunks.chunkEnd(text, 0);
+        int firstCount = chunks.encode(text, 0, next);
+        if (next == chars) {
+            lengthPrefixed(type, chunks.bytes, firstCount);
+            return;
         }
-    }
 
-    /** Continues after the first chunk. The header has the least possible length, and is corrected at the end. */
-    private void longText(char type, CharSequence text, TextEncoder chunks, int from, int encoded) {
-        long least = (long) encoded + text.length() - from;
+        // The length of several chunks is not known yet, so the header gets the least possible one.
+        long least = (long) firstCount + chars - next;
         header(type, least);
         ByteBuf destination = destination();
         int start = store(destination);
         BufferCopy.makeRoom(destination, start, Math.toIntExact(least + 2));
-        int after = BufferCopy.put(chunks.bytes, encoded, destination, start);
-        for (int next = from; next < text.length(); ) {
+        int after = BufferCopy.put(chunks.bytes, firstCount, destination, start);
+        while (next < text.length()) {
             int last = chunks.chunkEnd(text, next);
             after = BufferCopy.put(chunks.bytes, chunks.encode(text, next, last), destination, after);
             next = last;
         }
+
+        // Corrects the header. If that needs more digits, the payload moves forward, its end first.
         int count = after - start;
         if (count != least) {
-            int before = IntegerPrinter.printedLength(least);
-            int digits = IntegerPrinter.printedLength(count);
-            BufferCopy.shift(destination, start, after, digits - before, stage);
-            after += digits - before;
-            IntegerPrinter.header(type, count, stage, 0);
-            destination.setBytes(start - before - 3, stage, 0, digits + 3);
+            int digits = IntegerPrinter.printedLength(least);
+            int moreDigits = IntegerPrinter.printedLength(count) - digits;
+            BufferCopy.makeRoom(destination, after, moreDigits);
+            for (int unmoved = count; moreDigits > 0 && unmoved > 0; ) {
+                int part = Math.min(stage.length, unmoved);
+                unmoved -= part;
+                BufferCopy.get(destination, start + unmoved, stage, 0, part);
+                destination.setBytes(start + unmoved + moreDigits, stage, 0, part);
+            }
+            after += moreDigits;
+            int headerLength = IntegerPrinter.header(type, count, stage, 0);
+            destination.setBytes(start + moreDigits - headerLength, stage, 0, headerLength);
         }
         moveTo(destination, after);
         crlf();
