@@ -39,7 +39,7 @@ abstract class LineReader {
     /** Offset in the stream of index 0 of the buffer. */
     private long origin;
 
-    private @Nullable RespException error;
+    private @Nullable Throwable error;
 
     /** Bytes of an incomplete line that do not contain its end. Only this class changes it. */
     int searched;
@@ -80,8 +80,12 @@ abstract class LineReader {
     }
 
     private void move(int start) {
-        if (error != null) {
-            throw error;
+        if (error instanceof RespException malformed) {
+            throw malformed;
+        } else if (error != null) {
+            RespException lost = new RespException(Kind.LIMIT_REPLY, offset(), "reply lost after " + error);
+            lost.initCause(error);
+            throw lost;
         }
         origin += consumed - start;
         consumed = start;
@@ -122,8 +126,11 @@ abstract class LineReader {
         return fail(Kind.CRLF, in, index, expected);
     }
 
-    /** {@return the exception, which later calls throw again} */
-    final RespException fail(RespException failure) {
+    /**
+     * {@return the exception, which later calls throw again, or as the cause of a {@link RespException}} Allocates
+     * nothing, because the heap may be full.
+     */
+    final <E extends Throwable> E fail(E failure) {
         error = failure;
         // Differs from every reader index, so that the next call finds the error.
         origin += consumed + 1;

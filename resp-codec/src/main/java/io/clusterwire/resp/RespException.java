@@ -158,7 +158,10 @@ public final class RespException extends RuntimeException {
         LIMIT_LINE("limit-line", "line exceeds limit line"),
         /** An inline request is longer than {@link RespLimits#inline()}. */
         LIMIT_INLINE("limit-inline", "request exceeds limit inline", "too big inline request"),
-        /** A reply or push is longer than {@link RespLimits#reply()}. */
+        /**
+         * A reply or push is longer than {@link RespLimits#reply()}. If the exception has a cause, such as an
+         * {@link OutOfMemoryError}, that cause has lost a part of the reply instead.
+         */
         LIMIT_REPLY("limit-reply", "reply exceeds limit reply"),
         /** The number of arguments of a request is invalid, or exceeds {@link RespLimits#arguments()}. */
         MULTIBULK("multibulk", "invalid number of arguments", "invalid multibulk length"),

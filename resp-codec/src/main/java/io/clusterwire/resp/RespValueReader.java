@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Bytes are consumed token by token; what has been read of an unfinished reply is kept here. Memory grows with the bytes received, never with
  * what a header announces. Failed after a {@link RespException}, until {@link #reset()}. Not thread-safe.
  *
+ * <p>If the callback throws, its push is consumed, and the next call continues with the same reply. After an
+ * {@link OutOfMemoryError}, close the connection: if that error has lost a part of a reply, later calls throw a
+ * {@link RespException} with it as the cause.
+ *
  * <p>Between replies, a reader with the default limits keeps less than 40 KiB.
  *
  * <p>As a decoder of Netty:
