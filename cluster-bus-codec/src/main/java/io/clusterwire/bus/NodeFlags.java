@@ -60,7 +60,16 @@ public final class NodeFlags {
     private NodeFlags() {}
 
     /**
-     * Returns the name of a bit, the same as in CLUSTER NODES if that prints it.
+     * Returns the name of the bit at a position, not of a mask: {@code nameOf(MASTER)} is "slave". The name is that of
+     * CLUSTER NODES, if that prints the bit. This loop prints the flags of a frame:
+     *
+     * <pre>{@code
+     * for (int bit = 0; bit < 16; bit++) {
+     *     if ((frame.flags() & (1 << bit)) != 0) {
+     *         System.out.println(NodeFlags.nameOf(bit));
+     *     }
+     * }
+     * }</pre>
      *
      * @param bit the bit's position, 0..15
      * @return its name, or {@code bit-N}

@@ -137,7 +137,7 @@ public final class ErrorReply {
      * @param index start of the text, after the type byte
      * @param length length of the text in bytes
      * @param code one word of ASCII characters
-     * @throws IndexOutOfBoundsException if the range is outside the buffer
+     * @throws IndexOutOfBoundsException if a compared byte is outside the buffer; the rest of the range is not checked
      */
     public static boolean hasCode(ByteBuf buf, int index, int length, String code) {
         int codeLength = code.length();
@@ -169,7 +169,10 @@ public final class ErrorReply {
         return codeLength == text.length() ? "" : text.substring(codeLength + 1);
     }
 
-    /** {@return code and message, as {@link RespWriter#error} accepts them} */
+    /**
+     * {@return code and message} {@link RespWriter#error} rejects this text if it has several lines, as a bulk error
+     * can. {@link #of(String, String)} joins the lines of a message.
+     */
     @Override
     public String toString() {
         return text;

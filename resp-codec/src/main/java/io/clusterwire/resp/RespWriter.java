@@ -380,7 +380,8 @@ public final class RespWriter extends CommandWriter {
 
     /**
      * Runs several calls as one: if they throw, the buffer keeps nothing that they have written, and the writer is
-     * ready for the next command or reply.
+     * ready for the next command or reply. A change of the {@link #protocol(int) protocol} is not undone. If the calls
+     * return with an incomplete command, that command stays open; end them with {@link #finish()} to reject that.
      *
      * @param calls gets this writer; it must not use the buffer in any other way, or {@link #wrap} another one
      * @return this writer
