@@ -26,20 +26,30 @@ final class RespGuide {
     }
 
     static @Nullable String greeting(Socket socket, ReplyStream replies) throws IOException {
-        RespWriter.writeCommand(socket.getOutputStream(), "GET", "greeting");
-        return replies.read(ReplyDecoder.STRING); // null if the key does not exist
+        try {
+            RespWriter.writeCommand(socket.getOutputStream(), "GET", "greeting");
+            return replies.read(ReplyDecoder.STRING); // null if the key does not exist
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
     }
 
     static List<RespValue> pipeline(Socket socket, ReplyStream replies, List<String> keys) throws IOException {
         ByteBuf out = Unpooled.buffer();
         RespWriter writer = new RespWriter().wrap(out);
         keys.forEach(key -> writer.command("GET", key));
-        out.readBytes(socket.getOutputStream(), out.readableBytes()); // one write
-        List<RespValue> values = new ArrayList<>();
-        for (int i = 0; i < keys.size(); i++) {
-            values.add(replies.read()); // an error is a value, so no reply stays unread
+        try {
+            out.readBytes(socket.getOutputStream(), out.readableBytes()); // one write
+            List<RespValue> values = new ArrayList<>();
+            for (int i = 0; i < keys.size(); i++) {
+                values.add(replies.read()); // an error is a value, so no reply stays unread
+            }
+            return values;
+        } catch (IOException | RuntimeException e) {
+            socket.close();
+            throw e;
         }
-        return values;
     }
 
     static void decode() {

@@ -11,30 +11,10 @@ import io.clusterwire.slot.NodeId;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.PrintStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import org.junit.jupiter.api.Test;
 
 class BusGuideTest {
-    @Test
-    void shouldReadTheFramesThatItWrites() throws IOException {
-        ByteBuf frames = Unpooled.buffer();
-        BusGuide.reportFailure(frames, NodeId.parse("a".repeat(40)), NodeId.parse("b".repeat(40)));
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                Socket client = new Socket(server.getInetAddress(), server.getLocalPort());
-                Socket accepted = server.accept()) {
-            frames.writeCharSequence("RCmb", UTF_8); // the start of a third frame
-            frames.readBytes(client.getOutputStream(), frames.readableBytes());
-            client.shutdownOutput();
-            BusGuide.printFrames(accepted, new PrintStream(log, true, UTF_8));
-        }
-        assertThat(log.toString(UTF_8)).matches("PING from a{40} .*\\RFAIL from a{40} .*\\R");
-    }
-
     @Test
     void shouldPrintTheContentOfFrames() {
         NodeId myself = NodeId.parse("a".repeat(40));

@@ -92,7 +92,8 @@ class BesideClientsIT {
                     .protocolVersion(protocol == 2 ? ProtocolVersion.RESP2 : ProtocolVersion.RESP3)
                     .build());
             RedisCommands<String, String> lettuce = client.connect().sync();
-            ClusterView view = viewOf(lettuce);
+            RespValue shards = RespValue.ofJava(lettuce.clusterShards());
+            ClusterView view = ReplyReader.viewOfShards(ReplyReader.SHARDS.read(shards));
 
             assertThat(view)
                     .isEqualTo(ReplyReader.viewOfShards(ReplyReader.SHARDS.read(node.call("CLUSTER", "SHARDS"))));
@@ -221,11 +222,6 @@ class BesideClientsIT {
 
     private static ClusterView viewOf(Jedis jedis) {
         RespValue reply = RespValue.ofJava(jedis.sendCommand(Protocol.Command.CLUSTER, "SHARDS"));
-        return ReplyReader.viewOfShards(ReplyReader.SHARDS.read(reply));
-    }
-
-    private static ClusterView viewOf(RedisCommands<String, String> lettuce) {
-        RespValue reply = RespValue.ofJava(lettuce.clusterShards());
         return ReplyReader.viewOfShards(ReplyReader.SHARDS.read(reply));
     }
 }

@@ -148,12 +148,15 @@ class LargeValuesIT {
             try (InputStream value = Files.newInputStream(file)) {
                 List<byte[]> words = List.of("SET".getBytes(UTF_8), "video".getBytes(UTF_8));
                 RespWriter.writeCommand(socket.getOutputStream(), words, value, Files.size(file));
-            }
-            replies.read(ReplyDecoder.STRING); // OK
+                replies.read(ReplyDecoder.STRING); // OK
 
-            RespWriter.writeCommand(socket.getOutputStream(), "GET", "video");
-            try (OutputStream sink = Files.newOutputStream(copy)) {
-                return replies.readTo(sink); // the length, or -1 if the key does not exist
+                try (OutputStream sink = Files.newOutputStream(copy)) {
+                    RespWriter.writeCommand(socket.getOutputStream(), "GET", "video");
+                    return replies.readTo(sink); // the length, or -1 if the key does not exist
+                }
+            } catch (IOException e) {
+                socket.close();
+                throw e;
             }
         }
 
