@@ -21,6 +21,7 @@ import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.format.OutputFormatFactory;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
+import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** Methods of one benchmark class with one choice of parameters. JMH runs them one after the other, so that they meet the same state of the machine. */
@@ -28,7 +29,13 @@ record Comparison(List<BenchmarkListEntry> methods, Map<String, String> paramete
     private static final double SECONDS_TO_START = 0.4;
 
     /** Methods that share this JVM take turns so often, because the speed of a machine drifts. */
-    private static final int ROUNDS = 3;
+    private static final int ROUNDS = 9;
+
+    /** Keep this at 15 or more: turns of 1 ms understate the ratio of large writes by up to a third. */
+    private static final int TURN_MILLIS = 20;
+
+    /** Before each turn, because JMH has created the input and the buffers again. */
+    private static final int WARM_UP_MILLIS = 10;
 
     /** Returns the comparisons of the methods that match, for the given values of parameters and all values of the others. */
     static List<Comparison> select(String regex, List<String> assignments) {
@@ -105,22 +112,26 @@ record Comparison(List<BenchmarkListEntry> methods, Map<String, String> paramete
                 + method.getMeasurementIterations().get()
                         * method.getMeasurementTime().get().convertTo(TimeUnit.MILLISECONDS);
         int forks = method.getForks().get();
-        return methods.size()
-                * (forks == 0 ? (1 + ROUNDS) * millis / 1000.0 : forks * (millis / 1000.0 + SECONDS_TO_START));
+        long turns = ROUNDS * (WARM_UP_MILLIS + TURN_MILLIS);
+        return methods.size() * (forks == 0 ? (millis + turns) / 1000.0 : forks * (millis / 1000.0 + SECONDS_TO_START));
     }
 
     /** Runs JMH and returns the scores, fastest first. A method that fails has none, and JMH's log goes to standard error. */
     List<Score> run(List<String> jvmArguments) throws IOException, RunnerException {
-        List<Score> scores = runOnce(jvmArguments);
+        List<Score> scores = runOnce(new OptionsBuilder().jvmArgsAppend(jvmArguments.toArray(String[]::new)));
         if (sharesJvm() && scores.size() == methods.size()) {
             // The first round only warms up JMH's own loops.
             List<Score> rounds = new ArrayList<>();
             for (int i = 0; i < ROUNDS; i++) {
-                rounds.addAll(runOnce(jvmArguments));
+                rounds.addAll(runOnce(new OptionsBuilder()
+                        .warmupTime(TimeValue.milliseconds(WARM_UP_MILLIS))
+                        .measurementIterations(1)
+                        .measurementTime(TimeValue.milliseconds(TURN_MILLIS))));
             }
+            boolean paired = rounds.size() == ROUNDS * methods.size();
             scores = rounds.stream().collect(Collectors.groupingBy(Score::method)).values().stream()
                     .filter(each -> each.size() == ROUNDS)
-                    .map(Score::pool)
+                    .map(turns -> Score.poolRounds(turns, paired))
                     .toList();
         }
         return scores.stream()
@@ -128,13 +139,11 @@ record Comparison(List<BenchmarkListEntry> methods, Map<String, String> paramete
                 .toList();
     }
 
-    private List<Score> runOnce(List<String> jvmArguments) throws IOException, RunnerException {
+    private List<Score> runOnce(ChainedOptionsBuilder options) throws IOException, RunnerException {
         Path json = temporaryFile();
         Path log = temporaryFile();
-        ChainedOptionsBuilder options = new OptionsBuilder()
-                .include(regex())
+        options.include(regex())
                 .addProfiler(GCProfiler.class)
-                .jvmArgsAppend(jvmArguments.toArray(String[]::new))
                 .resultFormat(ResultFormatType.JSON)
                 .result(json.toString())
                 .output(log.toString());

@@ -97,7 +97,7 @@ record QuickReport(List<Score> scores) {
                 .filter(other -> other.benchmark().equals(score.benchmark())
                         && other.parameters().equals(score.parameters()))
                 .filter(other -> other.peer().isPresent() || other.isFloor())
-                .sorted(Comparator.comparing(Score::isFloor).thenComparingDouble(Score::nanoseconds));
+                .sorted(Comparator.comparing(Score::isFloor).thenComparingDouble(score::ratio));
     }
 
     Optional<Score> rival(Score score) {

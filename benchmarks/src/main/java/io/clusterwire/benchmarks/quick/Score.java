@@ -2,7 +2,6 @@ package io.clusterwire.benchmarks.quick;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.clusterwire.benchmarks.Figures;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +14,7 @@ import org.openjdk.jmh.util.ListStatistics;
  * @param error half of JMH's 99.9 % confidence interval, in nanoseconds; see also {@link #poolJvms}
  * @param forks the time of each iteration of each JVM
  * @param bytes allocated for one operation
+ * @param paired whether each iteration belongs to a round in which all methods of the comparison took a turn
  */
 record Score(
         String benchmark,
@@ -23,7 +23,19 @@ record Score(
         double nanoseconds,
         double error,
         List<List<Double>> forks,
-        double bytes) {
+        double bytes,
+        boolean paired) {
+
+    Score(
+            String benchmark,
+            String method,
+            List<String> parameters,
+            double nanoseconds,
+            double error,
+            List<List<Double>> forks,
+            double bytes) {
+        this(benchmark, method, parameters, nanoseconds, error, forks, bytes, false);
+    }
 
     /** Reads the JSON that JMH writes. */
     static List<Score> read(String json) throws IOException {
@@ -68,6 +80,13 @@ record Score(
                 bytes);
     }
 
+    /** Combines the turns of one method in one JVM, in their order. */
+    static Score poolRounds(List<Score> turns, boolean paired) {
+        Score all = pool(turns);
+        List<List<Double>> jvm = List.of(turns.stream().map(Score::nanoseconds).toList());
+        return new Score(all.benchmark, all.method, all.parameters, all.nanoseconds, all.error, jvm, all.bytes, paired);
+    }
+
     /**
      * Combines the scores of one method in several JVMs. The iterations of one JVM share its compiled code, so their
      * confidence interval can be too narrow. The error is therefore widened until it includes the mean of each JVM.
@@ -83,7 +102,9 @@ record Score(
         List<List<Double>> iterations = jvms.stream()
                 .map(jvm -> jvm.forks.stream().flatMap(List::stream).toList())
                 .toList();
-        return new Score(all.benchmark, all.method, all.parameters, all.nanoseconds, error, iterations, all.bytes);
+        boolean paired = jvms.stream().allMatch(Score::paired);
+        return new Score(
+                all.benchmark, all.method, all.parameters, all.nanoseconds, error, iterations, all.bytes, paired);
     }
 
     boolean isFloor() {
@@ -110,20 +131,18 @@ record Score(
     }
 
     double ratio(Score rival) {
-        return rival.nanoseconds / nanoseconds;
+        return Ratio.of(rival, this).value();
     }
 
-    /** The relative errors are added, so that the interval covers the extremes of both times. */
     double ratioError(Score rival) {
-        return ratio(rival) * (error / nanoseconds + rival.error / rival.nanoseconds);
+        return Ratio.of(rival, this).error();
     }
 
     boolean ties(Score rival) {
-        return Math.abs(nanoseconds - rival.nanoseconds) <= error + rival.error;
+        return Ratio.of(rival, this).isTie();
     }
 
     String ratioText(Score rival) {
-        String text = Figures.of(ratio(rival)) + " ± " + Figures.of(ratioError(rival));
-        return ties(rival) ? "tie (" + text + ")" : text;
+        return Ratio.of(rival, this).text();
     }
 }

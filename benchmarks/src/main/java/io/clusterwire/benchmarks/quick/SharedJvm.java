@@ -21,7 +21,7 @@ import org.openjdk.jmh.runner.RunnerException;
  */
 final class SharedJvm implements AutoCloseable {
     /** How many such JVMs repeat each comparison. Each JVM compiles the code differently. */
-    static final int COUNT = 3;
+    static final int COUNT = 5;
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String SCORES = "scores: ";
