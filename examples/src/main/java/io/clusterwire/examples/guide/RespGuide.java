@@ -26,13 +26,15 @@ final class RespGuide {
     }
 
     static @Nullable String greeting(Socket socket, ReplyStream replies) throws IOException {
+        RespValue reply;
         try {
             RespWriter.writeCommand(socket.getOutputStream(), "GET", "greeting");
-            return replies.read(ReplyDecoder.STRING); // null if the key does not exist
-        } catch (IOException e) {
+            reply = replies.read();
+        } catch (IOException | RuntimeException e) {
             socket.close();
             throw e;
         }
+        return ReplyDecoder.STRING.decode(reply); // null if the key does not exist
     }
 
     static List<RespValue> pipeline(Socket socket, ReplyStream replies, List<String> keys) throws IOException {

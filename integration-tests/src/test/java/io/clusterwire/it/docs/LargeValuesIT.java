@@ -154,7 +154,7 @@ class LargeValuesIT {
                     RespWriter.writeCommand(socket.getOutputStream(), "GET", "video");
                     return replies.readTo(sink); // the length, or -1 if the key does not exist
                 }
-            } catch (IOException e) {
+            } catch (IOException | RuntimeException e) {
                 socket.close();
                 throw e;
             }
