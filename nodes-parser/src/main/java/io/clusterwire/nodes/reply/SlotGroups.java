@@ -95,12 +95,10 @@ final class SlotGroups<T> {
         byKey.put(key(in, from), group);
     }
 
-    /** The owner in this reply of the next entry, which has this group. */
-    T owner(Group<T> group) {
-        T owner = group.owner;
-        if (owner == null || group.reply != reply) {
-            owner = Objects.requireNonNull(owners.apply(group.nodes), "owner");
-            group.owner = owner;
+    /** Notes that the next entry has this group. */
+    void use(Group<T> group) {
+        if (group.reply != reply) {
+            group.owner = null;
             group.reply = reply;
             used++;
         }
@@ -108,6 +106,15 @@ final class SlotGroups<T> {
             previous.next = group;
         }
         previous = group;
+    }
+
+    /** The owner of a group that this reply {@linkplain #use uses}. */
+    T owner(Group<T> group) {
+        T owner = group.owner;
+        if (owner == null) {
+            owner = Objects.requireNonNull(owners.apply(group.nodes), "owner");
+            group.owner = owner;
+        }
         return owner;
     }
 

@@ -4,11 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Assertions.assertSame;
 
-import io.clusterwire.nodes.Endpoint;
 import io.clusterwire.nodes.TopologyException;
 import io.clusterwire.resp.RespException;
 import io.clusterwire.slot.SlotTable;
+import io.clusterwire.testing.Allocation;
 import io.clusterwire.testing.BufferShape;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,6 +110,23 @@ class FailedRefreshTest {
         assertThat(Stream.of(0, 1, 2, 3).map(draft::get)).containsExactly(1, 2, 1, 3);
     }
 
+    @Test
+    void shouldNotParseKnownEntriesAgainAfterAFailure() {
+        StringBuilder reply = new StringBuilder("*30\r\n");
+        for (int port = 1; port <= 30; port++) {
+            reply.append(entry(port, "a", port));
+        }
+        ByteBuf in = Unpooled.copiedBuffer(reply, UTF_8);
+        RuntimeException failure = new IllegalStateException();
+        SlotTableReader<Integer> reader = new SlotTableReader<>(nodes -> throwOrNull(failure));
+
+        assertThat(Allocation.bytesPerCall(() -> {
+                    reader.begin(table.draft());
+                    assertSame(failure, catchThrowable(() -> reader.read(in.readerIndex(0))));
+                }))
+                .isLessThan(256);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"@", ":1\r\n"})
     void shouldReportAMalformedRestTogetherWithTheFailure(String rest) {
@@ -136,15 +153,19 @@ class FailedRefreshTest {
 
     @Test
     void shouldLearnTheOtherShardsWithTheFunctionOfTheJavadoc() {
-        Map<Endpoint, Optional<InetSocketAddress>> known = new HashMap<>();
-        SlotTableReader<Optional<InetSocketAddress>> reader = new SlotTableReader<>(
-                nodes -> known.computeIfAbsent(nodes.get(0).endpoint(), primary -> primary.resolve("queried", false)));
-        var draft = new SlotTable<Optional<InetSocketAddress>>().draft();
+        InetSocketAddress noAddress = InetSocketAddress.createUnresolved("?", 0);
+        Map<InetSocketAddress, InetSocketAddress> known = new HashMap<>();
+        SlotTableReader<InetSocketAddress> reader = new SlotTableReader<>(nodes -> {
+            InetSocketAddress address =
+                    nodes.get(0).endpoint().resolve("queried", false).orElse(noAddress);
+            return known.computeIfAbsent(address, first -> first);
+        });
+        var draft = new SlotTable<InetSocketAddress>().draft();
         reader.begin(draft);
 
         assertThat(reader.read(Unpooled.copiedBuffer("*2\r\n" + entry(0, "", 0) + entry(1, "b", 2), UTF_8)))
                 .isTrue();
-        assertThat(draft.get(0)).isEmpty();
-        assertThat(draft.get(1)).contains(InetSocketAddress.createUnresolved("b", 2));
+        assertThat(draft.get(0)).isSameAs(noAddress);
+        assertThat(draft.get(1)).isEqualTo(InetSocketAddress.createUnresolved("b", 2));
     }
 }
