@@ -171,7 +171,7 @@ public final class ErrorReply {
 
     /**
      * {@return code and message} {@link RespWriter#error} rejects this text if it has several lines, as a bulk error
-     * can. {@link #of(String, String)} joins the lines of a message.
+     * can.
      */
     @Override
     public String toString() {
