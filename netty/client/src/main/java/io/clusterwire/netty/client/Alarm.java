@@ -3,75 +3,65 @@ package io.clusterwire.netty.client;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs an action at a time of {@link Driver#now()}, and lets the loop read its sockets before a timeout. Used on the
- * event loop.
+ * Runs an action after a deadline and one more poll of the sockets, so that a reply that has arrived does not become a
+ * timeout. Used on the event loop.
  *
- * <p>An alarm that rings late shows that the process or the loop has paused. Replies have arrived meanwhile, and some
- * need several reads. Other commands had not been written yet. So the alarm is postponed by a tenth of its delay.
+ * <p>An alarm that is seconds late shows that the process has paused. Some replies then need several reads, and some
+ * commands have not been written yet. So one grace period comes before the poll.
  */
 final class Alarm {
-    private static final int DELAY_DIVISOR = 10;
-    private static final long LONGEST_GRACE = 1_000;
+    private static final long PAUSE_MILLIS = 2_000;
 
-    /** A loop that is always late must still time calls out. */
-    private static final int MOST_POSTPONEMENTS = 3;
+    /** Short, because retries and the timeouts of new calls wait too. */
+    private static final long GRACE_MILLIS = 100;
 
     private final EventLoop loop;
+    private final LongSupplier clock;
     private final Runnable action;
 
     private @Nullable Future<?> timer;
     private long dueAt = Long.MAX_VALUE;
-    /** The time for which the alarm was set when it last rang. */
-    private long rungFor;
 
-    private long postponedUntil = Long.MIN_VALUE;
-    private int postponements;
-
-    /** @param action asks {@link #postpone} before it ends anything */
-    Alarm(EventLoop loop, Runnable action) {
+    /** @param clock returns the time of the deadlines, in milliseconds */
+    Alarm(EventLoop loop, LongSupplier clock, Runnable action) {
         this.loop = loop;
+        this.clock = clock;
         this.action = action;
     }
 
     /**
-     * Sets the deadline. An earlier timer is kept, because that is cheaper than a new timer for each command.
-     *
-     * @param knownAt when the deadline was decided. One that had passed by then shows no pause
+     * Sets the deadline. An earlier timer is kept, because that is cheaper than a new timer for each command. So is a
+     * timer that is due, whose wait must not start again.
      */
-    void set(long deadline, long knownAt) {
-        if (deadline < dueAt && knownAt < dueAt && postponedUntil < dueAt) {
+    void set(long deadline) {
+        if (deadline < dueAt && clock.getAsLong() < dueAt) {
             cancel();
-            dueAt = Math.max(Math.max(deadline, knownAt), postponedUntil);
-            timer = loop.schedule(this::ring, dueAt - Driver.now(), TimeUnit.MILLISECONDS);
+            long now = clock.getAsLong();
+            dueAt = Math.max(deadline, now); // A deadline that is set in the past shows no pause.
+            timer = loop.schedule(this::wake, dueAt - now, TimeUnit.MILLISECONDS);
         }
+    }
+
+    private void wake() {
+        if (clock.getAsLong() - dueAt < PAUSE_MILLIS) {
+            ringAfterPoll();
+        } else {
+            timer = loop.schedule(this::ringAfterPoll, GRACE_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** The loop polls before it runs a new timer. With a delay, a second pause could end that poll without a read. */
+    private void ringAfterPoll() {
+        timer = loop.schedule(this::ring, 0, TimeUnit.MILLISECONDS);
     }
 
     private void ring() {
-        rungFor = dueAt;
         dueAt = Long.MAX_VALUE;
         action.run();
-    }
-
-    /**
-     * Returns true if the loop has to read first. The alarm then rings again.
-     *
-     * @param deadline the current one, which may be later than the one that was set
-     */
-    boolean postpone(long deadline, long now) {
-        long grace = Math.min((now - rungFor) / DELAY_DIVISOR, LONGEST_GRACE);
-        boolean readsFirst = grace > 0 ? postponements < MOST_POSTPONEMENTS : postponements == 0 && deadline <= now;
-        if (!readsFirst || loop.isShuttingDown()) {
-            postponements = 0;
-            return false;
-        }
-        postponements++;
-        postponedUntil = now + grace;
-        dueAt = Long.MAX_VALUE;
-        set(postponedUntil, now); // Also without a grace period, the loop polls its sockets before a new timer.
-        return true;
     }
 
     void cancel() {

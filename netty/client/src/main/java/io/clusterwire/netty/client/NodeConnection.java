@@ -106,14 +106,13 @@ final class NodeConnection {
     private void limitSilence() {
         if (hasNextAddress() && !driver.loop.isShuttingDown()) {
             long limit = driver.addressOrder.silenceLimit(addresses.get(current));
-            long now = Driver.now();
-            silenceTimer = new Alarm(driver.loop, () -> driver.post(core -> checkSilence(core, limit, now + limit)));
-            silenceTimer.set(now + limit, now);
+            silenceTimer = new Alarm(driver.loop, Driver::now, () -> driver.post(core -> checkSilence(core, limit)));
+            silenceTimer.set(Driver.now() + limit);
         }
     }
 
-    private void checkSilence(ClientCore<CallFuture<?>> core, long limit, long deadline) {
-        if (!hasReceived && !ended && !Objects.requireNonNull(silenceTimer).postpone(deadline, Driver.now())) {
+    private void checkSilence(ClientCore<CallFuture<?>> core, long limit) {
+        if (!hasReceived && !ended) {
             wasSilent = true;
             String text = addresses.get(current) + " has not replied within " + limit + " ms";
             report(core, new IOException(transport.hasTls() ? text + "; " + TLS_ADVICE : text), false);

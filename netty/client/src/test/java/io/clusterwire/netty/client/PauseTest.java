@@ -2,6 +2,7 @@ package io.clusterwire.netty.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterwire.client.CallOptions;
 import io.clusterwire.client.ClientException;
@@ -20,8 +21,9 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -51,10 +53,16 @@ class PauseTest {
     void shouldSendAndCompleteACallThatWasNotWrittenBeforeALongPause() throws Exception {
         ClusterClient client = node.client().connect();
         client.call("GET", "first").get();
+        node.replies.put("ECHO", "");
         CompletableFuture<RespValue> call = new CompletableFuture<>();
         client.driver.loop.execute(() -> {
-            client.call(SHORT, "GET", "k").whenComplete((reply, failure) -> call.complete(reply));
+            client.call(SHORT, "ECHO", "k").whenComplete((reply, failure) -> call.complete(reply));
             client.driver.post(core -> sleep(TIMEOUT + 3_000));
+            // The loop waits for the node, so that the reply is in time on a slow machine too.
+            client.driver.loop.submit(() -> {
+                send(node.next("ECHO"), "+k\r\n");
+                return null;
+            });
         });
         assertThat(call.get()).isNotNull();
         assertThat(client.counters().get().closedLinks()).isEmpty();
@@ -72,24 +80,34 @@ class PauseTest {
             FakeNode.Request hello = first.next("HELLO");
             pause(() -> send(hello, "%0\r\n"), 2_000).get();
 
-            // A timer that is set now runs after the one for the silence.
-            node.clientLoop.schedule(() -> {}, 1, TimeUnit.MILLISECONDS).sync();
+            // These timers run after those of the alarm for the silence: its deadline, a grace period and a poll.
+            for (long millis : new long[] {1, 100, 0}) {
+                node.clientLoop
+                        .schedule(() -> {}, millis, TimeUnit.MILLISECONDS)
+                        .sync();
+            }
             client.counters().get();
             assertThat(node.clientChannels.get(0).isOpen()).isTrue();
         }
     }
 
     @Test
-    void shouldTimeOutAlthoughTheLoopIsAlwaysLate() throws Exception {
+    void shouldTimeOutAfterOneMoreTurnIfTheLoopIsAlwaysLate() throws Exception {
         ClusterClient client = node.client().connect();
-        AtomicBoolean isOver = new AtomicBoolean();
-        CompletableFuture<RespValue> call = client.call(SHORT, "BLPOP", "jobs", "0");
-        node.clientLoop.execute(() -> keepLate(isOver));
-        try {
-            assertThat(FakeNode.failure(call).reason()).isEqualTo(Reason.TIMEOUT);
-        } finally {
-            isOver.set(true);
-        }
+        client.call("GET", "first").get();
+        node.replies.put("GET", "");
+        AtomicInteger turns = new AtomicInteger();
+        long start = Driver.now();
+        Future<CompletableFuture<RespValue>> submitted = node.clientLoop.submit(() -> {
+            CompletableFuture<RespValue> call = client.call(SHORT.withTimeout(Duration.ofMillis(1)), "GET", "k");
+            node.clientLoop.execute(() -> keepLate(call, turns));
+            return call;
+        });
+
+        assertThat(FakeNode.failure(submitted.get()).reason()).isEqualTo(Reason.TIMEOUT);
+        assumeTrue(Driver.now() - start < 2_000, "a pause of this process adds a grace period");
+        // The deadline passes in the first turn, the second notices that, and the third reads.
+        assertThat(turns).hasValueLessThanOrEqualTo(3);
     }
 
     @Test
@@ -110,10 +128,11 @@ class PauseTest {
         assertThat(first.get().isNodeFailing()).isTrue();
     }
 
-    private void keepLate(AtomicBoolean isOver) {
-        if (!isOver.get()) {
+    private void keepLate(Future<?> call, AtomicInteger turns) {
+        if (!call.isDone()) {
+            turns.incrementAndGet();
             sleep(50);
-            node.clientLoop.schedule(() -> keepLate(isOver), 0, TimeUnit.MILLISECONDS);
+            node.clientLoop.schedule(() -> keepLate(call, turns), 0, TimeUnit.MILLISECONDS);
         }
     }
 
