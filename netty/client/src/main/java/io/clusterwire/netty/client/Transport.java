@@ -9,6 +9,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslContext;
@@ -58,10 +60,18 @@ final class Transport {
                         .collect(Collectors.toSet());
     }
 
+    @SuppressWarnings("deprecation") // The only group that Netty 4.1 and 4.2 have in common.
     private static Bootstrap nio() {
-        return new Bootstrap()
-                .group(OwnLoop.start(new DefaultThreadFactory("clusterwire-client", true)))
-                .channel(NioSocketChannel.class);
+        EventLoopGroup group;
+        try {
+            group = new NioEventLoopGroup(1, new DefaultThreadFactory("clusterwire-client", true));
+        } catch (IllegalStateException e) {
+            Throwable cause = Shortage.unwrap(Objects.requireNonNullElse(e.getCause(), e));
+            throw new IllegalStateException("cannot create an event loop: " + cause, e);
+        }
+        // Starts the thread, or throws. A later failure would shut the group down, which needs threads too.
+        group.execute(() -> {});
+        return new Bootstrap().group(group).channel(NioSocketChannel.class);
     }
 
     boolean hasTls() {

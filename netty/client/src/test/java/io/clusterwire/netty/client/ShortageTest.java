@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterwire.client.ClientException.Reason;
+import io.clusterwire.testing.ChildJvm;
 import io.clusterwire.testing.PlainClient;
 import io.clusterwire.testing.ThreadLimit;
 import io.netty.bootstrap.Bootstrap;
@@ -13,8 +14,14 @@ import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.net.ProtocolFamily;
 import java.net.SocketException;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.Pipe;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.channels.spi.AbstractSelector;
+import java.nio.channels.spi.SelectorProvider;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -127,7 +134,7 @@ class ShortageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Transport", "CredentialsSource"})
-    void shouldLeaveNothingIfAThreadCannotStartWithTheClient(String creator) throws Exception {
+    void shouldThrowAndLeaveNoThreadIfOneCannotStartWithTheClient(String creator) throws Exception {
         ClientBuilder builder = withOwnLoop().credentials(() -> new Credentials("app", "secret"), Duration.ofDays(1));
         try (ThreadLimit limit = new ThreadLimit()) {
             limit.failOnceIn(creator);
@@ -152,6 +159,13 @@ class ShortageTest {
     }
 
     @Test
+    void shouldNameTheLimitOfFilesIfThereIsNoSelector() throws Exception {
+        assertThat(ChildJvm.runToExit(1, NoFiles.class))
+                .contains(
+                        "IllegalStateException: cannot create an event loop: java.io.IOException: Too many open files");
+    }
+
+    @Test
     void shouldNameTheLimitOfFilesAndConnectAgain() throws Exception {
         Bootstrap transport = new Bootstrap().group(node.clientLoop).channel(ScarceChannel.class);
         try (ClusterClient client = node.client().transport(transport).connect()) {
@@ -161,6 +175,46 @@ class ShortageTest {
 
             assertThat(client.call("BLPOP", "jobs", "0").get().text()).isEqualTo("job");
             assertThat(warnings).singleElement().asString().endsWith("SocketException: Too many open files");
+        }
+    }
+
+    /** Connects in a JVM that cannot open a selector. */
+    public static final class NoFiles extends SelectorProvider {
+        public NoFiles() {}
+
+        public static void main(String[] arguments) {
+            System.setProperty(SelectorProvider.class.getName(), NoFiles.class.getName());
+            ClusterClient.connect("127.0.0.1:7000").close();
+        }
+
+        @Override
+        public AbstractSelector openSelector() throws IOException {
+            throw new IOException("Too many open files");
+        }
+
+        @Override
+        public DatagramChannel openDatagramChannel() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public DatagramChannel openDatagramChannel(ProtocolFamily family) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Pipe openPipe() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public ServerSocketChannel openServerSocketChannel() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public SocketChannel openSocketChannel() {
+            throw new UnsupportedOperationException();
         }
     }
 }
