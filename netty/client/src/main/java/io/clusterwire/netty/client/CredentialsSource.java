@@ -1,6 +1,5 @@
 package io.clusterwire.netty.client;
 
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Objects;
@@ -22,7 +21,7 @@ final class CredentialsSource {
     private final Supplier<Credentials> supplier;
     private final long intervalMillis;
     private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("clusterwire-credentials", true));
+            Executors.newSingleThreadScheduledExecutor(new BlockingThreads("clusterwire-credentials"));
 
     private volatile Consumer<Credentials> listener = credentials -> {};
     private volatile boolean hasCredentials;

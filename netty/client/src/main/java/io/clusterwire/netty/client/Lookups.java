@@ -1,7 +1,6 @@
 package io.clusterwire.netty.client;
 
 import io.netty.handler.ssl.SslContext;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -50,7 +49,7 @@ final class Lookups {
             1,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
-            new DefaultThreadFactory("clusterwire-lookup", true));
+            new BlockingThreads("clusterwire-lookup"));
 
     Lookups(
             UnaryOperator<InetSocketAddress> mapping,

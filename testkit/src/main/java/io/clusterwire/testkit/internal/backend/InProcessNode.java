@@ -97,7 +97,13 @@ public final class InProcessNode extends Node {
 
     /** A cluster that nobody closes must not keep the JVM alive. */
     static EventLoopGroup daemonLoop() {
-        return OwnLoop.start(new DefaultThreadFactory("clusterwire-kit-node", true));
+        return OwnLoop.start(new DefaultThreadFactory("clusterwire-kit-node", true) {
+            @Override
+            protected Thread newThread(Runnable task, String name) {
+                // A node blocks, which BlockHound forbids on Netty's own subclass of Thread.
+                return new Thread(threadGroup, task, name);
+            }
+        });
     }
 
     private void replace(@Nullable JavaNode next) {
