@@ -126,9 +126,12 @@ final class Lookups {
     }
 
     void close() {
-        threads.shutdownNow();
-        if (credentials != null) {
-            credentials.close();
+        try {
+            threads.shutdownNow();
+        } finally {
+            if (credentials != null) {
+                credentials.close();
+            }
         }
     }
 }

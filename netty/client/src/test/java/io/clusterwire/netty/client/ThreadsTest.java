@@ -3,6 +3,7 @@ package io.clusterwire.netty.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.util.concurrent.FastThreadLocalThread;
+import java.nio.channels.spi.AbstractInterruptibleChannel;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +43,42 @@ class ThreadsTest {
                     .extracting(StackTraceElement::getClassName)
                     .filteredOn(name -> name.startsWith("io.clusterwire."))
                     .containsOnly(ThreadsTest.class.getName());
+        }
+    }
+
+    @Test
+    void shouldCloseAlthoughStoppingItsThreadsThrows() throws Exception {
+        FailingInterrupt lookup = new FailingInterrupt();
+        FailingInterrupt supplier = new FailingInterrupt();
+        Credentials credentials = new Credentials("app", "secret");
+        ClusterClient client = builder.addressMapping(lookup::block)
+                .credentials(
+                        () -> lookup.blocked.isDone() ? supplier.block(credentials) : credentials,
+                        Duration.ofSeconds(1))
+                .connect();
+        supplier.blocked.get();
+
+        assertThat(client.closeAsync(Duration.ZERO)).succeedsWithin(Duration.ofSeconds(30));
+        assertThat(lookup.isOpen()).isFalse();
+        assertThat(supplier.isOpen()).isFalse();
+    }
+
+    /** Makes {@code shutdownNow} of an executor throw, as BlockHound does if that method has to wait for a lock. */
+    private static final class FailingInterrupt extends AbstractInterruptibleChannel {
+        private final CompletableFuture<Boolean> blocked = new CompletableFuture<>();
+        private final CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
+
+        <T> T block(T result) {
+            begin();
+            blocked.complete(true);
+            interrupted.join();
+            return result;
+        }
+
+        @Override
+        protected void implCloseChannel() {
+            interrupted.complete(true);
+            throw new AssertionError("Blocking call!");
         }
     }
 
