@@ -55,11 +55,14 @@ public final class BlockingClient implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Sockets sockets;
     private final Selector selector;
-    private final Turns turns = new Turns(this::advance, this::poll, lock::isHeldByCurrentThread);
+    private final Turns turns = new Turns(() -> advance(false), this::poll, lock::isHeldByCurrentThread);
     private final Pauses pauses = new Pauses(now());
     private final Consumer<Reply> cancellation = this::cancel;
     private final List<SelectionKey> ready = new ArrayList<>();
     private final ByteBuf in = Unpooled.buffer(PIECE);
+
+    /** Whether the timers run after the next poll. Used by the thread that drives. */
+    private boolean areTimersDue;
 
     /** Connects to the cluster of some seed nodes. Messages of channels go to a callback, which must not block. */
     public BlockingClient(ClientOptions options, List<InetSocketAddress> seeds, Consumer<RespValue> pushes) {
@@ -200,27 +203,33 @@ public final class BlockingClient implements AutoCloseable {
         }
     }
 
-    private void advance() {
+    /** Reports the time. A timer that is due waits for one poll, so that a reply that has arrived is read first. */
+    private void advance(boolean runsTimers) {
         update(() -> {
             long now = now();
-            if (pauses.allowTimers(now)) {
+            if (runsTimers || now < core.deadline()) {
                 core.advance(now);
             }
+            areTimersDue = pauses.allowTimers(now) && core.deadline() <= now;
         });
     }
 
-    /** Waits for the sockets for one tick, and serves those that are ready. */
+    /** Waits for the sockets for at most one tick, and serves those that are ready. */
     private void poll() {
         try {
             ready.clear();
-            selector.select(ready::add, TICK_MILLIS);
+            if (areTimersDue) {
+                selector.selectNow(ready::add); // A pause could end a waiting poll without a read.
+            } else {
+                selector.select(ready::add, TICK_MILLIS);
+            }
         } catch (ClosedSelectorException e) {
             return; // All calls have ended.
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         ready.forEach(key -> update(() -> serve(key, (Connection) key.attachment())));
-        advance();
+        advance(areTimersDue);
     }
 
     private void serve(SelectionKey key, Connection connection) {

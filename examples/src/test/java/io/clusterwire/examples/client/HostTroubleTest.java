@@ -2,10 +2,13 @@ package io.clusterwire.examples.client;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.clusterwire.client.CallOptions;
+import io.clusterwire.client.ClientException;
 import io.clusterwire.client.ClientOptions;
 import io.clusterwire.examples.node.LocalCluster;
 import io.clusterwire.resp.RespValue;
@@ -25,10 +28,13 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -151,24 +157,52 @@ class HostTroubleTest {
     }
 
     @Test
-    void shouldHoldTimersForATenthOfAPauseAndAtMostASecond() {
+    void shouldHoldTimersFor100MillisAfterAPauseOfTwoSeconds() {
         Pauses pauses = new Pauses(0);
-        assertThat(pauses.allowTimers(29)).isTrue();
-        assertThat(pauses.allowTimers(129)).isFalse();
-        assertThat(pauses.allowTimers(138)).isFalse();
-        assertThat(pauses.allowTimers(139)).isTrue();
-        for (long now = 60_000; now < 61_000; now += 10) {
-            assertThat(pauses.allowTimers(now)).isFalse();
+        assertThat(pauses.allowTimers(1_999)).isTrue();
+        for (long end : new long[] {3_999, 60_000}) {
+            assertThat(pauses.allowTimers(end)).isFalse();
+            assertThat(pauses.allowTimers(end + 99)).isFalse();
+            assertThat(pauses.allowTimers(end + 100)).isTrue();
         }
-        assertThat(pauses.allowTimers(61_000)).isTrue();
     }
 
     @Test
     void shouldRunTimersAlthoughItIsAlwaysLate() {
         Pauses pauses = new Pauses(0);
         for (int round = 1; round <= 8; round++) {
-            assertThat(pauses.allowTimers(round * 500L)).isEqualTo(round % 4 == 0);
+            assertThat(pauses.allowTimers(round * 5_000L)).isEqualTo(round % 2 == 0);
         }
+    }
+
+    @Test
+    void shouldTimeOutAfterOneMorePollIfCallbacksAreSlow() throws Exception {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                BlockingClient client = connect()) {
+            client.call("PING");
+            CallOptions hung = CallOptions.DEFAULT.withNode((InetSocketAddress) silent.getLocalSocketAddress());
+            AtomicInteger polls = new AtomicInteger();
+            long start = System.nanoTime();
+            CompletableFuture<RespValue> call = client.send(hung.withTimeout(Duration.ofMillis(40)), command("PING"));
+            keepLate(client, call, polls);
+
+            assertThatThrownBy(call::join).hasCauseInstanceOf(ClientException.class);
+            assumeTrue(System.nanoTime() - start < 2e9, "a pause of this process adds a grace period");
+            assertThat(polls).hasValueLessThanOrEqualTo(2); // The deadline passes in the first.
+        }
+    }
+
+    /** Makes each poll read one reply, whose callback is slow. */
+    private static void keepLate(BlockingClient client, Future<?> call, AtomicInteger polls) {
+        client.send("PING").thenRun(() -> {
+            if (!call.isDone()) {
+                if (Arrays.toString(new Throwable().getStackTrace()).contains("BlockingClient.poll")) {
+                    polls.incrementAndGet(); // Otherwise the reply came before this callback was added.
+                    assertThatNoException().isThrownBy(() -> Thread.sleep(50));
+                }
+                keepLate(client, call, polls);
+            }
+        });
     }
 
     @Test
