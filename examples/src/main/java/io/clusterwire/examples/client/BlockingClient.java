@@ -117,15 +117,8 @@ public final class BlockingClient implements AutoCloseable {
     }
 
     /** Reports an input to the core and executes the events. A callback that submits a command leaves its events to the loop that runs already. */
-    @SuppressWarnings("ThreadPriorityCheck") // The yield only frees a carrier thread.
     private void update(Runnable input) {
-        while (!lock.tryLock()) {
-            if (!Turns.isVirtual()) {
-                lock.lock();
-                break;
-            }
-            Thread.yield(); // In the queue of the lock, a virtual thread without a carrier would stop those after it.
-        }
+        lock.acquire();
         updateAndUnlock(input);
     }
 

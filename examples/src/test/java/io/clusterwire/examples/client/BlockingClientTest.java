@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
@@ -36,6 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
 @SuppressWarnings("FutureReturnValueIgnored") // Later calls show the effect.
@@ -177,6 +180,30 @@ class BlockingClientTest {
                     .get();
         }
         threads.shutdown();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @EnabledForJreRange(min = JRE.JAVA_21)
+    void shouldParkAVirtualThreadThatWaitsForTheLock(boolean isInterrupted) throws Exception {
+        FutureTask<Boolean> sending = new FutureTask<>(() -> {
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+            client.send("PING");
+            return Thread.interrupted();
+        });
+        FutureTask<Void> withLock = new FutureTask<>(() -> {
+            Thread caller = (Thread)
+                    Thread.class.getMethod("startVirtualThread", Runnable.class).invoke(null, sending);
+            PlainClient.await(() -> caller.getState() == Thread.State.TIMED_WAITING);
+            return null;
+        });
+        unanswered().whenComplete((reply, closed) -> withLock.run());
+        client.close();
+
+        withLock.get();
+        assertThat(sending.get()).isEqualTo(isInterrupted);
     }
 
     private CompletableFuture<RespValue> unanswered() {
