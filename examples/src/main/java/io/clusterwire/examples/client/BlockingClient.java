@@ -11,6 +11,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.net.SocketOption;
 import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -38,6 +39,10 @@ import java.util.function.Consumer;
 public final class BlockingClient implements AutoCloseable {
     private static final int PIECE = 64 << 10;
     private static final int TICK_MILLIS = 10;
+
+    /** Times are in seconds. The options are named as text, because a runtime may lack their module, jdk.net. */
+    private static final Map<String, Integer> KEEP_ALIVE =
+            Map.of("TCP_KEEPIDLE", 30, "TCP_KEEPINTERVAL", 10, "TCP_KEEPCOUNT", 3);
 
     private record Connection(int link, SocketChannel socket, ByteBuf unsent) {}
 
@@ -162,10 +167,23 @@ public final class BlockingClient implements AutoCloseable {
         try {
             connection.socket.socket().connect(new InetSocketAddress(address.getHostString(), address.getPort()));
             connection.socket.socket().setTcpNoDelay(true);
+            keepAlive(connection.socket);
             connection.socket.configureBlocking(false).register(selector, SelectionKey.OP_READ, connection);
             update(() -> core.connected(connection.link, now()));
         } catch (IOException | IllegalStateException e) { // The second: the client has been closed.
             update(() -> lost(connection, e));
+        }
+    }
+
+    /** Without keepalive, a blocking command can wait for ever on a connection that the network has dropped. */
+    @SuppressWarnings("unchecked") // The named options take an Integer.
+    private static void keepAlive(SocketChannel socket) throws IOException {
+        socket.socket().setKeepAlive(true);
+        for (SocketOption<?> option : socket.supportedOptions()) {
+            Integer value = KEEP_ALIVE.get(option.name());
+            if (value != null) {
+                socket.setOption((SocketOption<Integer>) option, value);
+            }
         }
     }
 

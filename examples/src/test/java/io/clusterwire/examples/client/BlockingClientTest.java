@@ -3,9 +3,11 @@ package io.clusterwire.examples.client;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterwire.client.CallOptions;
 import io.clusterwire.client.ClientException;
+import io.clusterwire.client.ClientOptions;
 import io.clusterwire.examples.node.LocalCluster;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.RespWriter;
@@ -19,11 +21,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.StandardSocketOptions;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -31,6 +36,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
+import jdk.net.ExtendedSocketOptions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -204,6 +210,28 @@ class BlockingClientTest {
 
         withLock.get();
         assertThat(sending.get()).isEqualTo(isInterrupted);
+    }
+
+    @Test
+    void shouldTurnOnKeepAlive() throws IOException {
+        List<SocketChannel> opened = new CopyOnWriteArrayList<>();
+        BlockingClient.Sockets sockets = () -> {
+            SocketChannel socket = SocketChannel.open();
+            opened.add(socket);
+            return socket;
+        };
+        List<InetSocketAddress> seeds = List.of((InetSocketAddress) silent.getLocalSocketAddress());
+        try (BlockingClient other = new BlockingClient(ClientOptions.DEFAULT, seeds, push -> {}, sockets);
+                Socket peer = silent.accept()) {
+            other.send("PING");
+            assertThat(peer.getInputStream().read()).isEqualTo('*');
+            SocketChannel socket = opened.get(0);
+            assertThat(socket.getOption(StandardSocketOptions.SO_KEEPALIVE)).isTrue();
+            assumeTrue(socket.supportedOptions().contains(ExtendedSocketOptions.TCP_KEEPIDLE));
+            assertThat(socket.getOption(ExtendedSocketOptions.TCP_KEEPIDLE)).isEqualTo(30);
+            assertThat(socket.getOption(ExtendedSocketOptions.TCP_KEEPINTERVAL)).isEqualTo(10);
+            assertThat(socket.getOption(ExtendedSocketOptions.TCP_KEEPCOUNT)).isEqualTo(3);
+        }
     }
 
     private CompletableFuture<RespValue> unanswered() {
