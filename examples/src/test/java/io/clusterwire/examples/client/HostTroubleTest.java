@@ -188,6 +188,7 @@ class HostTroubleTest {
 
             assertThatThrownBy(call::join).hasCauseInstanceOf(ClientException.class);
             assumeTrue(System.nanoTime() - start < 2e9, "a pause of this process adds a grace period");
+            assumeTrue(polls.get() > 0, "no callback ran before the deadline");
             assertThat(polls).hasValueLessThanOrEqualTo(2); // The deadline passes in the first.
         }
     }
