@@ -45,7 +45,7 @@ final class ConsequenceLine {
         String advice = finding.advice();
         return switch (finding.code()) {
             // The rest of its advice looks for the cause.
-            case Finding.REPLICA_NOT_SYNCED -> "Promoting such a replica would lose keys.";
+            case Finding.REPLICA_NOT_SYNCED -> "A promotion loses the writes that a replica has not received.";
             case Finding.FAILED_MEMBER,
                     Finding.UNKNOWN_PRIMARY,
                     Finding.STRAY_NODE,

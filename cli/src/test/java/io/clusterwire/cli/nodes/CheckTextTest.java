@@ -92,8 +92,8 @@ class CheckTextTest {
                 .contains(
                         "\n  error quorum-lost: 3 nodes (",
                         "\n  error suspected: 3 nodes (11111111, 22222222, 33333333).\n",
-                        "\n  warning replica-not-synced: 3 nodes (44444444, 55555555, 66666666). Promoting such a"
-                                + " replica would lose keys.\n")
+                        "\n  warning replica-not-synced: 3 nodes (44444444, 55555555, 66666666). A promotion loses"
+                                + " the writes that a replica has not received.\n")
                 .doesNotContain("Check the network", "check whether that host");
     }
 

@@ -160,7 +160,7 @@ class DumpInputsTest {
 
         run("nodes map DUMP -o MAP", text);
 
-        assertThat(Files.readString(folder.resolve("map.html"))).contains("has no current copy");
+        assertThat(Files.readString(folder.resolve("map.html"))).contains("may lack writes");
         assertThat(run("nodes show DUMP", text).out()).contains("degraded:", "4711");
         assertThat(run("nodes show DUMP --format json", text).out())
                 .contains("\"master_link_status\":\"down\"", "\"keys\":4711");

@@ -151,7 +151,8 @@ final class FailoverRepair {
         List<RepairStep> steps = new ArrayList<>(questions(replicas, stray != null));
         NodeCli best = replicas.get(0);
         String how = takeover ? "TAKEOVER" : "FORCE";
-        String stale = replication.isUnsynced(best.id()) ? " This replica is not synchronised." : "";
+        String stale =
+                replication.isUnsynced(best.id()) ? " The input does not show that this replica has all writes." : "";
         String warning = replication.isEmpty(best.id()) ? " This replica had no keys." : stale;
         boolean wiped = stray != null && stray.node.slotRangeCount() == 0;
         if (stray != null && !wiped) {

@@ -20,26 +20,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Finds replicas without a current copy, from INFO replication or ROLE of either side, DBSIZE and CLUSTER SHARDS. */
+/** Finds replicas that may lack writes, from INFO replication or ROLE of either side, DBSIZE and CLUSTER SHARDS. */
 public final class ReplicationCheck {
     private static final Pattern REPLICA = Pattern.compile("ip=([^,]*+),port=([0-9]++),state=([a-z_]++)");
-    /** As {@code link_tolerance} in the repair script. */
-    private static final int LINK_TOLERANCE_SECONDS = 3;
-    /** Half of the default node timeout, after which a node sends a PING, and the second that gossip rounds off. */
-    private static final int PONG_SPREAD_MILLIS = 8_500;
 
     private final Map<NodeId, ClusterNode> members = new HashMap<>();
     private final Map<String, ClusterNode> byAddress = new HashMap<>();
     private final Map<NodeId, Long> keys = new HashMap<>();
     private final Map<NodeId, Map<String, String>> replies = new HashMap<>();
     private final Map<NodeId, Observation> observations = new HashMap<>();
-    private final Map<NodeId, Long> latestPongs = new HashMap<>();
     private final Set<NodeId> unsynced = new HashSet<>();
 
     public ReplicationCheck(List<ViewFacts> views) {
         for (ViewFacts facts : views) {
             for (ClusterNode node : facts.view.nodes()) {
-                latestPongs.merge(node.id(), node.pongReceived(), Math::max);
                 if (members.putIfAbsent(node.id(), node) == null) {
                     byAddress.put(node.host() + ":" + node.portOrTlsPort(), node);
                     if (node.hostname() != null) {
@@ -74,9 +68,7 @@ public final class ReplicationCheck {
         ClusterNode node = queried(facts);
         ClusterNode primary = node == null ? null : members.get(ViewFacts.primaryId(node));
         if (!info.getOrDefault("master_link_status", "up").equals("up")) {
-            if (node == null || isEmpty(node.id()) || !wasCurrentUntilFailure(facts, node)) {
-                report(node, reason(info, primary), findings);
-            }
+            report(node, reason(info, primary), findings);
         } else if (node != null && primary != null && isEmpty(node.id()) && keys.getOrDefault(primary.id(), 0L) > 0) {
             report(node, "its primary has " + keys.get(primary.id()) + " keys", findings);
         }
@@ -98,33 +90,6 @@ public final class ReplicationCheck {
                     .forEach(each ->
                             report(members.get(each.id()), "it is loading, or has received nothing yet", findings));
         }
-    }
-
-    /**
-     * Whether the link of a replica broke only when its primary went down, as {@code is_stale} of the repair script
-     * decides it. A primary that has replied is only cut off, and can have newer writes. So can one that other nodes
-     * heard much later: a replica that was cut off notices the broken link late.
-     */
-    private boolean wasCurrentUntilFailure(ViewFacts facts, ClusterNode replica) {
-        Map<String, String> info = facts.observation.replication();
-        String seconds = info.getOrDefault("master_link_down_since_seconds", "");
-        NodeId primaryId = ViewFacts.primaryId(replica);
-        ClusterNode primary =
-                primaryId == null ? null : facts.view.node(primaryId).orElse(null);
-        if (primary == null
-                || ViewFacts.isHealthy(primary)
-                || primary.pongReceived() <= 0
-                || replies.containsKey(primary.id())
-                || latestPongs.getOrDefault(primary.id(), 0L) - primary.pongReceived() > PONG_SPREAD_MILLIS
-                || "1".equals(info.get("master_sync_in_progress"))
-                || !seconds.matches("[0-9]{1,9}")) {
-            return false;
-        }
-        long now = facts.view.nodes().stream()
-                .mapToLong(ClusterNode::pongReceived)
-                .max()
-                .orElseThrow();
-        return Long.parseLong(seconds) - (now - primary.pongReceived()) / 1000 <= LINK_TOLERANCE_SECONDS;
     }
 
     private static String reason(Map<String, String> info, @Nullable ClusterNode primary) {
@@ -149,7 +114,7 @@ public final class ReplicationCheck {
     private void report(@Nullable ClusterNode replica, String reason, Findings findings) {
         if (replica == null || unsynced.add(replica.id())) {
             String message = (replica == null ? "A replica" : "Replica " + Findings.name(replica))
-                    + (replica != null && isEmpty(replica.id()) ? " has no keys: " : " has no current copy: ") + reason
+                    + (replica != null && isEmpty(replica.id()) ? " has no keys: " : " may lack writes: ") + reason
                     + ".";
             findings.add(
                     Severity.WARNING,
