@@ -243,6 +243,27 @@ class SimulateCommandTest {
         assertThat(run.err()).contains("10.0.0.2:6379", "unable to take over");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"5->-", "6000-<-"})
+    void shouldWarnOfAnOpenSlot(String state) throws IOException {
+        String open = DUMP.replace("0-5460", "0-5460 [" + state + "292f8b365bb7edb5e285caf0b7e6ddc7265d2f4f]");
+
+        CliRun run = simulateText(open, "--fail", REPLICA);
+
+        assertThat(run.status()).isZero();
+        assertThat(run.err()).containsOnlyOnce("ignores open slots");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fail", "fail?", "noaddr"})
+    void shouldWarnOfAPrimaryThatIsDownAlready(String flag) throws IOException {
+        CliRun run = simulateText(DUMP.replace("myself,master", "master," + flag));
+
+        assertThat(run.status()).isZero();
+        assertThat(run.err()).containsOnlyOnce("may elect a replica");
+        assertThat(simulateText(DUMP.replace("slave", "slave," + flag)).err()).doesNotContain("may elect");
+    }
+
     @Test
     void shouldNotPromiseRecoveryFromUnreadText() throws IOException {
         CliRun run = simulateText(DUMP.replace("slave", "slave,fail!"), "--fail", PRIMARY);
