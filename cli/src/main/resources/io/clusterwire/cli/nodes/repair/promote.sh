@@ -28,19 +28,40 @@ choose() {
     done
 }
 
-# require_current REPLICA: stops if the replica lost its link before $old went down. That primary then has newer data on its disk.
+# is_behind REPLICA: after a survey, whether $old has announced writes to a member that the replica lacks. Sets $since.
+is_behind() {
+    announced=$(for member in $live; do
+        call_unless_hung "$member" CLUSTER SHARDS || continue
+        say "$reply" | awk -v id="$old" '$0 "" == id { found = 1 }
+            found && /^replication-offset$/ { getline; print; exit }'
+    done | grep -x '[0-9][0-9]*' | sort -n | tail -n 1)
+    ask "$1" INFO replication
+    offset=$(value master_repl_offset) # slave_repl_offset is 1 if the link broke while the replica was paused.
+    if [ -z "$announced" ] || [ -z "$offset" ]; then
+        not_checked "whether ${1#*@} is behind its primary: CLUSTER SHARDS or INFO is refused, or lacks the offset"
+        return 1
+    fi
+    since="lacks at least $((announced - offset)) bytes of its primary's replication stream"
+    exceeds "stream=$announced" "stream=$offset" offsets
+}
+
+# require_gone TEXT: stops unless the operator has given up the copy of the old primary.
+require_gone() {
+    [ "$gone" != yes ] || return 0
+    stop "$1 Start the old primary, or add --gone if it will never return"
+}
+
+# require_current REPLICA: stops if the replica fell behind before $old went down.
 require_current() {
-    is_stale "$1" || return 0
-    [ "$gone" = yes ] || stop "${1#*@} has $best_keys keys, but $since. The old primary has the newer copy, and would discard it." \
-        "Start the old primary, or add --gone if it will never return"
+    is_stale "$1" || is_behind "$1" || return 0
+    require_gone "${1#*@} has $best_keys keys, but $since. The old primary can have a newer copy, and would discard it."
     say "  ${1#*@} $since: later writes are lost"
 }
 
 # compare_copies STRAY|-: the preflight of a failover. All other nodes of the shard will copy $best.
 compare_copies() {
     if [ "$1" = - ]; then
-        [ "$best_keys" != 0 ] || [ "$gone" = yes ] || stop "${best#*@} has no keys, and the old primary would delete its own." \
-            "Start the old primary, or add --gone if it will never return"
+        [ "$best_keys" != 0 ] || require_gone "${best#*@} has no keys, and the old primary would delete its own."
         require_current "$best"
         say "  discards: what the old primary has beyond the $best_keys keys of ${best#*@}"
     elif chosen merge "$1"; then
