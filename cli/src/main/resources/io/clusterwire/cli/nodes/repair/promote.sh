@@ -99,8 +99,12 @@ elect() {
         return
     fi
     rehearse "$best" 'CLUSTER FAILOVER'
-    compare_copies "$stray"
-    look "$best"
+    # The servers can elect a replica meanwhile. An objection is then void, and a failover would depose the winner.
+    { objection=$(exec 2>&1 >&4; compare_copies "$stray"; require_no_obstacle); } 4>&1
+    compared=$?
+    is_replaced "$best" && return
+    [ -z "$objection" ] || say "$objection" >&2
+    [ "$compared" = 0 ] || exit "$compared"
     # An election is safer, and possible if a majority of the voters replies and knows the old primary.
     votes=$(say "$own" | awk '$9 ~ /^[0-9]/ { n++ } END { print n + 0 }')
     voters=$(say "$view" | awk '$9 ~ /^[0-9]/ { n++ } END { print n + 0 }')
