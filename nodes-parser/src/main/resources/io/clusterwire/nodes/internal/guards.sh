@@ -1,7 +1,7 @@
 # A NODE is ID@HOST:PORT. SLOTS are ranges with commas, such as 0-99,200.
 reply_limit=${REPLY_SECONDS:-15}
 wait_limit=${WAIT_SECONDS:-600}
-place=start allowed=yes can_skip=no quiet=no
+place=start allowed=yes can_skip=no quiet=no stop_status=1
 obstacles='' other_way='' obstacle_status=1 input=unknown importer='' ongoing='' importer_advice='' migrator=''
 trap 'say "interrupted. Run the script again to continue$ongoing" >&2; exit 130' HUP INT TERM
 
@@ -24,7 +24,7 @@ stop() {
         say "  not possible now: $*$obstacles${obstacles:+$other_way}"
     fi
     [ -z "$obstacles" ] || exit "$obstacle_status"
-    exit 1
+    exit "$stop_status"
 }
 
 # postpone TEXT: skips a repair, because a later one can make it possible. A plan stops.

@@ -48,6 +48,7 @@ is_behind() {
 # require_gone TEXT: stops unless the operator has given up the copy of the old primary.
 require_gone() {
     [ "$gone" != yes ] || return 0
+    stop_status=$shard_status
     stop "$1 Start the old primary, or add --gone if it will never return"
 }
 

@@ -33,6 +33,16 @@ rehearse_step() {
     blocked="$blocked --skip $number"
 }
 
+# The status of a stop that concerns only one shard. The same repair of other shards still runs.
+shard_status=6
+
+# require_no_stopped_step: ends the script after such a stop. A dry run goes on if another step is possible.
+require_no_stopped_step() {
+    [ -n "$stopped" ] && [ "$pending$blocked" = 0 ] || return 0
+    say "The repair is incomplete: see $stopped." >&2
+    exit 1
+}
+
 # step RISK TEXT FUNCTION WORD...: runs one repair; if its risk is not allowed, only up to its first change.
 step() {
     number=$((number + 1))
@@ -46,6 +56,7 @@ step() {
         chosen skip "$number" || [ "$allowed" = no ] || rehearse_step "$@"
         return
     fi
+    [ "$2" = "$stopped_repair" ] || require_no_stopped_step
     say "$place (risk: $risk): $1"
     shift
     if chosen skip "$number"; then
@@ -60,6 +71,7 @@ step() {
         3:) pending=$((pending + 1)) ;;
         3:*) allowed=yes; stop "it needs --allow $risk" ;;
         "$obstacle_status":) blocked="$blocked --skip $number" ;;
+        "$shard_status":*) stopped="${stopped:+$stopped, }$place" stopped_repair=$1 ;;
         *) [ "$pending$blocked" != 0 ] || exit 1; say "  (an earlier step may change that)" ;;
     esac
 }
@@ -77,13 +89,14 @@ require_no_blocked_step() {
 
 # run_steps STEPS RISK: rehearses all steps, and then runs them. Each step also rehearses itself.
 run_steps() {
-    number=0 pending=0 skipped=0 blocked='' rehearsing=yes
+    number=0 pending=0 skipped=0 blocked='' stopped='' stopped_repair='' rehearsing=yes
     [ -n "$allow" ] || say "This is a dry run: without --allow, the script changes nothing."
     [ -z "$allow" ] || [ "$1" = 1 ] || steps
     require_no_blocked_step
     number=0 rehearsing=no
     steps
     require_no_blocked_step
+    require_no_stopped_step
     if [ -z "$allow" ]; then
         say "Nothing was changed. To repair, run this script with --allow $2."
     elif [ "$skipped" != 0 ] && [ "$skipped" = "$number" ]; then

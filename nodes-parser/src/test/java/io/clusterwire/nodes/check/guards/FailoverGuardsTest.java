@@ -62,9 +62,9 @@ class FailoverGuardsTest {
     void shouldNotLeaveAMajorityDownBecauseAnotherViewListsItWithoutLinks() {
         assertThat(actions(
                         MINORITY.at(1), HEALTHY.disconnected(2).disconnected(3).at(4)))
-                .containsExactly("promote id2 TAKEOVER - 5");
+                .containsExactly("promote id2 TAKEOVER - 5", "promote id3 TAKEOVER - 6");
         assertThat(actions(MINORITY.at(1), HEALTHY.suspected(2).disconnected(3).at(4)))
-                .containsExactly("promote id2 TAKEOVER - 5");
+                .containsExactly("promote id2 TAKEOVER - 5", "promote id3 TAKEOVER - 6");
     }
 
     @Test

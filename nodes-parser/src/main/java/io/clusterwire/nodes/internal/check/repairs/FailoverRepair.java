@@ -35,6 +35,9 @@ final class FailoverRepair {
     private static final String TAKEOVER =
             "Only if the old primary is really down: otherwise both accept writes, and those of one are lost. If you"
                     + " run this, keep the old nodes stopped until it has succeeded.";
+    private static final String ELECTION =
+            " After a TAKEOVER in another shard, the servers can elect a replica of this one: wait a few node timeouts,"
+                    + " and repeat the first check.";
 
     private final ViewFacts facts;
     private final Set<NodeId> alive;
@@ -75,7 +78,10 @@ final class FailoverRepair {
                 .orElse(null);
     }
 
-    /** Promotes replicas of as many unreachable voters as a majority lacks; none if there are not enough. */
+    /**
+     * Promotes a replica of each unreachable voter, if that restores a majority: servers elect none after a long
+     * outage. An empty replica is promoted only if the majority needs it.
+     */
     List<Repair> ofQuorum() {
         Quorum quorum = facts.quorum;
         long living = quorum.unreachable.stream().filter(alive::contains).count();
@@ -87,10 +93,13 @@ final class FailoverRepair {
                 .sorted(Comparator.comparing(
                         replicas -> replication.isEmpty(replicas.get(0).id())))
                 .toList();
+        long notEmpty = promotable.stream()
+                .filter(replicas -> !replication.isEmpty(replicas.get(0).id()))
+                .count();
         return missing <= 0 || missing > promotable.size()
                 ? List.of()
                 : promotable.stream()
-                        .limit(missing)
+                        .limit(Math.max(missing, notEmpty))
                         .flatMap(replicas -> promote(replicas, true, null).stream())
                         .toList();
     }
@@ -159,7 +168,8 @@ final class FailoverRepair {
             steps.add(stray.listKeys(COMPARE));
         }
         steps.add(best.listKeys(stray == null ? EMPTY : wiped ? WIPED : COMPARE));
-        steps.add(best.step(Risk.DATA_LOSS, (takeover ? TAKEOVER : FORCE) + warning, "CLUSTER FAILOVER " + how));
+        String election = facts.quorum.isLost() && facts.quorum.unreachable.size() > 1 ? ELECTION : "";
+        steps.add(best.step(Risk.DATA_LOSS, (takeover ? TAKEOVER + election : FORCE) + warning, "CLUSTER FAILOVER " + how));
         NodeId old = best.node.primaryId();
         List<Object> arguments = new ArrayList<>(List.of(old == null ? "-" : old, how, stray == null ? "-" : stray));
         arguments.addAll(replicas);
