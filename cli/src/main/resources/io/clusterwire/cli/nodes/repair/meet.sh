@@ -22,10 +22,57 @@ meet() {
     introduce "$1" "$2"
 }
 
+# reconnect REPLICA PRIMARY: a replica of Redis that learns the new address of its primary by gossip keeps the old one.
+reconnect() {
+    await "${1#*@} knows ${2#*@}" knows "$1" "$2"
+    [ "$(field 4 "$me")" = "${2%%@*}" ] || return 0
+    announced=$(members "$(line_of "$2")" -)
+    ask "$1" INFO replication
+    if is_refused; then
+        not_checked "whether $called uses the new address of its primary: $reply"
+        return
+    fi
+    if [ "$(value master_host)" = "$(host_of "$announced")" ]; then
+        # With TLS, replication can use another port than the listed one.
+        [ "$(value master_port)" != "${announced##*:}" ] && [ "$(value master_link_status)" != up ] || return 0
+    fi
+    cut_off="the nodes have met, but ${1#*@} still uses the old address of its primary."
+    weigh "$1" "$2"
+    # A primary that has all writes of the replica has fewer keys only if they were deleted or have expired.
+    [ "$better" != larger ] || ! are_comparable "$lost_history" "$history" || better=''
+    [ -z "$better" ] || chosen discard "$1" \
+        || postpone "$cut_off It has the $better copy, with $lost_keys keys, and ${2#*@} has $keys." \
+            "To keep them, SAVE at ${1#*@} and copy its data files. To give them up, add --discard ${1#*@}"
+    can "$1" 'CLUSTER REPLICATE' || postpone "$cut_off It needs CLUSTER REPLICATE ${2%%@*}, which it refuses: $reply"
+    say "  discards: the $lost_keys keys of ${1#*@} are replaced by the $keys keys of ${2#*@}"
+    send "$1" CLUSTER REPLICATE "${2%%@*}"
+}
+
+# reconnect_shard NODE MOVED: for each replication link of the moved node whose other end the node reaches by now.
+reconnect_shard() {
+    look "$1"
+    followed=$(field 4 "$(line_of "$2")")
+    partners=$(say "$view" | awk -v id="${2%%@*}" -v primary="$followed" \
+        '$8 == "connected" && ($4 "" == id || $1 "" == primary)')
+    stop_status=$shard_status worst=0
+    for partner in $(members "$partners" 'fail|fail[?]'); do
+        [ "${partner%%@*}" != "${1%%@*}" ] || partner=$1 # Its own line can have its former address.
+        call_unless_hung "$partner" CLUSTER MYID && [ "$reply" = "${partner%%@*}" ] || continue
+        if [ "${partner%%@*}" = "$followed" ]; then
+            (reconnect "$2" "$partner")
+        else
+            (reconnect "$partner" "$2")
+        fi
+        worst=$(($? > worst ? $? : worst))
+    done
+    return "$worst"
+}
+
 # meet_if_there NODE MISSING: as meet, for one of several addresses.
 meet_if_there() {
     if ! call_unless_hung "$2" CLUSTER MYID || [ "$reply" != "${2%%@*}" ]; then
         postpone "the node is not at $called: $reply"
     fi
     meet "$@"
+    reconnect_shard "$@"
 }
