@@ -141,7 +141,7 @@ final class RepairText {
             terminal.out().line("");
             paragraph.print(
                     COMMENT,
-                    RepairWords.isMeet(repair)
+                    repair.isMeet()
                             ? Meet.of(repair).legend()
                             : repair.action().summary());
             for (int i = 0; i < notes.size(); i = endOfNote(notes, i)) {
@@ -178,7 +178,7 @@ final class RepairText {
     /** The note of each command, in words that suit other repairs of this kind too. */
     private static List<String> sharedNotes(Repair repair) {
         List<String> notes = repair.steps().stream().map(RepairWords::note).toList();
-        return RepairWords.isMeet(repair)
+        return repair.isMeet()
                 ? notes.stream().map(Meet.of(repair)::generalize).toList()
                 : notes;
     }

@@ -26,14 +26,14 @@ final class RepairWords {
 
     /** The MEET of an empty node loses no keys. Only the script allows for keys that the node has got since. */
     private static Risk risk(Repair repair) {
-        return isMeet(repair)
+        return repair.isMeet()
                 ? repair.steps().get(repair.steps().size() - 1).risk()
                 : repair.action().risk();
     }
 
     private static String summary(List<Repair> alike) {
         String first = alike.get(0).action().summary();
-        if (isMeet(alike.get(0))) {
+        if (alike.get(0).isMeet()) {
             return (alike.size() == 1 ? first : "Introduce each node to a peer that does not know its address.")
                     + " If an address belongs to another cluster, "
                     + (risk(alike.get(0)) == Risk.DATA_LOSS
@@ -41,10 +41,6 @@ final class RepairWords {
                             : "the empty node joins that one.");
         }
         return alike.size() == 1 ? first : first + " There are " + alike.size() + " such repairs.";
-    }
-
-    static boolean isMeet(Repair repair) {
-        return repair.kind() == Repair.Kind.MEET || repair.kind() == Repair.Kind.MEET_IF_THERE;
     }
 
     static boolean isCheck(RepairStep step) {

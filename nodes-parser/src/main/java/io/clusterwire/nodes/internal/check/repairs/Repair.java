@@ -108,6 +108,11 @@ public record Repair(
         return argument instanceof SlotSet slots ? slots.toString(",") : argument.toString();
     }
 
+    /** Whether it lets one node meet another. */
+    public boolean isMeet() {
+        return kind == Kind.MEET || kind == Kind.MEET_IF_THERE;
+    }
+
     Repair onlyIfGone(boolean only) {
         return new Repair(
                 kind,
