@@ -43,6 +43,9 @@ final class ConsequenceLine {
             return "";
         }
         String advice = finding.advice();
+        if (finding.details().containsKey(Details.ONLY_COPY)) {
+            return advice;
+        }
         return switch (finding.code()) {
             // The rest of its advice looks for the cause.
             case Finding.REPLICA_NOT_SYNCED -> "A promotion loses the writes that a replica has not received.";

@@ -35,6 +35,38 @@ class UnlinkedReplicaTest {
                 .contains(WARNING, "has no keys");
     }
 
+    /** All nodes have moved. Those whose digits are in {@code empty} have no keys. */
+    private static String moved(String empty) {
+        String dump = SixNodes.moved();
+        for (int node = 1; node <= 6; node++) {
+            String prompt = "192.0.2.2" + node + ":6379> ";
+            String keys = prompt + "DBSIZE\n(integer) " + (empty.contains("" + node) ? 0 : 20) + "\n";
+            dump = dump.replace(prompt + "INFO replication", keys + prompt + "INFO replication");
+        }
+        return dump;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3", "123"})
+    void shouldReconnectNoNodeWhileAReplicaHasTheOnlyCopy(String empty) {
+        String newNode = "192.0.2.7:6379> CLUSTER NODES\n" + SixNodes.id(7)
+                + " 192.0.2.7:6379@16379 myself,master - 0 0 0 connected\n";
+        for (String dump : new String[] {moved(empty), moved(empty) + newNode}) {
+            for (String format : new String[] {"text", "json"}) {
+                assertThat(nodes(dump, "check", "--format", format).out())
+                        .contains("(66666666) has keys, but its primary has none", "send SAVE", "Do not reconnect")
+                        .doesNotContain("CLUSTER MEET 1", "REPLICATE");
+            }
+            assertThat(nodes(dump, "check", "--repair").out()).contains("No command to run");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "6", "36", "123456"})
+    void shouldRepairAddressesIfNoReplicaHasTheOnlyCopy(String empty) {
+        assertThat(nodes(moved(empty), "check").out()).contains("CLUSTER MEET").doesNotContain("Do not reconnect");
+    }
+
     @Test
     void shouldWarnIfThePrimaryRuns() {
         String cutOff = dump(119) + listing(2, 120, "fail?", "13456") + replication(2, 0);

@@ -14,6 +14,10 @@ public final class Details {
     public static final String AT_REPLICA = "replicaOf";
     /** Of a failure in a pasted CLUSTER INFO that a healthy one follows: the name of its view. */
     public static final String HEALTHY_LATER = "healthyLater";
+    /** Of a replica without a link whose primary is empty: the number of its keys. */
+    public static final String ONLY_COPY = "onlyCopy";
+    /** Of a finding whose usual remedy could empty such a replica: the id of one. */
+    public static final String WITHHELD_FOR = "withheldFor";
 
     /** The direction of an open slot at its source. */
     public static final String MIGRATING = "migrating";

@@ -7,6 +7,7 @@ import io.clusterwire.nodes.check.Finding;
 import io.clusterwire.nodes.check.Finding.Severity;
 import io.clusterwire.nodes.dump.Dump;
 import io.clusterwire.nodes.dump.Observation;
+import io.clusterwire.nodes.internal.check.facts.Details;
 import io.clusterwire.nodes.internal.check.facts.Findings;
 import io.clusterwire.nodes.internal.check.facts.ViewFacts;
 import io.clusterwire.slot.NodeId;
@@ -15,7 +16,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +33,8 @@ public final class ReplicationCheck {
     private final Map<NodeId, Map<String, String>> replies = new HashMap<>();
     private final Map<NodeId, Observation> observations = new HashMap<>();
     private final Set<NodeId> unsynced = new HashSet<>();
+    /** The replicas without a link that have keys, although their primaries have none. */
+    private final Set<NodeId> onlyCopies = new TreeSet<>();
 
     public ReplicationCheck(List<ViewFacts> views) {
         for (ViewFacts facts : views) {
@@ -54,6 +59,21 @@ public final class ReplicationCheck {
                 }
             }
         }
+        for (ViewFacts facts : views) {
+            ClusterNode node = queried(facts);
+            if (node != null && isLinkDown(facts) && hasKeysOfEmptyPrimary(node)) {
+                onlyCopies.add(node.id());
+            }
+        }
+    }
+
+    private static boolean isLinkDown(ViewFacts facts) {
+        return !"up".equals(facts.observation.replication().getOrDefault("master_link_status", "up"));
+    }
+
+    private boolean hasKeysOfEmptyPrimary(ClusterNode node) {
+        NodeId primary = ViewFacts.primaryId(node);
+        return primary != null && isEmpty(primary) && keys.getOrDefault(node.id(), 0L) > 0;
     }
 
     private @Nullable ClusterNode queried(ViewFacts facts) {
@@ -67,7 +87,7 @@ public final class ReplicationCheck {
         Map<String, String> info = facts.observation.replication();
         ClusterNode node = queried(facts);
         ClusterNode primary = node == null ? null : members.get(ViewFacts.primaryId(node));
-        if (!info.getOrDefault("master_link_status", "up").equals("up")) {
+        if (isLinkDown(facts)) {
             report(node, reason(info, primary), findings);
         } else if (node != null && primary != null && isEmpty(node.id()) && keys.getOrDefault(primary.id(), 0L) > 0) {
             report(node, "its primary has " + keys.get(primary.id()) + " keys", findings);
@@ -112,17 +132,29 @@ public final class ReplicationCheck {
     }
 
     private void report(@Nullable ClusterNode replica, String reason, Findings findings) {
-        if (replica == null || unsynced.add(replica.id())) {
-            String message = (replica == null ? "A replica" : "Replica " + Findings.name(replica))
-                    + (replica != null && isEmpty(replica.id()) ? " has no keys: " : " may lack writes: ") + reason
-                    + ".";
-            findings.add(
-                    Severity.WARNING,
-                    Finding.REPLICA_NOT_SYNCED,
-                    replica == null ? List.of() : List.of(replica.id()),
-                    SlotSet.EMPTY,
-                    message);
+        if (replica != null && !unsynced.add(replica.id())) {
+            return;
         }
+        String state = replica != null && isEmpty(replica.id()) ? "has no keys" : "may lack writes";
+        Map<String, @Nullable Object> details = new HashMap<>();
+        if (replica != null && onlyCopies.contains(replica.id())) {
+            state = "has keys, but its primary has none";
+            details.put(Details.ONLY_COPY, keys.get(replica.id()));
+        } else {
+            onlyCopy().ifPresent(id -> details.put(Details.WITHHELD_FOR, id));
+        }
+        findings.add(
+                Severity.WARNING,
+                Finding.REPLICA_NOT_SYNCED,
+                replica == null ? List.of() : List.of(replica.id()),
+                SlotSet.EMPTY,
+                (replica == null ? "A replica" : "Replica " + Findings.name(replica)) + " " + state + ": " + reason + ".",
+                details);
+    }
+
+    /** A replica that would lose all its keys if it reached its primary. */
+    public Optional<NodeId> onlyCopy() {
+        return onlyCopies.stream().findFirst();
     }
 
     /** Whether {@link #run} has reported the node. */
