@@ -141,9 +141,7 @@ final class RepairText {
             terminal.out().line("");
             paragraph.print(
                     COMMENT,
-                    repair.isMeet()
-                            ? Meet.of(repair).legend()
-                            : repair.action().summary());
+                    repair.isMeet() ? Meet.of(repair).legend() : repair.action().summary());
             for (int i = 0; i < notes.size(); i = endOfNote(notes, i)) {
                 List<RepairStep> steps = repair.steps().subList(i, endOfNote(notes, i));
                 if (i > 0
@@ -178,9 +176,7 @@ final class RepairText {
     /** The note of each command, in words that suit other repairs of this kind too. */
     private static List<String> sharedNotes(Repair repair) {
         List<String> notes = repair.steps().stream().map(RepairWords::note).toList();
-        return repair.isMeet()
-                ? notes.stream().map(Meet.of(repair)::generalize).toList()
-                : notes;
+        return repair.isMeet() ? notes.stream().map(Meet.of(repair)::generalize).toList() : notes;
     }
 
     /** What the notes of a MEET name: the address and id of a node, and the address of the peer that lacks it. */

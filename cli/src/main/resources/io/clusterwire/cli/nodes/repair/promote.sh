@@ -101,7 +101,7 @@ elect() {
     fi
     rehearse "$best" 'CLUSTER FAILOVER'
     # The servers can elect a replica meanwhile. An objection is then void, and a failover would depose the winner.
-    { objection=$(exec 2>&1 >&4; compare_copies "$stray"; require_no_obstacle); } 4>&1
+    { objection=$(exec 2>&1 >&4 4>&-; compare_copies "$stray"; require_no_obstacle); } 4>&1
     compared=$?
     is_replaced "$best" && return
     [ -z "$objection" ] || say "$objection" >&2

@@ -169,7 +169,8 @@ final class FailoverRepair {
         }
         steps.add(best.listKeys(stray == null ? EMPTY : wiped ? WIPED : COMPARE));
         String election = facts.quorum.isLost() && facts.quorum.unreachable.size() > 1 ? ELECTION : "";
-        steps.add(best.step(Risk.DATA_LOSS, (takeover ? TAKEOVER + election : FORCE) + warning, "CLUSTER FAILOVER " + how));
+        steps.add(best.step(
+                Risk.DATA_LOSS, (takeover ? TAKEOVER + election : FORCE) + warning, "CLUSTER FAILOVER " + how));
         NodeId old = best.node.primaryId();
         List<Object> arguments = new ArrayList<>(List.of(old == null ? "-" : old, how, stray == null ? "-" : stray));
         arguments.addAll(replicas);

@@ -148,7 +148,8 @@ public final class ReplicationCheck {
                 Finding.REPLICA_NOT_SYNCED,
                 replica == null ? List.of() : List.of(replica.id()),
                 SlotSet.EMPTY,
-                (replica == null ? "A replica" : "Replica " + Findings.name(replica)) + " " + state + ": " + reason + ".",
+                (replica == null ? "A replica" : "Replica " + Findings.name(replica)) + " " + state + ": " + reason
+                        + ".",
                 details);
     }
 
