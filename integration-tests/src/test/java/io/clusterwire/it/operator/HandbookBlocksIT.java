@@ -15,6 +15,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -57,6 +58,7 @@ class HandbookBlocksIT {
             assertThat(shell.follow(HandbookShell.DRY_RUN)).contains("Nothing was changed");
             shell.follow(HandbookShell.REPAIR);
             assertThat(source.view().myself().orElseThrow().migrating()).isEmpty();
+            EndState.assertWhole(cluster.nodes(), List::of);
         }
     }
 

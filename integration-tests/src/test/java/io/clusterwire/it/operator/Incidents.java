@@ -145,6 +145,11 @@ final class Incidents implements AutoCloseable {
         return cluster.nodes().stream().anyMatch(node -> !node.isRunning());
     }
 
+    /** Asserts the {@link EndState} of the running nodes. */
+    void assertWhole(Collection<String> keys) throws IOException {
+        EndState.assertWhole(running(), () -> unreadable(keys));
+    }
+
     /** Returns the keys that a new client cannot read. */
     Set<String> unreadable(Collection<String> keys) throws IOException {
         return unreadable(running().get(0), keys);

@@ -118,7 +118,7 @@ class LockedDownIT {
 
         assertFinished(moved);
         assertThat(moved.out()).containsPattern("100 of 220 slots moved, about [0-9]+ s left");
-        assertThat(incidents.unreadable(keys)).isEmpty();
+        incidents.assertWhole(keys);
         try (PlainClient client = new PlainClient(target.address())) {
             client.write(request.replace("*3\r\n$3\r\nSET", "*2\r\n$3\r\nGET").replace("$1\r\nv\r\n", ""));
             assertThat(client.read()).isEqualTo("v");
@@ -184,7 +184,9 @@ class LockedDownIT {
                 third + " refuses MIGRATE",
                 "--skip 2");
         assertThat(handbook.repair(OUTAGE, "--skip", "2").out()).contains("1 of 2 steps are done");
-        assertThat(incidents.unreadable(keys)).isEmpty();
+        // The slot of the skipped step stays open.
+        assertThat(third.view().myself().orElseThrow().migrating()).hasSize(1);
+        incidents.assertWhole(keys);
     }
 
     @Test
@@ -244,7 +246,7 @@ class LockedDownIT {
         incidents.running().forEach(node -> node.text("CONFIG", "SET", "cluster-node-timeout", "60000"));
 
         assertFinished(handbook.repair(OUTAGE));
-        assertThat(incidents.unreadable(keys)).isEmpty();
+        incidents.assertWhole(keys);
     }
 
     @Test

@@ -90,7 +90,7 @@ class MovePreflightIT {
 
         assertThat(repaired.status()).as(repaired.all()).isZero();
         assertThat(target.slots().contains(0)).isTrue();
-        assertThat(incidents.unreadable(keys)).isEmpty();
+        incidents.assertWhole(keys);
     }
 
     @Test
@@ -161,7 +161,7 @@ class MovePreflightIT {
         assertThat(handbook.repair().out()).contains("Nothing was changed");
         assertThat(incidents.unreadable(keys)).hasSize(12);
         assertThat(handbook.repair(OUTAGE).status()).isZero();
-        assertThat(incidents.unreadable(keys)).isEmpty();
+        incidents.assertWhole(keys);
         assertThat(handbook.check().out()).doesNotContain("stranded-keys", "open-slot");
     }
 
@@ -247,7 +247,7 @@ class MovePreflightIT {
 
         assertThat(handbook.repair(OUTAGE).status()).isZero();
         assertThat(target.text("GET", odd)).isEqualTo("new");
-        assertThat(incidents.unreadable(keys)).isEmpty();
+        incidents.assertWhole(keys);
     }
 
     @Test
@@ -267,7 +267,7 @@ class MovePreflightIT {
                         .status())
                 .isZero();
         assertThat(source.text("GET", keys.get(0))).endsWith("...");
-        assertThat(incidents.unreadable(keys)).isEmpty();
+        incidents.assertWhole(keys);
         assertThat(handbook.check().out()).doesNotContain("stranded-keys", "open-slot");
     }
 

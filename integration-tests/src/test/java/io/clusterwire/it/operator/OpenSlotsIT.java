@@ -50,7 +50,7 @@ class OpenSlotsIT {
 
         long used = connections(incidents) - before;
         assertThat(repaired.all()).contains("1 of 1 steps are done");
-        assertThat(incidents.unreadable(keys)).isEmpty();
+        incidents.assertWhole(keys);
         return used;
     }
 
@@ -94,6 +94,7 @@ class OpenSlotsIT {
             assertThat(handbook.transcript.toString().replaceAll("\\s+(# )?", " "))
                     .doesNotContainPattern("All keys of [^.]* are lost|already busy");
             assertThat(incidents.unreadable(keys)).as("%s", handbook.transcript).isEmpty();
+            incidents.assertWhole(keys);
             assertThat(replica.slots().containsAll(SlotSet.ofRange(0, keys.size() - 1)))
                     .isTrue();
         }

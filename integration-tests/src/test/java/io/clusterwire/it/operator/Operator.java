@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -270,12 +271,18 @@ final class Operator implements AutoCloseable {
     void assertWhole(String... warnings) throws IOException {
         cluster.await("agreement", () -> LiveServers.agree(living()));
         awaitReport("^(ok|degraded): (?!.*\n *(error|warning) (?!(" + String.join("|", warnings) + ")[\n:]))");
-        atOwners(
-                keys,
-                (owner, key) -> assertThat(owner.get(key))
-                        .as(new String(key, StandardCharsets.ISO_8859_1))
-                        .isEqualTo(key));
+        EndState.assertWhole(living(), this::unreadable);
         awaitCopies();
+    }
+
+    private List<String> unreadable() throws IOException {
+        List<String> unreadable = new ArrayList<>();
+        atOwners(keys, (owner, key) -> {
+            if (!Arrays.equals(owner.get(key), key)) {
+                unreadable.add(new String(key, StandardCharsets.ISO_8859_1));
+            }
+        });
+        return unreadable;
     }
 
     @Override

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterwire.examples.Await;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.slot.NodeId;
+import io.clusterwire.testkit.ClusterBuilder;
 import io.clusterwire.testkit.TestNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,6 +62,38 @@ class OutdatedReportIT {
             Await.until("the failover", Operator.LIMIT, replica::isPrimary);
             primary.resume();
             operator.assertWhole();
+        }
+    }
+
+    @Test
+    @Tag("release-only")
+    void aTakeoverIsLeftOutIfTheServersHaveElectedAnotherReplica() throws Exception {
+        ClusterBuilder servers =
+                Operator.withoutElections(3).replicas(2).setting("cluster-replica-validity-factor", "0");
+        try (Operator operator = new Operator(folder, servers, false)) {
+            List<TestNode> primaries = List.of(operator.node(1), operator.node(2));
+            List<List<TestNode>> shards =
+                    primaries.stream().map(TestNode::replicas).toList();
+            primaries.forEach(TestNode::kill);
+            primaries.forEach(primary -> operator.awaitFlag(primary.id(), "fail"));
+            String report = operator.awaitReport("quorum-lost.*repeat the first check");
+            String script = operator.nodes("check --repair");
+
+            assertThat(follow(operator, report, "FAILOVER TAKEOVER")).isEmpty();
+            TestNode other = shards.stream()
+                    .filter(replicas -> replicas.stream().noneMatch(TestNode::isPrimary))
+                    .flatMap(List::stream)
+                    .filter(replica -> !report.contains(replica.port() + " CLUSTER FAILOVER"))
+                    .findFirst()
+                    .orElseThrow();
+            other.text("CONFIG", "SET", "cluster-replica-no-failover", "no");
+            operator.assertWhole("failed-member");
+
+            String secondShard = report.replaceFirst("(?s)    # Promote .*?\n\n", "");
+            assertThat(secondShard).containsOnlyOnce("FAILOVER TAKEOVER\n");
+            assertThat(follow(operator, secondShard, "FAILOVER TAKEOVER")).contains("has recovered");
+            operator.runWithoutChange(script, "--allow=data-loss");
+            assertThat(other.isPrimary()).isTrue();
         }
     }
 

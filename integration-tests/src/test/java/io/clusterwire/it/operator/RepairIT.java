@@ -86,15 +86,13 @@ class RepairIT {
     }
 
     @Test
-    void aLostQuorumIsRestoredAndThenTheOtherPrimaryIsReplacedByVote() throws Exception {
+    void aLostQuorumIsRestoredAndBothPrimariesAreReplacedInOneRun() throws Exception {
         try (Operator operator = new Operator(folder, Operator.withoutElections(3), false)) {
             operator.node(1).kill();
             operator.node(2).kill();
             operator.awaitFlag(operator.node(1).id(), "fail");
             operator.awaitFlag(operator.node(2).id(), "fail");
             operator.awaitReport("quorum-lost.*TAKEOVER");
-            operator.repair(DATA_LOSS);
-            operator.awaitReport("failed-primary.*FORCE");
             operator.repair(DATA_LOSS);
             operator.assertWhole("no-replica", "failed-member");
 

@@ -54,8 +54,7 @@ class ShardRecoveryIT {
     private void assertRepaired(List<String> keys, String... arguments) throws Exception {
         Result result = handbook.repair(arguments);
         assertThat(result.status()).as(result.all()).isZero();
-        incidents.cluster.await("service", () -> incidents.running().stream().allMatch(node -> node.isServing()));
-        assertThat(incidents.unreadable(keys)).as(result.all()).isEmpty();
+        incidents.assertWhole(keys);
     }
 
     /** Returns 4 keys that the replica has too, and then 200 that only the primary has, which has lost its nodes.conf. */
@@ -215,7 +214,7 @@ class ShardRecoveryIT {
 
         handbook.restoreHealth();
 
-        assertThat(incidents.unreadable(keys)).isEmpty();
+        incidents.assertWhole(keys);
     }
 
     @Test

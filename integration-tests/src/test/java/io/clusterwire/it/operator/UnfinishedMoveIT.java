@@ -65,7 +65,7 @@ class UnfinishedMoveIT {
             handbook.check();
             handbook.startCrashedNodes();
             incidents.cluster.await("the former target to be a replica", () -> !target.isPrimary());
-            assertThat(incidents.unreadable(keys)).isEmpty();
+            incidents.assertWhole(keys);
         }
     }
 
@@ -94,6 +94,7 @@ class UnfinishedMoveIT {
             incidents.cluster.await(
                     "the former target to be a replica",
                     () -> !incidents.primary(1).isPrimary());
+            incidents.assertWhole(keys);
         }
     }
 
@@ -115,6 +116,7 @@ class UnfinishedMoveIT {
             handbook.restoreHealth();
 
             assertThat(incidents.unreadable(keys)).as("%s", handbook.transcript).isEmpty();
+            incidents.assertWhole(keys);
         }
     }
 

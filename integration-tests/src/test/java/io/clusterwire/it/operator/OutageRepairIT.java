@@ -1,0 +1,177 @@
+package io.clusterwire.it.operator;
+
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.clusterwire.examples.Await;
+import io.clusterwire.it.operator.Handbook.Result;
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.testing.Programs;
+import io.clusterwire.testkit.TestNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Repairs of the whole cluster: after the loss of the majority, and after a restart at new addresses. */
+@Tag("long")
+@Tag("release-only")
+class OutageRepairIT {
+    private static final String DATA_LOSS = "--allow=data-loss";
+
+    @TempDir
+    private Path folder;
+
+    private final List<String> keys = new ArrayList<>();
+    private Incidents incidents;
+    private Handbook handbook;
+
+    @BeforeEach
+    void start() throws IOException {
+        Programs.cli();
+        incidents = new Incidents(true, false);
+        handbook = new Handbook(incidents, folder);
+        for (int shard = 0; shard < Incidents.SHARDS; shard++) {
+            keys.addAll(incidents.fill(shard, 2));
+        }
+        incidents.awaitReplicas();
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        if (incidents != null) {
+            incidents.close();
+        }
+    }
+
+    private String assertRepaired(String... arguments) throws Exception {
+        Result result = handbook.repair(arguments);
+        assertThat(result.status()).as(result.all()).isZero();
+        incidents.assertWhole(keys);
+        return result.out();
+    }
+
+    private void loseMajority() {
+        incidents.kill(incidents.primary(0));
+        incidents.kill(incidents.primary(1));
+        incidents.settle();
+    }
+
+    @Test
+    void oneRunPromotesEveryShardAlsoWithoutClusterShards() throws Exception {
+        if (hasShards()) {
+            incidents.permit("-cluster|shards");
+        }
+        loseMajority();
+        handbook.check();
+
+        assertThat(assertRepaired(DATA_LOSS)).contains("not checked: whether " + incidents.replica(0) + " is behind");
+    }
+
+    @ParameterizedTest(name = "in the first step: {0}")
+    @ValueSource(booleans = {true, false})
+    void aStalledReplicaStopsOnlyItsOwnPromotion(boolean isFirst) throws Exception {
+        assumeTrue(hasShards(), "needs CLUSTER SHARDS");
+        boolean ascending =
+                incidents.primary(0).id().compareTo(incidents.primary(1).id()) < 0;
+        int shard = ascending == isFirst ? 0 : 1;
+        TestNode stalled = incidents.replica(shard);
+        stalled.text("CLIENT", "PAUSE", "600000", "WRITE");
+        incidents.fill(shard, 10);
+        awaitAnnouncedOffset(incidents.primary(shard));
+        loseMajority();
+        stalled.text("CLIENT", "UNPAUSE");
+        assertThat(handbook.check().out()).contains("replica-not-synced");
+
+        Result stopped = handbook.repair(DATA_LOSS);
+
+        assertThat(stopped.status()).as(stopped.all()).isEqualTo(1);
+        assertThat(stopped.err()).contains(stalled + " has 8 keys, but lacks at least", "add --gone");
+        assertThat(stalled.isPrimary()).isFalse();
+        assertThat(incidents.replica(1 - shard).isPrimary()).isTrue();
+        assertRepaired(DATA_LOSS, "--gone");
+    }
+
+    private boolean hasShards() {
+        return !incidents.primary(2).call("CLUSTER", "SHARDS").isError();
+    }
+
+    private void awaitAnnouncedOffset(TestNode primary) {
+        long offset = Long.parseLong(primary.info("master_repl_offset"));
+        Pattern listed = Pattern.compile("(?s)" + primary.id() + ".*?replication-offset\\s+(\\d+)");
+        String command = handbook.cli + " -p " + incidents.primary(2).port() + " CLUSTER SHARDS";
+        Await.until("the offset of " + primary, Operator.LIMIT, () -> {
+            Matcher found = listed.matcher(handbook.run(command).out());
+            return found.find() && Long.parseLong(found.group(1)) >= offset;
+        });
+    }
+
+    /** Restarts all nodes. Their files list former addresses, at which nothing listens. */
+    private void moveAllNodes(List<TestNode> withoutData) throws IOException {
+        List<TestNode> nodes = incidents.running();
+        for (TestNode node : nodes) {
+            incidents.save(node);
+        }
+        nodes.forEach(TestNode::kill);
+        for (TestNode node : withoutData) {
+            Files.delete(snapshot(node));
+        }
+        for (TestNode node : nodes) {
+            Path file = incidents.folder(node).resolve("nodes.conf");
+            Files.writeString(file, Files.readString(file).replace("127.0.0.1:", "127.0.0.9:"));
+            node.start();
+        }
+        awaitIsolation();
+    }
+
+    private void awaitIsolation() {
+        incidents.cluster.await(
+                "each node to be alone",
+                () -> incidents.running().stream()
+                        .flatMap(node -> node.view().nodes().stream())
+                        .allMatch(line -> line.isMyself()
+                                || line.hasFlag(ClusterNode.SUSPECTED)
+                                || line.hasFlag(ClusterNode.FAIL)));
+    }
+
+    private Path snapshot(TestNode node) {
+        return incidents.folder(node).resolve("dump.rdb");
+    }
+
+    @Test
+    void replicasFollowTheirPrimariesToNewAddresses() throws Exception {
+        moveAllNodes(List.of());
+        handbook.check();
+
+        assertRepaired(DATA_LOSS);
+    }
+
+    @Test
+    void theOnlyCopyGoesToItsPrimaryBeforeTheNodesMeet() throws Exception {
+        TestNode primary = incidents.primary(1);
+        TestNode replica = incidents.replica(1);
+        moveAllNodes(List.of(primary));
+
+        assertThat(handbook.check().out()).contains("send SAVE").doesNotContain("MEET", "REPLICATE");
+        assertThat(handbook.repair(DATA_LOSS).out()).contains("No command to run");
+
+        incidents.save(replica);
+        primary.kill();
+        Files.copy(snapshot(replica), snapshot(primary), REPLACE_EXISTING);
+        primary.start();
+        awaitIsolation();
+        handbook.check();
+        assertRepaired(DATA_LOSS);
+    }
+}
