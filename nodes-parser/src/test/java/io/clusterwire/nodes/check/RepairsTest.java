@@ -78,7 +78,7 @@ class RepairsTest {
     }
 
     @Test
-    void shouldTakeOverOnlyAsManyVotersAsAMajorityLacks() {
+    void shouldTakeOverEveryShardAfterALostMajority() {
         CheckReport report = check(line(1, "myself,master", 0, "0-5460")
                 + line(2, "master,fail?", 0, "5461-10922")
                 + line(3, "master,fail", 0, "10923-16383")
@@ -89,7 +89,11 @@ class RepairsTest {
                         "5 -p 7005 CLUSTER NODES # none",
                         "5 -p 7005 INFO replication # none",
                         "5 -p 7005 INFO keyspace # none",
-                        "5 -p 7005 CLUSTER FAILOVER TAKEOVER # data-loss");
+                        "5 -p 7005 CLUSTER FAILOVER TAKEOVER # data-loss",
+                        "6 -p 7006 CLUSTER NODES # none",
+                        "6 -p 7006 INFO replication # none",
+                        "6 -p 7006 INFO keyspace # none",
+                        "6 -p 7006 CLUSTER FAILOVER TAKEOVER # data-loss");
         assertThat(repair(report, Finding.FAILED_PRIMARY))
                 .as("FORCE has no effect without a majority")
                 .isEmpty();
