@@ -80,8 +80,8 @@ class ClusterToolIT {
         String target = to.id().toString();
         int before = Scenarios.self(to).slotCount();
         run("reshard", from.toString(), "--cluster-from", source, "--cluster-to", target, "--cluster-slots", "100");
-        // valkey-cli 9.1.0 exits with 0 after a failed move.
-        assertThat(Scenarios.self(to).slotCount()).isEqualTo(before + 100);
+        // valkey-cli 9.1.0 exits with 0 after a failed move. It can round the number of slots up.
+        assertThat(Scenarios.self(to).slotCount()).isGreaterThanOrEqualTo(before + 100);
     }
 
     /** Leaves a slot with a key open at both sides. */

@@ -3,7 +3,9 @@ package io.clusterwire.it.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.examples.Await;
+import io.clusterwire.nodes.ClusterNode.OpenSlot;
 import io.clusterwire.slot.NodeId;
+import io.clusterwire.slot.SlotSet;
 import io.clusterwire.testkit.TestNode;
 import java.io.IOException;
 import java.util.Collection;
@@ -49,10 +51,15 @@ final class EndState {
                         .filter(each -> each.id().equals(followed))
                         .findFirst()
                         .orElseThrow();
-        if (primary.slots().isEmpty()) {
+        SlotSet slots = primary.slots();
+        for (OpenSlot open : primary.view().myself().orElseThrow().migrating()) {
+            slots = slots.minus(
+                    SlotSet.ofRange(open.slots().first(), open.slots().last()));
+        }
+        if (slots.isEmpty()) {
             return primary.isPrimary();
         }
-        String key = Census.newKey(0, primary.slots().nextSet(0));
+        String key = Census.newKey(0, slots.nextSet(0));
         primary.text("SET", key, key);
         primary.text("DEL", key);
         long written = offset(primary);

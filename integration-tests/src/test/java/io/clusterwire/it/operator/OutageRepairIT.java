@@ -20,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,8 +29,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Repairs of the whole cluster: after the loss of the majority, and after a restart at new addresses. */
 @Tag("long")
 @Tag("release-only")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
 class OutageRepairIT {
     private static final String DATA_LOSS = "--allow=data-loss";
+    private static final String NEW_HOST = "127.0.0.2";
 
     @TempDir
     private Path folder;
@@ -40,7 +44,8 @@ class OutageRepairIT {
     @BeforeEach
     void start() throws IOException {
         Programs.cli();
-        incidents = new Incidents(true, false);
+        incidents =
+                new Incidents(true, false, Access.HANDBOOK, "protected-mode", "no", "bind", "127.0.0.1 " + NEW_HOST);
         handbook = new Handbook(incidents, folder);
         for (int shard = 0; shard < Incidents.SHARDS; shard++) {
             keys.addAll(incidents.fill(shard, 2));
@@ -70,7 +75,7 @@ class OutageRepairIT {
 
     @Test
     void oneRunPromotesEveryShardAlsoWithoutClusterShards() throws Exception {
-        if (hasShards()) {
+        if (isAtLeast7()) {
             incidents.permit("-cluster|shards");
         }
         loseMajority();
@@ -82,7 +87,7 @@ class OutageRepairIT {
     @ParameterizedTest(name = "in the first step: {0}")
     @ValueSource(booleans = {true, false})
     void aStalledReplicaStopsOnlyItsOwnPromotion(boolean isFirst) throws Exception {
-        assumeTrue(hasShards(), "needs CLUSTER SHARDS");
+        assumeTrue(isAtLeast7(), "needs CLUSTER SHARDS");
         boolean ascending =
                 incidents.primary(0).id().compareTo(incidents.primary(1).id()) < 0;
         int shard = ascending == isFirst ? 0 : 1;
@@ -103,8 +108,8 @@ class OutageRepairIT {
         assertRepaired(DATA_LOSS, "--gone");
     }
 
-    private boolean hasShards() {
-        return !incidents.primary(2).call("CLUSTER", "SHARDS").isError();
+    private boolean isAtLeast7() {
+        return !incidents.primary(2).info("redis_version").startsWith("6.");
     }
 
     private void awaitAnnouncedOffset(TestNode primary) {
@@ -117,8 +122,9 @@ class OutageRepairIT {
         });
     }
 
-    /** Restarts all nodes. Their files list former addresses, at which nothing listens. */
+    /** Restarts all nodes. Each lists the others at former addresses, where nothing listens. */
     private void moveAllNodes(List<TestNode> withoutData) throws IOException {
+        assumeTrue(isAtLeast7(), "needs bind-source-addr");
         List<TestNode> nodes = incidents.running();
         for (TestNode node : nodes) {
             incidents.save(node);
@@ -132,10 +138,11 @@ class OutageRepairIT {
             Files.writeString(file, Files.readString(file).replace("127.0.0.1:", "127.0.0.9:"));
             node.start();
         }
-        awaitIsolation();
     }
 
-    private void awaitIsolation() {
+    /** Returns the report about the nodes at their new address, when each misses all others. */
+    private String checkMovedNodes() throws Exception {
+        incidents.running().forEach(node -> node.text("CONFIG", "SET", "bind-source-addr", NEW_HOST));
         incidents.cluster.await(
                 "each node to be alone",
                 () -> incidents.running().stream()
@@ -143,6 +150,12 @@ class OutageRepairIT {
                         .allMatch(line -> line.isMyself()
                                 || line.hasFlag(ClusterNode.SUSPECTED)
                                 || line.hasFlag(ClusterNode.FAIL)));
+        String[] addresses = incidents.running().stream()
+                .map(node -> NEW_HOST + ":" + node.port())
+                .toArray(String[]::new);
+        String report = handbook.collect(addresses).out();
+        assertThat(report).contains("address-differs");
+        return report;
     }
 
     private Path snapshot(TestNode node) {
@@ -152,7 +165,7 @@ class OutageRepairIT {
     @Test
     void replicasFollowTheirPrimariesToNewAddresses() throws Exception {
         moveAllNodes(List.of());
-        handbook.check();
+        checkMovedNodes();
 
         assertRepaired(DATA_LOSS);
     }
@@ -163,15 +176,14 @@ class OutageRepairIT {
         TestNode replica = incidents.replica(1);
         moveAllNodes(List.of(primary));
 
-        assertThat(handbook.check().out()).contains("send SAVE").doesNotContain("MEET", "REPLICATE");
+        assertThat(checkMovedNodes()).contains("send SAVE").doesNotContain("MEET", "REPLICATE");
         assertThat(handbook.repair(DATA_LOSS).out()).contains("No command to run");
 
         incidents.save(replica);
         primary.kill();
         Files.copy(snapshot(replica), snapshot(primary), REPLACE_EXISTING);
         primary.start();
-        awaitIsolation();
-        handbook.check();
+        checkMovedNodes();
         assertRepaired(DATA_LOSS);
     }
 }

@@ -62,7 +62,7 @@ final class PrintedSteps {
                 block.replaceAll(each -> each.replace("<node>", names.group(1))
                         .replace("<peer>", names.group(2))
                         .replace("<id>", names.group(3)));
-            } else if (block.isEmpty()) {
+            } else if (block.isEmpty() && !line.contains("These notes apply")) {
                 text.append(line).append('\n');
             } else if (!line.startsWith("    #")) {
                 text.append("    # " + block.remove(0) + "\n" + line + "\n");
