@@ -2,7 +2,6 @@ package io.clusterwire.it.operator;
 
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterwire.examples.Await;
 import io.clusterwire.it.operator.Handbook.Result;
@@ -75,9 +74,7 @@ class OutageRepairIT {
 
     @Test
     void oneRunPromotesEveryShardAlsoWithoutClusterShards() throws Exception {
-        if (isAtLeast7()) {
-            incidents.permit("-cluster|shards");
-        }
+        incidents.permit("-cluster|shards");
         loseMajority();
         handbook.check();
 
@@ -87,7 +84,6 @@ class OutageRepairIT {
     @ParameterizedTest(name = "in the first step: {0}")
     @ValueSource(booleans = {true, false})
     void aStalledReplicaStopsOnlyItsOwnPromotion(boolean isFirst) throws Exception {
-        assumeTrue(isAtLeast7(), "needs CLUSTER SHARDS");
         boolean ascending =
                 incidents.primary(0).id().compareTo(incidents.primary(1).id()) < 0;
         int shard = ascending == isFirst ? 0 : 1;
@@ -108,10 +104,6 @@ class OutageRepairIT {
         assertRepaired(DATA_LOSS, "--gone");
     }
 
-    private boolean isAtLeast7() {
-        return !incidents.primary(2).info("redis_version").startsWith("6.");
-    }
-
     private void awaitAnnouncedOffset(TestNode primary) {
         long offset = Long.parseLong(primary.info("master_repl_offset"));
         Pattern listed = Pattern.compile("(?s)" + primary.id() + ".*?replication-offset\\s+(\\d+)");
@@ -124,7 +116,6 @@ class OutageRepairIT {
 
     /** Restarts all nodes. Each lists the others at former addresses, where nothing listens. */
     private void moveAllNodes(List<TestNode> withoutData) throws IOException {
-        assumeTrue(isAtLeast7(), "needs bind-source-addr");
         List<TestNode> nodes = incidents.running();
         for (TestNode node : nodes) {
             incidents.save(node);
