@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The times in a dump cannot show that a replica without a link has all writes. The crash was 120 seconds ago. */
@@ -65,6 +66,19 @@ class UnlinkedReplicaTest {
     @ValueSource(strings = {"", "6", "36", "123456"})
     void shouldRepairAddressesIfNoReplicaHasTheOnlyCopy(String empty) {
         assertThat(nodes(moved(empty), "check").out()).contains("CLUSTER MEET").doesNotContain("Do not reconnect");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, 101, true", "a, 100, false", "b, 101, false", "a, -1, false", "a, x, false"})
+    void shouldRepairAddressesIfTheKeysHaveExpiredAtThePrimary(String history, String firstNew, boolean isRepaired) {
+        String role = "(?s)%s:6379> INFO replication.*?role:\\w+\\R";
+        String dump = moved("3")
+                .replaceFirst(
+                        role.formatted(23), "$0master_replid2:" + history + "\nsecond_repl_offset:" + firstNew + "\n")
+                .replaceFirst(role.formatted(26), "$0master_replid:a\nmaster_repl_offset:100\n");
+
+        assertThat(nodes(dump, "check", "--repair").out().contains("meet_if_there"))
+                .isEqualTo(isRepaired);
     }
 
     @Test

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds replicas that may lack writes, from INFO replication or ROLE of either side, DBSIZE and CLUSTER SHARDS. */
 public final class ReplicationCheck {
     private static final Pattern REPLICA = Pattern.compile("ip=([^,]*+),port=([0-9]++),state=([a-z_]++)");
+    private static final Pattern OFFSET = Pattern.compile("[0-9]{1,18}");
 
     private final Map<NodeId, ClusterNode> members = new HashMap<>();
     private final Map<String, ClusterNode> byAddress = new HashMap<>();
@@ -73,7 +74,24 @@ public final class ReplicationCheck {
 
     private boolean hasKeysOfEmptyPrimary(ClusterNode node) {
         NodeId primary = ViewFacts.primaryId(node);
-        return primary != null && isEmpty(primary) && keys.getOrDefault(node.id(), 0L) > 0;
+        return primary != null
+                && isEmpty(primary)
+                && keys.getOrDefault(node.id(), 0L) > 0
+                && !hasLoadedAllWrites(primary, node.id());
+    }
+
+    /** A primary drops expired keys when it loads its data, whereas a replica still counts them. */
+    private boolean hasLoadedAllWrites(NodeId primary, NodeId replica) {
+        Map<String, String> loaded = replies.getOrDefault(primary, Map.of());
+        Map<String, String> copy = replies.getOrDefault(replica, Map.of());
+        String history = copy.get("master_replid");
+        String received = copy.getOrDefault("master_repl_offset", "");
+        String firstNew = loaded.getOrDefault("second_repl_offset", "");
+        return history != null
+                && history.equals(loaded.get("master_replid2"))
+                && OFFSET.matcher(received).matches()
+                && OFFSET.matcher(firstNew).matches()
+                && Long.parseLong(received) < Long.parseLong(firstNew);
     }
 
     private @Nullable ClusterNode queried(ViewFacts facts) {
