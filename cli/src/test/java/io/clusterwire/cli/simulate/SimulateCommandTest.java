@@ -260,7 +260,7 @@ class SimulateCommandTest {
         CliRun run = simulateText(DUMP.replace("myself,master", "master," + flag));
 
         assertThat(run.status()).isZero();
-        assertThat(run.err()).containsOnlyOnce("may elect a replica");
+        assertThat(run.err()).containsOnlyOnce("whether a replica takes over");
         assertThat(simulateText(DUMP.replace("slave", "slave," + flag)).err()).doesNotContain("may elect");
     }
 
