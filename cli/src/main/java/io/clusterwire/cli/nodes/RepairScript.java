@@ -42,7 +42,7 @@ final class RepairScript {
         #   --discard HOST:PORT             the copy of this node may be lost
         #
         # Each step checks the ids of its nodes, its conditions and every reply. The script stops at the first refusal.
-        # If only the replica of one shard is the reason, it first runs the same repair for the other shards.
+        # If only the replica of one shard is the reason, it first repairs the other shards if that is safe.
         # It can be interrupted and run again. REPLY_SECONDS (15) limits each reply, WAIT_SECONDS (600) each wait.
         # ALLOW_EVICTION=1 moves keys that do not fit. KEEP_OWNER_COPY=1 resolves BUSYKEY with the values that clients read.
         # DEL is for the second copy of a key that two nodes have (BUSYKEY), never for the copy that clients read.

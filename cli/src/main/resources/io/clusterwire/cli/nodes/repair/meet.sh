@@ -55,7 +55,7 @@ reconnect_shard() {
     partners=$(say "$view" | awk -v id="${2%%@*}" -v primary="$followed" \
         '$8 == "connected" && ($4 "" == id || $1 "" == primary)')
     stop_status=$shard_status worst=0
-    for partner in $(members "$partners" 'fail|fail[?]'); do
+    for partner in $(members "$partners" -); do # The flag fail outlasts the return of a node.
         [ "${partner%%@*}" != "${1%%@*}" ] || partner=$1 # Its own line can have its former address.
         call_unless_hung "$partner" CLUSTER MYID && [ "$reply" = "${partner%%@*}" ] || continue
         if [ "${partner%%@*}" = "$followed" ]; then

@@ -45,11 +45,27 @@ is_behind() {
     exceeds "stream=$announced" "stream=$offset" offsets
 }
 
-# require_gone TEXT: stops unless the operator has given up the copy of the old primary.
+# electable: the addresses of the $candidates that may stand for an election.
+electable() {
+    for replica in $candidates; do
+        look "$replica"
+        flagged nofailover "$me" || printf ' %s' "${replica#*@}"
+    done
+}
+
+# require_gone TEXT: stops unless the operator has given up the copy of the old primary. Other shards are still
+# promoted, unless that would restore a majority that can elect a replica of this one.
 require_gone() {
     [ "$gone" != yes ] || return 0
-    stop_status=$shard_status
-    stop "$1 Start the old primary, or add --gone if it will never return"
+    caution=''
+    if [ $((2 * votes)) -le "$voters" ] && [ -n "$(electable)" ]; then
+        caution=".
+  A promotion in another shard can let the servers elect this replica. To repair only the other shards, first send
+  CONFIG SET cluster-replica-no-failover yes to$(electable). Undo that when this shard has a primary again"
+    else
+        stop_status=$shard_status
+    fi
+    stop "$1 Start the old primary, or add --gone if it will never return$caution"
 }
 
 # require_current REPLICA: stops if the replica fell behind before $old went down.
@@ -100,6 +116,9 @@ elect() {
         return
     fi
     rehearse "$best" 'CLUSTER FAILOVER'
+    look "$best"
+    votes=$(say "$own" | awk '$9 ~ /^[0-9]/ { n++ } END { print n + 0 }')
+    voters=$(say "$view" | awk '$9 ~ /^[0-9]/ { n++ } END { print n + 0 }')
     # The servers can elect a replica meanwhile. An objection is then void, and a failover would depose the winner.
     { objection=$(exec 2>&1 >&4 4>&-; compare_copies "$stray"; require_no_obstacle); } 4>&1
     compared=$?
@@ -107,21 +126,19 @@ elect() {
     [ -z "$objection" ] || say "$objection" >&2
     [ "$compared" = 0 ] || exit "$compared"
     # An election is safer, and possible if a majority of the voters replies and knows the old primary.
-    votes=$(say "$own" | awk '$9 ~ /^[0-9]/ { n++ } END { print n + 0 }')
-    voters=$(say "$view" | awk '$9 ~ /^[0-9]/ { n++ } END { print n + 0 }')
     if [ $((2 * votes)) -le "$voters" ]; then
         [ "$how" = TAKEOVER ] || stop "only $votes of $voters voters reply. Collect and check again"
     elif ! say "$seen" | grep -qx unknown; then
         how=FORCE
     fi
     offer "$best" CLUSTER FAILOVER "$how"
-    refusal=$reply
+    refusal=$reply promoted=$best
     [ "$reply" = OK ] || is_replaced "$best" || stop "${best#*@} refused CLUSTER FAILOVER: $refusal"
 }
 
 # promote OLD-ID|- FORCE|TAKEOVER STRAY|- REPLICA...: replaces a primary that is down. STRAY is that primary under its new id.
 promote() {
-    old=$1 attempts=0
+    old=$1 attempts=0 promoted=''
     shift
     if [ "$old" = - ] && ! is_primary "$3"; then # The other nodes have forgotten it.
         old=$(field 4 "$me")
@@ -136,5 +153,7 @@ promote() {
         [ "$attempts" -le 8 ] || stop "no replica was elected. Read the log of ${best#*@}"
         elect "$@"
     done
+    [ -n "$promoted" ] || not_checked "whether ${successor#*@} has all writes: it has already replaced its primary." \
+        "Copy the data files of the old primary before you start it"
     await_known "$successor"
 }
