@@ -75,8 +75,7 @@ class StoreToolsIT {
         awaitReport("^ok");
 
         NodeId heir = third.view().replicasOf(third.id()).get(0).id();
-        NettyNode replica =
-                nodes.stream().filter(node -> node.id().equals(heir)).findAny().orElseThrow();
+        NettyNode replica = node(heir);
         nodes.remove(third);
         third.close();
         for (NettyNode node : nodes) {
@@ -88,6 +87,29 @@ class StoreToolsIT {
         for (int i = 0; i < KEYS; i++) {
             assertThat(ask(replica, "GET " + key(i))).isEqualTo("value");
         }
+        assertWhole();
+    }
+
+    /** The checks of {@code EndState}, for stores. They are no nodes of the test kit, and have no replication ids. */
+    private void assertWhole() throws Exception {
+        for (NettyNode node : nodes) {
+            PlainClient.await(() -> ask(node, "CLUSTER INFO").contains("cluster_state:ok"));
+        }
+        for (NettyNode replica : nodes) {
+            NodeId followed = replica.view().myself().orElseThrow().primaryId();
+            if (followed != null) {
+                PlainClient.await(() -> ask(replica, "INFO replication").contains("master_link_status:up"));
+                NettyNode primary = node(followed);
+                int slot = primary.view().myself().orElseThrow().firstSlot(0);
+                String key = "{" + HashTag.forSlot(slot) + "}" + replica.id();
+                assertThat(ask(primary, "SET " + key + " new")).isEqualTo("+OK");
+                PlainClient.await(() -> ask(replica, "DBSIZE").equals(ask(primary, "DBSIZE")));
+            }
+        }
+    }
+
+    private NettyNode node(NodeId id) {
+        return nodes.stream().filter(node -> node.id().equals(id)).findAny().orElseThrow();
     }
 
     /** Three primaries, and three nodes without slots. */
