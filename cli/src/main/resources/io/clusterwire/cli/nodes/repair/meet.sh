@@ -52,10 +52,11 @@ reconnect() {
 reconnect_shard() {
     look "$1"
     followed=$(field 4 "$(line_of "$2")")
+    # The flag fail outlasts the return of a node, and a pending connection counts as connected. Field 5 is 0 after a PONG.
     partners=$(say "$view" | awk -v id="${2%%@*}" -v primary="$followed" \
-        '$8 == "connected" && ($4 "" == id || $1 "" == primary)')
+        '$8 == "connected" && ($5 == 0 || ("," $3 ",") !~ /,fail[?]?,/) && ($4 "" == id || $1 "" == primary)')
     stop_status=$shard_status worst=0
-    for partner in $(members "$partners" -); do # The flag fail outlasts the return of a node.
+    for partner in $(members "$partners" -); do
         [ "${partner%%@*}" != "${1%%@*}" ] || partner=$1 # Its own line can have its former address.
         call_unless_hung "$partner" CLUSTER MYID && [ "$reply" = "${partner%%@*}" ] || continue
         if [ "${partner%%@*}" = "$followed" ]; then
