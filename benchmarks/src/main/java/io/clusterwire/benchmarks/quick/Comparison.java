@@ -37,6 +37,9 @@ record Comparison(List<BenchmarkListEntry> methods, Map<String, String> paramete
     /** Before each turn, because JMH has created the input and the buffers again. */
     private static final int WARM_UP_MILLIS = 10;
 
+    /** Roughly what JMH takes to set up a turn and to report it. */
+    private static final int SET_UP_MILLIS = 50;
+
     /** Returns the comparisons of the methods that match, for the given values of parameters and all values of the others. */
     static List<Comparison> select(String regex, List<String> assignments) {
         Map<String, List<String>> chosen = new TreeMap<>();
@@ -112,7 +115,7 @@ record Comparison(List<BenchmarkListEntry> methods, Map<String, String> paramete
                 + method.getMeasurementIterations().get()
                         * method.getMeasurementTime().get().convertTo(TimeUnit.MILLISECONDS);
         int forks = method.getForks().get();
-        long turns = ROUNDS * (WARM_UP_MILLIS + TURN_MILLIS);
+        long turns = ROUNDS * (SET_UP_MILLIS + WARM_UP_MILLIS + TURN_MILLIS);
         return methods.size() * (forks == 0 ? (millis + turns) / 1000.0 : forks * (millis / 1000.0 + SECONDS_TO_START));
     }
 
