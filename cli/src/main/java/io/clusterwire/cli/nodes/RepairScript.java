@@ -1,16 +1,20 @@
 package io.clusterwire.cli.nodes;
 
 import io.clusterwire.cli.console.EscapedText;
+import io.clusterwire.nodes.check.CheckReport;
 import io.clusterwire.nodes.check.Diagnosis;
 import io.clusterwire.nodes.check.Finding;
 import io.clusterwire.nodes.check.Finding.RepairStep.Risk;
 import io.clusterwire.nodes.dump.Observation;
 import io.clusterwire.nodes.internal.ShellScript;
 import io.clusterwire.nodes.internal.ShellWords;
+import io.clusterwire.nodes.internal.check.facts.Details;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes the repairs of a diagnosis as a shell script: the steps, and then the functions that they use. */
 final class RepairScript {
@@ -48,6 +52,8 @@ final class RepairScript {
         # DEL is for the second copy of a key that two nodes have (BUSYKEY), never for the copy that clients read.
         # Password: set REDISCLI_AUTH.
         """;
+    private static final String NO_COMMAND =
+            "No command to run. clusterwire nodes check without --repair prints the state and the advice.";
     private static final List<String> FILES = List.of(
             "steps",
             "add-slots",
@@ -79,7 +85,7 @@ final class RepairScript {
     static String of(Diagnosis diagnosis, Collection<Observation> observations) {
         List<Diagnosis.Action> actions = diagnosis.actions();
         if (actions.isEmpty()) {
-            return "#!/bin/sh\nprintf '%s\\n' 'No command to run. clusterwire nodes check without --repair prints the state and the advice.'\n";
+            return "#!/bin/sh\n" + withheld(diagnosis.report()) + print(NO_COMMAND);
         }
         ShellScript script = functions(diagnosis.cli());
         Map<String, String> changes = new HashMap<>();
@@ -99,7 +105,34 @@ final class RepairScript {
         if (diagnosis.report().findings().anyMatch(each -> each.details().containsKey(Finding.DETAIL_RESTART_RISK))) {
             start += "\n[ \"$gone\" = yes ] || say \"$restart_advice\"";
         }
-        return script.write(top + USAGE, KnownCluster.assignments(actions, observations) + start);
+        return script.write(
+                top + USAGE, KnownCluster.assignments(actions, observations) + withheld(diagnosis.report()) + start);
+    }
+
+    /** Commands that print which repairs the script lacks because a replica has the only copy, and the remedy. */
+    private static String withheld(CheckReport report) {
+        List<String> codes = report.findings()
+                .filter(finding -> finding.details().containsKey(Details.WITHHELD_FOR))
+                .map(Finding::code)
+                .filter(code -> !code.equals(Finding.REPLICA_NOT_SYNCED)) // It has only advice, never a repair.
+                .distinct()
+                .toList();
+        if (codes.isEmpty()) {
+            return "";
+        }
+        List<Finding> replicas = report.findings()
+                .filter(finding -> finding.details().containsKey(Details.ONLY_COPY))
+                .toList();
+        return print("The repair of " + String.join(" and ", codes) + " is withheld, because it can lose keys:")
+                + Stream.concat(
+                                replicas.stream().map(Finding::message),
+                                replicas.stream().limit(1).map(Finding::advice))
+                        .map(line -> print("  " + line))
+                        .collect(Collectors.joining());
+    }
+
+    private static String print(String line) {
+        return "printf '%s\\n' " + word(line) + "\n";
     }
 
     private static String word(String text) {

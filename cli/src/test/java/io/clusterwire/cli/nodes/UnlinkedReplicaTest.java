@@ -37,7 +37,7 @@ class UnlinkedReplicaTest {
     }
 
     /** All nodes have moved. Those whose digits are in {@code empty} have no keys. */
-    private static String moved(String empty) {
+    static String moved(String empty) {
         String dump = SixNodes.moved();
         for (int node = 1; node <= 6; node++) {
             String prompt = "192.0.2.2" + node + ":6379> ";

@@ -168,7 +168,7 @@ class OutageRepairIT {
         moveAllNodes(List.of(primary));
 
         assertThat(checkMovedNodes()).contains("send SAVE").doesNotContain("MEET", "REPLICATE");
-        assertThat(handbook.repair(DATA_LOSS).out()).contains("No command to run");
+        assertThat(handbook.repair(DATA_LOSS).out()).contains("is withheld", "send SAVE", "No command to run");
 
         incidents.save(replica);
         primary.kill();

@@ -1,0 +1,67 @@
+package io.clusterwire.cli.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.cli.CliRun;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/** A script that lacks a repair because a replica has the only copy says so, and how to keep the keys. */
+@DisabledOnOs(OS.WINDOWS)
+class WithheldRepairTest extends MockedScripts {
+    private static final String WITHHELD = "The repair of address-differs is withheld";
+    private static final String ONLY_COPY = ") has keys, but its primary has none";
+
+    /** Primary 3 has no keys, and no replica has a link. */
+    private static String emptyPrimary() {
+        StringBuilder dump = new StringBuilder();
+        for (int node = 1; node <= 6; node++) {
+            dump.append(SixNodes.listing(node, 1, "", "") + SixNodes.replication(node, -1))
+                    .append("192.0.2." + node + ":6379> DBSIZE\n(integer) " + (node == 3 ? 0 : 20) + "\n");
+        }
+        return dump.toString();
+    }
+
+    @Test
+    void shouldNameEachReplicaAndGiveTheAdviceOnce() throws Exception {
+        CliRun result = run(repair(UnlinkedReplicaTest.moved("13")), HEALTHY, "", "--allow", "data-loss");
+
+        assertThat(result.status()).isZero();
+        assertThat(result.out())
+                .contains("44444444" + ONLY_COPY, "66666666" + ONLY_COPY, "No command to run")
+                .containsOnlyOnce(WITHHELD)
+                .containsOnlyOnce("send SAVE")
+                .doesNotContain("55555555");
+        assertThat(folder.resolve("calls")).isEmptyFile();
+    }
+
+    @Test
+    void shouldSaySoIfAnotherStepFails() throws Exception {
+        String open = emptyPrimary()
+                .replaceFirst(" connected 0-5460", "$0 [0->-" + SixNodes.id(2) + "]")
+                .replace("192.0.2.3:6379>", "192.0.2.23:6379>")
+                .replace("192.0.2.3:6379@16379 myself", "192.0.2.23:6379@16379 myself")
+                .replace("192.0.2.3:6379@16379 master", "192.0.2.3:6379@16379 master,fail?");
+
+        CliRun result = run(repair(open), HEALTHY, "*) exit 1;;", "--allow", "data-loss");
+
+        assertThat(result.status()).as(result.out()).isEqualTo(1);
+        assertThat(result.out()).contains(WITHHELD, "send SAVE", "stopped at step 1");
+    }
+
+    @Test
+    void shouldPrintTextOfTheDumpWithoutRunningIt() throws Exception {
+        String host = "a'$(id>ran)'%s";
+        String dump = UnlinkedReplicaTest.moved("3").replace("master_host:192.0.2.3", "master_host:" + host);
+
+        assertThat(run(repair(dump), HEALTHY, "").out()).contains(host);
+        assertThat(folder.resolve("ran")).doesNotExist();
+    }
+
+    @Test
+    void shouldClaimNoWithheldRepairIfNoNodesHaveToMeet() {
+        assertThat(SixNodes.nodes(emptyPrimary(), "check").out()).contains(ONLY_COPY);
+        assertThat(repair(emptyPrimary())).doesNotContain("withheld");
+    }
+}
