@@ -81,6 +81,19 @@ class UnlinkedReplicaTest {
                 .isEqualTo(isRepaired);
     }
 
+    @ParameterizedTest
+    @CsvSource({"a, 755, 6", "a, 700, 5", "b, 755, 5"})
+    void shouldRankAPausedReplicaByItsOffsetInTheSameStream(String stream, int offset, int promoted) {
+        String dump = listing(5, 120, "fail", "2") + replication(5, 120)
+                + "slave_repl_offset:713\nmaster_replid:a\nmaster_repl_offset:713\n"
+                + listing(6, 120, "fail", "2") + replication(6, 120)
+                + "slave_repl_offset:1\nmaster_replid:" + stream + "\nmaster_repl_offset:" + offset + "\n";
+        String twoReplicas = dump.replace("slave " + SixNodes.id(3), "slave " + SixNodes.id(2))
+                .replace("master_host:192.0.2.3", "master_host:192.0.2.2");
+
+        assertThat(nodes(twoReplicas, "check").out()).contains("192.0.2." + promoted + " -p 6379 CLUSTER FAILOVER");
+    }
+
     @Test
     void shouldWarnIfThePrimaryRuns() {
         String cutOff = dump(119) + listing(2, 120, "fail?", "13456") + replication(2, 0);

@@ -13,18 +13,23 @@ chosen_offset=999999999999999999
 
 # choose REPLICA...: sets $best to the replica of $old with the greatest offset, if possible one with keys, and $candidates to all its replicas.
 choose() {
-    best='' best_offset=-2 best_keys=0 candidates=''
+    best='' best_offset=-2 best_keys=0 best_stream='' best_received='' candidates=''
     for replica in "$@"; do
         look "$replica"
         [ "$(field 4 "$me")" = "$old" ] || continue
         keyspace "$replica"
         ask "$replica" INFO replication
-        offset=$(value slave_repl_offset)
-        say "  $called has $keys keys, offset $offset"
-        [ "$keys" != 0 ] || offset=-1
-        ! chosen keep "$replica" || offset=$chosen_offset
+        offset=$(value slave_repl_offset) stream=$(value master_replid) received=$(value master_repl_offset)
+        say "  $called has $keys keys, offset ${received:-$offset}"
+        [ "$keys" != 0 ] || offset=-1 stream=''
+        ! chosen keep "$replica" || offset=$chosen_offset stream=''
         candidates="$candidates $replica"
-        [ "${offset:-0}" -le "$best_offset" ] || best=$replica best_offset=${offset:-0} best_keys=$keys
+        # slave_repl_offset can be 1 after a pause, but master_repl_offset can be that of a former shard.
+        if [ -n "$stream" ] && [ "$stream" = "$best_stream" ]; then
+            offset=$received best_offset=${best_received:-0}
+        fi
+        [ "${offset:-0}" -gt "$best_offset" ] || continue
+        best=$replica best_offset=${offset:-0} best_keys=$keys best_stream=$stream best_received=$received
     done
 }
 

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +29,8 @@ final class FailoverRepair {
             "If this lists no keys, the replica has copied its empty primary, and the keys are gone: restore a backup, or go on with empty slots.";
     private static final String COMPARE =
             "Compare the keys of the stray node and of the replica. If the stray node has more, stop, and use the script of --repair.";
-    private static final String OFFSETS = "Compare slave_repl_offset: promote the replica with the greatest one.";
+    private static final String OFFSETS = "Compare slave_repl_offset: promote the replica with the greatest one."
+            + " If all have the same master_replid, compare master_repl_offset instead.";
     private static final String FORCE =
             "Only if no replica was promoted within a few node timeouts. Loses the writes that this replica has not"
                     + " received.";
@@ -129,12 +131,13 @@ final class FailoverRepair {
 
     /** Those that can be sent commands, best candidate first. */
     private List<NodeCli> reachable(List<ClusterNode> replicas) {
+        ToLongFunction<ClusterNode> offsets = replication.offsets(replicas);
         return replicas.stream()
                 .filter(node -> node.role() == NodeRole.REPLICA)
                 .map(node -> NodeCli.of(facts, node))
                 .filter(Objects::nonNull)
                 .sorted(Comparator.comparing((NodeCli each) -> replication.isEmpty(each.id()))
-                        .thenComparing(each -> -replication.offset(each.node))
+                        .thenComparing(each -> -offsets.applyAsLong(each.node))
                         .thenComparing(each -> each.node.linkState().equals(ClusterNode.DISCONNECTED))
                         .thenComparing(NodeCli::id))
                 .toList();

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -194,7 +195,23 @@ public final class ReplicationCheck {
 
     /** The replication offset, as far as the text shows it. */
     public long offset(ClusterNode node) {
-        String offset = replies.getOrDefault(node.id(), Map.of()).getOrDefault("slave_repl_offset", "");
-        return offset.matches("[0-9]{1,18}") ? Long.parseLong(offset) : node.replicationOffset();
+        String offset = field(node, "slave_repl_offset");
+        return OFFSET.matcher(offset).matches() ? Long.parseLong(offset) : node.replicationOffset();
+    }
+
+    /**
+     * The offsets that rank the replicas of a shard. {@code slave_repl_offset} is 1 if the link broke during a pause.
+     * {@code master_repl_offset} can be that of a former shard, so it counts only if all have one replication id.
+     */
+    public ToLongFunction<ClusterNode> offsets(List<ClusterNode> replicas) {
+        boolean comparable = replicas.stream()
+                .allMatch(node -> !field(node, "master_replid").isEmpty()
+                        && field(node, "master_replid").equals(field(replicas.get(0), "master_replid"))
+                        && OFFSET.matcher(field(node, "master_repl_offset")).matches());
+        return comparable ? node -> Long.parseLong(field(node, "master_repl_offset")) : this::offset;
+    }
+
+    private String field(ClusterNode node, String name) {
+        return replies.getOrDefault(node.id(), Map.of()).getOrDefault(name, "");
     }
 }
