@@ -54,6 +54,7 @@ final class RepairScript {
         """;
     private static final String NO_COMMAND =
             "No command to run. clusterwire nodes check without --repair prints the state and the advice.";
+    private static final List<String> MOVES = List.of("finish_move", "gather");
     private static final List<String> FILES = List.of(
             "steps",
             "add-slots",
@@ -84,19 +85,24 @@ final class RepairScript {
 
     static String of(Diagnosis diagnosis, Collection<Observation> observations) {
         List<Diagnosis.Action> actions = diagnosis.actions();
+        String withheld = withheld(diagnosis.report());
         if (actions.isEmpty()) {
-            return "#!/bin/sh\n" + withheld(diagnosis.report()) + print(NO_COMMAND);
+            return "#!/bin/sh\n" + withheld + print(NO_COMMAND);
         }
         ShellScript script = functions(diagnosis.cli());
         Map<String, String> changes = new HashMap<>();
         StringBuilder top = new StringBuilder(HEAD);
         int number = 0;
         for (Diagnosis.Action action : actions) {
+            String condition = action.onlyIfGone() ? "if_gone " : "";
+            if (!withheld.isEmpty() && MOVES.contains(action.name())) {
+                condition = "withhold ";
+            }
             top.append("# Step " + ++number + "\n")
                     .append(changes.computeIfAbsent(action.name(), script::changes))
                     .append("\nstep " + action.risk() + " "
                             + word(action.summary().replace("…", "...")))
-                    .append(" \\\n    " + (action.onlyIfGone() ? "if_gone " : "") + action.name());
+                    .append(" \\\n    " + condition + action.name());
             action.arguments().forEach(argument -> top.append(' ').append(word(argument)));
             top.append('\n');
         }
@@ -105,8 +111,7 @@ final class RepairScript {
         if (diagnosis.report().findings().anyMatch(each -> each.details().containsKey(Finding.DETAIL_RESTART_RISK))) {
             start += "\n[ \"$gone\" = yes ] || say \"$restart_advice\"";
         }
-        return script.write(
-                top + USAGE, KnownCluster.assignments(actions, observations) + withheld(diagnosis.report()) + start);
+        return script.write(top + USAGE, KnownCluster.assignments(actions, observations) + withheld + start);
     }
 
     /** Commands that print which repairs the script lacks because a replica has the only copy, and the remedy. */
@@ -123,7 +128,8 @@ final class RepairScript {
         List<Finding> replicas = report.findings()
                 .filter(finding -> finding.details().containsKey(Details.ONLY_COPY))
                 .toList();
-        return print("The repair of " + String.join(" and ", codes) + " is withheld, because it can lose keys:")
+        return print("The repair of " + String.join(" and ", codes)
+                        + " is withheld, because it can lose keys. The dump shows:")
                 + Stream.concat(
                                 replicas.stream().map(Finding::message),
                                 replicas.stream().limit(1).map(Finding::advice))

@@ -55,7 +55,7 @@ class UnlinkedReplicaTest {
         for (String dump : new String[] {moved(empty), moved(empty) + newNode}) {
             for (String format : new String[] {"text", "json"}) {
                 assertThat(nodes(dump, "check", "--format", format).out())
-                        .contains("(66666666) has keys, but its primary has none", "send SAVE", "Do not reconnect")
+                        .contains("(66666666) has 20 keys, but its primary has none", "send SAVE", "Do not reconnect")
                         .doesNotContain("CLUSTER MEET 1", "REPLICATE");
             }
             assertThat(nodes(dump, "check", "--repair").out()).contains("No command to run");

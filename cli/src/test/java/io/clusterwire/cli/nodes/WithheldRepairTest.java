@@ -11,7 +11,7 @@ import org.junit.jupiter.api.condition.OS;
 @DisabledOnOs(OS.WINDOWS)
 class WithheldRepairTest extends MockedScripts {
     private static final String WITHHELD = "The repair of address-differs is withheld";
-    private static final String ONLY_COPY = ") has keys, but its primary has none";
+    private static final String ONLY_COPY = ") has 20 keys, but its primary has none";
 
     /** Primary 3 has no keys, and no replica has a link. */
     private static String emptyPrimary() {
@@ -23,6 +23,11 @@ class WithheldRepairTest extends MockedScripts {
         return dump.toString();
     }
 
+    private static String withOpenSlot(String dump) {
+        return dump.replaceFirst(" connected 0-5460", "$0 [0->-" + SixNodes.id(2) + "]")
+                .replaceFirst("myself.* connected 5461-10922", "$0 [0-<-" + SixNodes.id(1) + "]");
+    }
+
     @Test
     void shouldNameEachReplicaAndGiveTheAdviceOnce() throws Exception {
         CliRun result = run(repair(UnlinkedReplicaTest.moved("13")), HEALTHY, "", "--allow", "data-loss");
@@ -32,22 +37,23 @@ class WithheldRepairTest extends MockedScripts {
                 .contains("44444444" + ONLY_COPY, "66666666" + ONLY_COPY, "No command to run")
                 .containsOnlyOnce(WITHHELD)
                 .containsOnlyOnce("send SAVE")
+                .contains("CONFIG SET appendonly yes")
                 .doesNotContain("55555555");
         assertThat(folder.resolve("calls")).isEmptyFile();
     }
 
     @Test
-    void shouldSaySoIfAnotherStepFails() throws Exception {
-        String open = emptyPrimary()
-                .replaceFirst(" connected 0-5460", "$0 [0->-" + SixNodes.id(2) + "]")
+    void shouldMoveNoKeysThatTheRemedyCouldOverwrite() throws Exception {
+        String open = withOpenSlot(emptyPrimary())
                 .replace("192.0.2.3:6379>", "192.0.2.23:6379>")
                 .replace("192.0.2.3:6379@16379 myself", "192.0.2.23:6379@16379 myself")
                 .replace("192.0.2.3:6379@16379 master", "192.0.2.3:6379@16379 master,fail?");
 
-        CliRun result = run(repair(open), HEALTHY, "*) exit 1;;", "--allow", "data-loss");
+        CliRun result = run(repair(open), HEALTHY, "", "--allow", "data-loss");
 
-        assertThat(result.status()).as(result.out()).isEqualTo(1);
-        assertThat(result.out()).contains(WITHHELD, "send SAVE", "stopped at step 1");
+        assertThat(result.status()).as(result.out()).isZero();
+        assertThat(result.out()).contains(WITHHELD, "send SAVE", "skipped: first restore", "0 of 1 steps are done");
+        assertThat(folder.resolve("calls")).isEmptyFile();
     }
 
     @Test
@@ -62,6 +68,6 @@ class WithheldRepairTest extends MockedScripts {
     @Test
     void shouldClaimNoWithheldRepairIfNoNodesHaveToMeet() {
         assertThat(SixNodes.nodes(emptyPrimary(), "check").out()).contains(ONLY_COPY);
-        assertThat(repair(emptyPrimary())).doesNotContain("withheld");
+        assertThat(repair(withOpenSlot(emptyPrimary()))).contains("finish_move").doesNotContain("withheld", "withhold");
     }
 }

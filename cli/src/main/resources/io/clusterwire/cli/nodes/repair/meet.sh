@@ -42,7 +42,7 @@ reconnect() {
     [ "$better" != larger ] || ! are_comparable "$lost_history" "$history" || better=''
     [ -z "$better" ] || chosen discard "$1" \
         || postpone "$cut_off It has the $better copy, with $lost_keys keys, and ${2#*@} has $keys." \
-            "To keep them, SAVE at ${1#*@} and copy its data files. To give them up, add --discard ${1#*@}"
+            "To keep them, SAVE at ${1#*@} and copy its data files. To give them up, run this script again with --discard ${1#*@}"
     can "$1" 'CLUSTER REPLICATE' || postpone "$cut_off It needs CLUSTER REPLICATE ${2%%@*}, which it refuses: $reply"
     say "  discards: the $lost_keys keys of ${1#*@} are replaced by the $keys keys of ${2#*@}"
     send "$1" CLUSTER REPLICATE "${2%%@*}"

@@ -157,8 +157,9 @@ public final class ReplicationCheck {
         String state = replica != null && isEmpty(replica.id()) ? "has no keys" : "may lack writes";
         Map<String, @Nullable Object> details = new HashMap<>();
         if (replica != null && onlyCopies.contains(replica.id())) {
-            state = "has keys, but its primary has none";
-            details.put(Details.ONLY_COPY, keys.get(replica.id()));
+            long count = keys.getOrDefault(replica.id(), 0L);
+            state = "has " + count + (count == 1 ? " key" : " keys") + ", but its primary has none";
+            details.put(Details.ONLY_COPY, count);
         } else {
             onlyCopy().ifPresent(id -> details.put(Details.WITHHELD_FOR, id));
         }
