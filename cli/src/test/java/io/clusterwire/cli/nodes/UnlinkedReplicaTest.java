@@ -90,8 +90,11 @@ class UnlinkedReplicaTest {
                 + "slave_repl_offset:1\nmaster_replid:" + stream + "\nmaster_repl_offset:" + offset + "\n";
         String twoReplicas = dump.replace("slave " + SixNodes.id(3), "slave " + SixNodes.id(2))
                 .replace("master_host:192.0.2.3", "master_host:192.0.2.2");
+        String withUnknownThird = twoReplicas.replace("slave " + SixNodes.id(1), "slave " + SixNodes.id(2));
 
-        assertThat(nodes(twoReplicas, "check").out()).contains("192.0.2." + promoted + " -p 6379 CLUSTER FAILOVER");
+        for (String text : new String[] {twoReplicas, withUnknownThird}) {
+            assertThat(nodes(text, "check").out()).contains("192.0.2." + promoted + " -p 6379 CLUSTER FAILOVER");
+        }
     }
 
     @Test

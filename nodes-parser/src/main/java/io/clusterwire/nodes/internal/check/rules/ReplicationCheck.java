@@ -202,14 +202,17 @@ public final class ReplicationCheck {
 
     /**
      * The offsets that rank the replicas of a shard. {@code slave_repl_offset} is 1 if the link broke during a pause.
-     * {@code master_repl_offset} can be that of a former shard, so it counts only if all have one replication id.
+     * {@code master_repl_offset} can be that of a former shard, so it counts only if two share a replication id.
      */
     public ToLongFunction<ClusterNode> offsets(List<ClusterNode> replicas) {
-        boolean comparable = replicas.stream()
-                .allMatch(node -> !field(node, "master_replid").isEmpty()
-                        && field(node, "master_replid").equals(field(replicas.get(0), "master_replid"))
-                        && OFFSET.matcher(field(node, "master_repl_offset")).matches());
-        return comparable ? node -> Long.parseLong(field(node, "master_repl_offset")) : this::offset;
+        Map<String, Integer> sharing = new HashMap<>();
+        replicas.forEach(node -> sharing.merge(field(node, "master_replid"), 1, Integer::sum));
+        sharing.remove("");
+        return node -> {
+            String received = field(node, "master_repl_offset");
+            boolean isShared = sharing.getOrDefault(field(node, "master_replid"), 0) > 1;
+            return isShared && OFFSET.matcher(received).matches() ? Long.parseLong(received) : offset(node);
+        };
     }
 
     private String field(ClusterNode node, String name) {
