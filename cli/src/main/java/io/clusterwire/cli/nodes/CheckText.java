@@ -10,6 +10,7 @@ import io.clusterwire.nodes.check.CheckReport;
 import io.clusterwire.nodes.check.CheckReport.State;
 import io.clusterwire.nodes.check.Finding;
 import io.clusterwire.nodes.check.Finding.Severity;
+import io.clusterwire.nodes.internal.check.facts.Details;
 import io.clusterwire.nodes.internal.check.facts.Findings;
 import io.clusterwire.nodes.internal.check.repairs.Repair;
 import io.clusterwire.slot.SlotSet;
@@ -171,9 +172,12 @@ final class CheckText {
         if (ordinary.isEmpty() && lastResorts.isEmpty()) {
             return;
         }
-        String next = ordinary.isEmpty()
-                ? "Next: try the advice under " + String.join(", ", lastResorts) + " before its repair."
-                : "Next: the script of --repair has " + repairsFor(ordinary) + ".";
+        String next = report.findings().anyMatch(finding -> finding.details().containsKey(Details.ONLY_COPY))
+                ? "Next: first follow the advice for each replica whose primary has no keys. After that, "
+                : "Next: ";
+        next += ordinary.isEmpty()
+                ? "try the advice under " + String.join(", ", lastResorts) + " before its repair."
+                : "the script of --repair has " + repairsFor(ordinary) + ".";
         if (!lastResorts.isEmpty()) {
             next += " Only for nodes that will never return, the script of --repair has " + repairsFor(lastResorts)
                     + ", if you give it --gone.";

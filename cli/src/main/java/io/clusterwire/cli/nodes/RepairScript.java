@@ -13,8 +13,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Writes the repairs of a diagnosis as a shell script: the steps, and then the functions that they use. */
 final class RepairScript {
@@ -85,9 +83,10 @@ final class RepairScript {
 
     static String of(Diagnosis diagnosis, Collection<Observation> observations) {
         List<Diagnosis.Action> actions = diagnosis.actions();
-        String withheld = withheld(diagnosis.report());
+        List<String> withheld = withheld(diagnosis.report());
+        String warning = warning(diagnosis.report(), withheld);
         if (actions.isEmpty()) {
-            return "#!/bin/sh\n" + withheld + print(NO_COMMAND);
+            return "#!/bin/sh\n" + warning + print(NO_COMMAND);
         }
         ShellScript script = functions(diagnosis.cli());
         Map<String, String> changes = new HashMap<>();
@@ -111,30 +110,33 @@ final class RepairScript {
         if (diagnosis.report().findings().anyMatch(each -> each.details().containsKey(Finding.DETAIL_RESTART_RISK))) {
             start += "\n[ \"$gone\" = yes ] || say \"$restart_advice\"";
         }
-        return script.write(top + USAGE, KnownCluster.assignments(actions, observations) + withheld + start);
+        return script.write(top + USAGE, KnownCluster.assignments(actions, observations) + warning + start);
     }
 
-    /** Commands that print which repairs the script lacks because a replica has the only copy, and the remedy. */
-    private static String withheld(CheckReport report) {
-        List<String> codes = report.findings()
+    /** The codes of the findings whose repair the script lacks because a replica has the only copy. */
+    private static List<String> withheld(CheckReport report) {
+        return report.findings()
                 .filter(finding -> finding.details().containsKey(Details.WITHHELD_FOR))
                 .map(Finding::code)
                 .filter(code -> !code.equals(Finding.REPLICA_NOT_SYNCED)) // It has only advice, never a repair.
                 .distinct()
                 .toList();
-        if (codes.isEmpty()) {
-            return "";
-        }
+    }
+
+    /** Commands that print which replicas have the only copy of a shard, and the remedy. */
+    private static String warning(CheckReport report, List<String> withheld) {
         List<Finding> replicas = report.findings()
                 .filter(finding -> finding.details().containsKey(Details.ONLY_COPY))
                 .toList();
-        return print("The repair of " + String.join(" and ", codes)
-                        + " is withheld, because it can lose keys. The dump shows:")
-                + Stream.concat(
-                                replicas.stream().map(Finding::message),
-                                replicas.stream().limit(1).map(Finding::advice))
-                        .map(line -> print("  " + line))
-                        .collect(Collectors.joining());
+        if (replicas.isEmpty()) {
+            return "";
+        }
+        String heading = withheld.isEmpty()
+                ? "Before any repair, decide whether to keep the only copy of a shard."
+                : "The repair of " + String.join(" and ", withheld) + " is withheld, because it can lose keys.";
+        StringBuilder commands = new StringBuilder(print(heading + " The dump shows:"));
+        replicas.forEach(replica -> commands.append(print("  " + replica.message())));
+        return commands + print("  " + replicas.get(0).advice());
     }
 
     private static String print(String line) {

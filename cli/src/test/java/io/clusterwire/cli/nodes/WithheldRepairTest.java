@@ -66,6 +66,14 @@ class WithheldRepairTest extends MockedScripts {
     }
 
     @Test
+    void shouldPutTheOnlyCopyBeforeOtherRepairs() throws Exception {
+        String dump = withOpenSlot(emptyPrimary());
+
+        assertThat(SixNodes.nodes(dump, "check").out()).contains("Next: first follow the advice");
+        assertThat(run(repair(dump), HEALTHY, "").out()).containsSubsequence(ONLY_COPY, "send SAVE", "step 1");
+    }
+
+    @Test
     void shouldClaimNoWithheldRepairIfNoNodesHaveToMeet() {
         assertThat(SixNodes.nodes(emptyPrimary(), "check").out()).contains(ONLY_COPY);
         assertThat(repair(withOpenSlot(emptyPrimary()))).contains("finish_move").doesNotContain("withheld", "withhold");
