@@ -43,7 +43,8 @@ final class ConsequenceLine {
             return "";
         }
         String advice = finding.advice();
-        if (finding.details().containsKey(Details.ONLY_COPY)) {
+        if (finding.details().containsKey(Details.ONLY_COPY)
+                || finding.details().containsKey(Finding.DETAIL_RESTART_RISK)) {
             return advice;
         }
         return switch (finding.code()) {

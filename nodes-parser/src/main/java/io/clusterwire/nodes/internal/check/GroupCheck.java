@@ -178,7 +178,7 @@ public final class GroupCheck {
         Map<ViewFacts, ViewFacts> healthyLater = TroubleCheck.healthyLater(group.views);
         found.forEach((facts, findings) -> {
             for (Finding finding : repairs.addTo(facts, findings.sorted())) {
-                Finding noted = redis ? finding : HealthCheck.noteRestartRisk(finding, facts);
+                Finding noted = redis ? finding : HealthCheck.noteRestartRisk(finding, facts, group.current, collected);
                 noted = HealthCheck.noteSuccessor(noted, facts, group.current);
                 noted = TroubleCheck.noteLaterReply(noted, healthyLater.get(facts));
                 checks.add(HealthCheck.noteReplies(

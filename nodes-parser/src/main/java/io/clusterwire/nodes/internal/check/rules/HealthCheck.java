@@ -123,6 +123,26 @@ public final class HealthCheck {
     }
 
     /**
+     * Adds {@link Finding#DETAIL_RESTART_RISK} for a suspected primary without slots too, because a TAKEOVER does not
+     * wait for the flag {@code fail}. If a view lists it as a failed member, that finding has the detail instead.
+     */
+    public static Finding noteRestartRisk(
+            Finding finding, ViewFacts facts, List<ViewFacts> views, Set<NodeId> replied) {
+        if (!finding.code().equals(Finding.SUSPECTED) || finding.nodes().isEmpty()) {
+            return noteRestartRisk(finding, facts);
+        }
+        ClusterNode node = facts.view.node(finding.nodes().get(0)).orElseThrow();
+        boolean replaced = node.role() != NodeRole.REPLICA
+                && node.slotRangeCount() == 0
+                && !facts.mayOwnMissingSlots(node)
+                && !replied.contains(node.id())
+                && views.stream()
+                        .flatMap(other -> other.view.node(node.id()).stream())
+                        .noneMatch(line -> line.hasFlag(ClusterNode.FAIL) && line.slotRangeCount() == 0);
+        return replaced ? FindingCopy.withDetail(finding, Finding.DETAIL_RESTART_RISK, Details.IMPORTING) : finding;
+    }
+
+    /**
      * Adds {@link Details#SUCCESSOR} if a failed primary seems to lack a replica because that replica has been
      * promoted.
      */

@@ -1,0 +1,36 @@
+package io.clusterwire.cli.nodes;
+
+import static io.clusterwire.cli.nodes.SixNodes.listing;
+import static io.clusterwire.cli.nodes.SixNodes.nodes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** A TAKEOVER can replace a primary before its flag changes from fail? to fail. */
+class RestartAdviceTest {
+    private static final String EDIT = "sed -i.bak";
+
+    /** Node 5 has replaced node 2. */
+    private static String replaced(int queried, String flag, String down) {
+        return listing(queried, 60, flag, down)
+                .replace(" 5461-10922", "")
+                .replaceFirst("slave 2{40} (0 \\d+) 2 connected", "master - $1 7 connected 5461-10922");
+    }
+
+    @Test
+    void shouldWarnOnceOfAReplacedPrimaryWithEitherFlag() {
+        String suspected = replaced(1, "fail?", "2");
+
+        assertThat(nodes(suspected, "check").out()).containsOnlyOnce(EDIT);
+        assertThat(nodes(replaced(1, "fail?", "26"), "check").out()).containsOnlyOnce(EDIT);
+        assertThat(nodes(suspected + replaced(3, "fail", "2"), "check").out()).containsOnlyOnce(EDIT);
+    }
+
+    @Test
+    void shouldNotWarnOfAnOwnerOrAReplicaOrRedis() {
+        assertThat(nodes(listing(1, 60, "fail?", "26"), "check").out()).doesNotContain(EDIT);
+        assertThat(nodes(replaced(1, "fail?", "2") + "# Probes\nserver:redis\n", "check")
+                        .out())
+                .doesNotContain(EDIT);
+    }
+}
