@@ -15,6 +15,7 @@ import io.clusterwire.nodes.internal.check.repairs.Repair;
 import io.clusterwire.nodes.internal.check.repairs.RepairPlan;
 import io.clusterwire.nodes.internal.check.repairs.Repairs;
 import io.clusterwire.nodes.internal.check.rules.AgreementCheck;
+import io.clusterwire.nodes.internal.check.rules.FailureDetails;
 import io.clusterwire.nodes.internal.check.rules.HealthCheck;
 import io.clusterwire.nodes.internal.check.rules.MemberCheck;
 import io.clusterwire.nodes.internal.check.rules.OpenSlotAgreementCheck;
@@ -178,10 +179,11 @@ public final class GroupCheck {
         Map<ViewFacts, ViewFacts> healthyLater = TroubleCheck.healthyLater(group.views);
         found.forEach((facts, findings) -> {
             for (Finding finding : repairs.addTo(facts, findings.sorted())) {
-                Finding noted = redis ? finding : HealthCheck.noteRestartRisk(finding, facts, group.current, collected);
-                noted = HealthCheck.noteSuccessor(noted, facts, group.current);
+                Finding noted =
+                        redis ? finding : FailureDetails.noteRestartRisk(finding, facts, group.current, collected);
+                noted = FailureDetails.noteSuccessor(noted, facts, group.current);
                 noted = TroubleCheck.noteLaterReply(noted, healthyLater.get(facts));
-                checks.add(HealthCheck.noteReplies(
+                checks.add(FailureDetails.noteReplies(
                         named ? FindingCopy.withDetail(noted, Finding.DETAIL_VIEW, facts.name) : noted, collected));
             }
         });

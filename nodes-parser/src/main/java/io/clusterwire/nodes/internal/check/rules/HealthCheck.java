@@ -13,7 +13,6 @@ import io.clusterwire.nodes.check.Finding;
 import io.clusterwire.nodes.check.Finding.Severity;
 import io.clusterwire.nodes.internal.AuxFields;
 import io.clusterwire.nodes.internal.check.facts.Details;
-import io.clusterwire.nodes.internal.check.facts.FindingCopy;
 import io.clusterwire.nodes.internal.check.facts.Findings;
 import io.clusterwire.nodes.internal.check.facts.Quorum;
 import io.clusterwire.nodes.internal.check.facts.ViewFacts;
@@ -34,9 +33,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds members that are down, suspected or out of reach, and what the loss of more members would cause. */
 public final class HealthCheck {
-    private static final Set<String> OF_UNREACHABLE_NODES = Set.of(
-            Finding.QUORUM_LOST, Finding.FAILED_PRIMARY, Finding.FAILED_MEMBER, Finding.SUSPECTED, Finding.LINK_DOWN);
-
     private final ViewFacts facts;
     private final Findings findings;
     private final boolean showsAllReplicas;
@@ -99,74 +95,6 @@ public final class HealthCheck {
                 : " All " + facts.impaired.stream().filter(HealthCheck::isDown).count()
                         + " unreachable nodes are on host " + node.host()
                         + ": check whether that host is down, overloaded or cut off.";
-    }
-
-    /**
-     * Adds the detail {@link Details#REPLIED} if a finding is about unreachable nodes that are all among {@code
-     * replied}.
-     */
-    public static Finding noteReplies(Finding finding, Set<NodeId> replied) {
-        return OF_UNREACHABLE_NODES.contains(finding.code())
-                        && !finding.nodes().isEmpty()
-                        && replied.containsAll(finding.nodes())
-                ? FindingCopy.withDetail(
-                        finding, Details.REPLIED, finding.nodes().size())
-                : finding;
-    }
-
-    /** Adds {@link Finding#DETAIL_RESTART_RISK} if a finding is about a failed member that is no replica. */
-    public static Finding noteRestartRisk(Finding finding, ViewFacts facts) {
-        boolean primary = finding.code().equals(Finding.FAILED_MEMBER)
-                && !finding.nodes().isEmpty()
-                && facts.view.node(finding.nodes().get(0)).orElseThrow().role() != NodeRole.REPLICA;
-        return primary ? FindingCopy.withDetail(finding, Finding.DETAIL_RESTART_RISK, Details.IMPORTING) : finding;
-    }
-
-    /**
-     * Adds {@link Finding#DETAIL_RESTART_RISK} for a suspected primary without slots too, because a TAKEOVER does not
-     * wait for the flag {@code fail}. If a view lists it as a failed member, that finding has the detail instead.
-     */
-    public static Finding noteRestartRisk(
-            Finding finding, ViewFacts facts, List<ViewFacts> views, Set<NodeId> replied) {
-        if (!finding.code().equals(Finding.SUSPECTED) || finding.nodes().isEmpty()) {
-            return noteRestartRisk(finding, facts);
-        }
-        ClusterNode node = facts.view.node(finding.nodes().get(0)).orElseThrow();
-        boolean replaced = node.role() != NodeRole.REPLICA
-                && node.slotRangeCount() == 0
-                && !facts.mayOwnMissingSlots(node)
-                && !replied.contains(node.id())
-                && views.stream()
-                        .flatMap(other -> other.view.node(node.id()).stream())
-                        .noneMatch(line -> line.hasFlag(ClusterNode.FAIL) && line.slotRangeCount() == 0);
-        return replaced ? FindingCopy.withDetail(finding, Finding.DETAIL_RESTART_RISK, Details.IMPORTING) : finding;
-    }
-
-    /**
-     * Adds {@link Details#SUCCESSOR} if a failed primary seems to lack a replica because that replica has been
-     * promoted.
-     */
-    public static Finding noteSuccessor(Finding finding, ViewFacts facts, List<ViewFacts> views) {
-        if (!finding.code().equals(Finding.FAILED_PRIMARY)
-                || !finding.details().containsKey(Finding.DETAIL_HEALTHY_REPLICAS)) {
-            return finding;
-        }
-        ClusterNode failed = facts.view.node(finding.nodes().get(0)).orElseThrow();
-        for (ViewFacts other : views) {
-            boolean stillOwner = other.view
-                    .node(failed.id())
-                    .filter(node -> node.slotRangeCount() > 0)
-                    .isPresent();
-            ClusterNode owner = stillOwner ? null : other.owner(finding.slots().nextSet(0));
-            if (owner != null
-                    && ViewFacts.isHealthy(owner)
-                    && Long.compareUnsigned(owner.configEpoch(), failed.configEpoch()) > 0
-                    && owner.slots().containsAll(finding.slots())) {
-                Finding replaced = FindingCopy.withoutDetail(finding, Finding.DETAIL_HEALTHY_REPLICAS);
-                return FindingCopy.withDetail(replaced, Details.SUCCESSOR, owner.id());
-            }
-        }
-        return finding;
     }
 
     public void run() {

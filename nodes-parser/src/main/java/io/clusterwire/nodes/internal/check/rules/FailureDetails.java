@@ -1,0 +1,83 @@
+package io.clusterwire.nodes.internal.check.rules;
+
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.NodeRole;
+import io.clusterwire.nodes.check.Finding;
+import io.clusterwire.nodes.internal.check.facts.Details;
+import io.clusterwire.nodes.internal.check.facts.FindingCopy;
+import io.clusterwire.nodes.internal.check.facts.ViewFacts;
+import io.clusterwire.slot.NodeId;
+import java.util.List;
+import java.util.Set;
+
+/** Adds the details that select the advice for an unreachable node. They depend on all views of the cluster. */
+public final class FailureDetails {
+    private static final Set<String> OF_UNREACHABLE_NODES = Set.of(
+            Finding.QUORUM_LOST, Finding.FAILED_PRIMARY, Finding.FAILED_MEMBER, Finding.SUSPECTED, Finding.LINK_DOWN);
+
+    private FailureDetails() {}
+
+    /**
+     * Adds the detail {@link Details#REPLIED} if a finding is about unreachable nodes that are all among {@code
+     * replied}.
+     */
+    public static Finding noteReplies(Finding finding, Set<NodeId> replied) {
+        return OF_UNREACHABLE_NODES.contains(finding.code())
+                        && !finding.nodes().isEmpty()
+                        && replied.containsAll(finding.nodes())
+                ? FindingCopy.withDetail(
+                        finding, Details.REPLIED, finding.nodes().size())
+                : finding;
+    }
+
+    /** Adds {@link Finding#DETAIL_RESTART_RISK} if a finding is about a primary that may have been replaced. */
+    public static Finding noteRestartRisk(
+            Finding finding, ViewFacts facts, List<ViewFacts> views, Set<NodeId> replied) {
+        boolean failed = finding.code().equals(Finding.FAILED_MEMBER);
+        if (finding.nodes().isEmpty() || !(failed || finding.code().equals(Finding.SUSPECTED))) {
+            return finding;
+        }
+        ClusterNode node = facts.view.node(finding.nodes().get(0)).orElseThrow();
+        boolean atRisk = node.role() != NodeRole.REPLICA
+                && (failed || (!replied.contains(node.id()) && isReplacedWhileSuspected(node, facts, views)));
+        return atRisk ? FindingCopy.withDetail(finding, Finding.DETAIL_RESTART_RISK, Details.IMPORTING) : finding;
+    }
+
+    /**
+     * A TAKEOVER does not wait for the flag {@code fail}. If a view lists the node as a failed member, that finding has
+     * the detail instead.
+     */
+    private static boolean isReplacedWhileSuspected(ClusterNode node, ViewFacts facts, List<ViewFacts> views) {
+        return node.slotRangeCount() == 0
+                && views.stream()
+                        .flatMap(other -> other.view.node(node.id()).stream())
+                        .noneMatch(line -> line.hasFlag(ClusterNode.FAIL) && line.slotRangeCount() == 0);
+    }
+
+    /**
+     * Adds {@link Details#SUCCESSOR} if a failed primary seems to lack a replica because that replica has been
+     * promoted.
+     */
+    public static Finding noteSuccessor(Finding finding, ViewFacts facts, List<ViewFacts> views) {
+        if (!finding.code().equals(Finding.FAILED_PRIMARY)
+                || !finding.details().containsKey(Finding.DETAIL_HEALTHY_REPLICAS)) {
+            return finding;
+        }
+        ClusterNode failed = facts.view.node(finding.nodes().get(0)).orElseThrow();
+        for (ViewFacts other : views) {
+            boolean stillOwner = other.view
+                    .node(failed.id())
+                    .filter(node -> node.slotRangeCount() > 0)
+                    .isPresent();
+            ClusterNode owner = stillOwner ? null : other.owner(finding.slots().nextSet(0));
+            if (owner != null
+                    && ViewFacts.isHealthy(owner)
+                    && Long.compareUnsigned(owner.configEpoch(), failed.configEpoch()) > 0
+                    && owner.slots().containsAll(finding.slots())) {
+                Finding replaced = FindingCopy.withoutDetail(finding, Finding.DETAIL_HEALTHY_REPLICAS);
+                return FindingCopy.withDetail(replaced, Details.SUCCESSOR, owner.id());
+            }
+        }
+        return finding;
+    }
+}
