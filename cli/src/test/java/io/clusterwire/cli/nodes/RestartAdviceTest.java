@@ -27,6 +27,24 @@ class RestartAdviceTest {
     }
 
     @Test
+    void shouldNotWarnOfANodeThatRepliedToTheCollectScript() {
+        String dump = replaced(1, "fail?", "2");
+        String reply = replaced(2, "", "") + SixNodes.replication(2, 0);
+
+        assertThat(nodes(dump, "check", "--format", "json").out()).contains("restartRisk");
+        assertThat(nodes(dump + reply, "check", "--format", "json").out())
+                .contains("suspected")
+                .doesNotContain("restartRisk");
+    }
+
+    @Test
+    void shouldWarnInTheOneLineOfAFindingThatFollowsFromARepair() {
+        String dump = replaced(1, "fail?", "235") + replaced(2, "", "").replace("192.0.2.2:", "192.0.2.22:");
+
+        assertThat(nodes(dump, "check").out()).containsSubsequence("These findings concern the same nodes", EDIT);
+    }
+
+    @Test
     void shouldNotWarnOfAnOwnerOrAReplicaOrRedis() {
         assertThat(nodes(listing(1, 60, "fail?", "26"), "check").out()).doesNotContain(EDIT);
         assertThat(nodes(replaced(1, "fail?", "2") + "# Probes\nserver:redis\n", "check")
