@@ -52,7 +52,6 @@ final class RepairScript {
         """;
     private static final String NO_COMMAND =
             "No command to run. clusterwire nodes check without --repair prints the state and the advice.";
-    private static final List<String> MOVES = List.of("finish_move", "gather");
     private static final List<String> FILES = List.of(
             "steps",
             "add-slots",
@@ -83,8 +82,7 @@ final class RepairScript {
 
     static String of(Diagnosis diagnosis, Collection<Observation> observations) {
         List<Diagnosis.Action> actions = diagnosis.actions();
-        List<String> withheld = withheld(diagnosis.report());
-        String warning = warning(diagnosis.report(), withheld);
+        String warning = warning(diagnosis.report());
         if (actions.isEmpty()) {
             return "#!/bin/sh\n" + warning + print(NO_COMMAND);
         }
@@ -93,15 +91,11 @@ final class RepairScript {
         StringBuilder top = new StringBuilder(HEAD);
         int number = 0;
         for (Diagnosis.Action action : actions) {
-            String condition = action.onlyIfGone() ? "if_gone " : "";
-            if (!withheld.isEmpty() && MOVES.contains(action.name())) {
-                condition = "withhold ";
-            }
             top.append("# Step " + ++number + "\n")
                     .append(changes.computeIfAbsent(action.name(), script::changes))
                     .append("\nstep " + action.risk() + " "
                             + word(action.summary().replace("…", "...")))
-                    .append(" \\\n    " + condition + action.name());
+                    .append(" \\\n    " + (action.onlyIfGone() ? "if_gone " : "") + action.name());
             action.arguments().forEach(argument -> top.append(' ').append(word(argument)));
             top.append('\n');
         }
@@ -124,13 +118,14 @@ final class RepairScript {
     }
 
     /** Commands that print which replicas have the only copy of a shard, and the remedy. */
-    private static String warning(CheckReport report, List<String> withheld) {
+    private static String warning(CheckReport report) {
         List<Finding> replicas = report.findings()
                 .filter(finding -> finding.details().containsKey(Details.ONLY_COPY))
                 .toList();
         if (replicas.isEmpty()) {
             return "";
         }
+        List<String> withheld = withheld(report);
         String heading = withheld.isEmpty()
                 ? "Before any repair, decide whether to keep the only copy of a shard."
                 : "The repair of " + String.join(" and ", withheld) + " is withheld, because it can lose keys.";

@@ -6,6 +6,8 @@ import io.clusterwire.cli.CliRun;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A script that lacks a repair because a replica has the only copy says so, and how to keep the keys. */
 @DisabledOnOs(OS.WINDOWS)
@@ -23,9 +25,14 @@ class WithheldRepairTest extends MockedScripts {
         return dump.toString();
     }
 
-    private static String withOpenSlot(String dump) {
-        return dump.replaceFirst(" connected 0-5460", "$0 [0->-" + SixNodes.id(2) + "]")
-                .replaceFirst("myself.* connected 5461-10922", "$0 [0-<-" + SixNodes.id(1) + "]");
+    private static String withMove(String dump, int source, int target) {
+        int slot = 6000 * (source - 1);
+        return dump.replaceFirst(SixNodes.id(source) + ".*myself.*", "$0 [" + slot + "->-" + SixNodes.id(target) + "]")
+                .replaceFirst(SixNodes.id(target) + ".*myself.*", "$0 [" + slot + "-<-" + SixNodes.id(source) + "]");
+    }
+
+    private static String withStream(String dump, int node, String id) {
+        return dump.replaceFirst(node + ":6379> INFO replication\n.*\n.*\n", "$0master_replid:" + id + "\n");
     }
 
     @Test
@@ -42,18 +49,54 @@ class WithheldRepairTest extends MockedScripts {
         assertThat(folder.resolve("calls")).isEmptyFile();
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 3", "3, 1"})
+    void shouldMoveNoSlotToOrFromTheEmptyPrimary(int source, int target) {
+        String dump = withMove(emptyPrimary(), source, target);
+
+        assertThat(repair(dump)).contains("The repair of open-slot is withheld", "No command to run");
+        for (String format : new String[] {"text", "json"}) {
+            assertThat(SixNodes.nodes(dump, "check", "--format", format).out())
+                    .contains("Do not move these keys")
+                    .doesNotContain("SETSLOT");
+        }
+    }
+
     @Test
-    void shouldMoveNoKeysThatTheRemedyCouldOverwrite() throws Exception {
-        String open = withOpenSlot(emptyPrimary())
+    void shouldGatherNoKeysBecauseTheEmptyPrimaryCanOwnThem() {
+        String dump = emptyPrimary().replaceFirst("\\(integer\\) 20\n", "$0# Probes\nstranded_keys:3\n");
+
+        assertThat(repair(dump)).contains("The repair of stranded-keys is withheld", "No command to run");
+        assertThat(SixNodes.nodes(dump, "check").out()).contains("Do not move these keys");
+        assertThat(repair(dump.replace("(integer) 0", "(integer) 20"))).contains("    gather ");
+    }
+
+    @Test
+    void shouldFinishTheMoveOfADrainedSourceThatHasNotRestarted() {
+        String dump = withStream(withMove(emptyPrimary(), 3, 1), 6, "a");
+
+        assertThat(repair(withStream(dump, 3, "a"))).contains("finish_move").doesNotContain(ONLY_COPY);
+        assertThat(repair(withStream(dump, 3, "b"))).contains("No command to run");
+    }
+
+    @Test
+    void shouldKeepAWithheldMoveApartFromTheRepairOfAnother() {
+        String dump = withMove(withMove(emptyPrimary(), 1, 2), 2, 3);
+
+        assertThat(SixNodes.nodes(dump, "check").out())
+                .contains("SETSLOT 0 ", "Do not move these keys")
+                .doesNotContain("SETSLOT 6000");
+        assertThat(repair(dump)).contains("move of slot 0 ").doesNotContain("slot 6000");
+    }
+
+    @Test
+    void shouldMoveSlotsOfOtherShardsWhileAMeetIsWithheld() {
+        String dump = withMove(emptyPrimary(), 1, 2)
                 .replace("192.0.2.3:6379>", "192.0.2.23:6379>")
                 .replace("192.0.2.3:6379@16379 myself", "192.0.2.23:6379@16379 myself")
                 .replace("192.0.2.3:6379@16379 master", "192.0.2.3:6379@16379 master,fail?");
 
-        CliRun result = run(repair(open), HEALTHY, "", "--allow", "data-loss");
-
-        assertThat(result.status()).as(result.out()).isZero();
-        assertThat(result.out()).contains(WITHHELD, "send SAVE", "skipped: first restore", "0 of 1 steps are done");
-        assertThat(folder.resolve("calls")).isEmptyFile();
+        assertThat(repair(dump)).contains(WITHHELD, "    finish_move ");
     }
 
     @Test
@@ -67,7 +110,7 @@ class WithheldRepairTest extends MockedScripts {
 
     @Test
     void shouldPutTheOnlyCopyBeforeOtherRepairs() throws Exception {
-        String dump = withOpenSlot(emptyPrimary());
+        String dump = withMove(emptyPrimary(), 1, 2);
 
         assertThat(SixNodes.nodes(dump, "check").out()).contains("Next: first follow the advice");
         assertThat(run(repair(dump), HEALTHY, "").out()).containsSubsequence(ONLY_COPY, "send SAVE", "step 1");
@@ -76,6 +119,8 @@ class WithheldRepairTest extends MockedScripts {
     @Test
     void shouldClaimNoWithheldRepairIfNoNodesHaveToMeet() {
         assertThat(SixNodes.nodes(emptyPrimary(), "check").out()).contains(ONLY_COPY);
-        assertThat(repair(withOpenSlot(emptyPrimary()))).contains("finish_move").doesNotContain("withheld", "withhold");
+        assertThat(repair(withMove(emptyPrimary(), 1, 2)))
+                .contains("finish_move")
+                .doesNotContain("withheld");
     }
 }

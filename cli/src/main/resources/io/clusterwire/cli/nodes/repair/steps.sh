@@ -82,11 +82,6 @@ if_gone() {
     "$@"
 }
 
-# withhold FUNCTION WORD...: skips a move of keys while a replica has the only copy of a shard.
-withhold() {
-    postpone "first restore the empty primary, because that overwrites any keys that are moved there. Then collect and check again"
-}
-
 require_no_blocked_step() {
     allowed=yes place="the rehearsal"
     [ -z "$blocked" ] || stop "nothing was changed. Remove the obstacles, or leave out their steps with$blocked"

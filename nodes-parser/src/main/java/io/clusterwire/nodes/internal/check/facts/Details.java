@@ -16,7 +16,7 @@ public final class Details {
     public static final String HEALTHY_LATER = "healthyLater";
     /** Of a replica without a link whose primary is empty: the number of its keys. */
     public static final String ONLY_COPY = "onlyCopy";
-    /** Of a finding whose usual remedy could empty such a replica: the id of one. */
+    /** Of a finding whose usual remedy can lose keys while there is such a replica: the id of one. */
     public static final String WITHHELD_FOR = "withheldFor";
 
     /** The direction of an open slot at its source. */

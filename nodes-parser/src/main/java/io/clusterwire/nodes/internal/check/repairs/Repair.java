@@ -4,6 +4,8 @@ import io.clusterwire.nodes.check.Diagnosis;
 import io.clusterwire.nodes.check.Finding.RepairStep;
 import io.clusterwire.nodes.check.Finding.RepairStep.Risk;
 import io.clusterwire.nodes.internal.check.facts.NodeCli;
+import io.clusterwire.nodes.internal.check.rules.ReplicationCheck;
+import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +32,8 @@ public record Repair(
         Diagnosis.Action action,
         List<RepairStep> steps,
         @Nullable Batch batch) {
-    /** The slots of a repair, its other arguments, and its summary for any slots. */
-    record Batch(SlotSet slots, List<String> nodes, Function<SlotSet, String> summary) {}
+    /** The slots of a repair, its other arguments, the ids in these, and its summary for any slots. */
+    record Batch(SlotSet slots, List<String> nodes, List<NodeId> ids, Function<SlotSet, String> summary) {}
 
     /** In the order to run them: links between nodes, owners of slots, second copies, then what is not urgent. */
     public enum Kind {
@@ -65,7 +68,11 @@ public record Repair(
             List<NodeCli> nodes,
             SlotSet slots,
             List<RepairStep> steps) {
-        Batch batch = new Batch(slots, nodes.stream().map(Repair::word).toList(), summary);
+        Batch batch = new Batch(
+                slots,
+                nodes.stream().map(Repair::word).toList(),
+                nodes.stream().map(NodeCli::id).toList(),
+                summary);
         // Views can name different sources for one move, so only the last node identifies the repair.
         Object subject = List.of(slots, nodes.get(nodes.size() - 1).id());
         return new Repair(kind, subject, action(kind, risk, batch, slots), steps, batch);
@@ -111,6 +118,19 @@ public record Repair(
     /** Whether it lets one node meet another. */
     public boolean isMeet() {
         return kind == Kind.MEET || kind == Kind.MEET_IF_THERE;
+    }
+
+    /** A replica with the only copy of a shard, whose primary must be restored before this repair. */
+    Optional<NodeId> withheldFor(ReplicationCheck replication) {
+        if (kind == Kind.FINISH_MOVE && batch != null) {
+            // Restoring a target overwrites the moved keys. An empty source would give up the slots without their keys.
+            return batch.ids.stream()
+                    .flatMap(id -> replication.onlyCopyOf(id).stream())
+                    .findFirst();
+        }
+        // After a MEET of any two nodes, gossip can give the replica the address of its primary.
+        // A dump does not show to which primaries stranded keys belong.
+        return isMeet() || kind == Kind.GATHER ? replication.onlyCopy() : Optional.empty();
     }
 
     Repair onlyIfGone(boolean only) {

@@ -37,6 +37,8 @@ public final class ReplicationCheck {
     private final Set<NodeId> unsynced = new HashSet<>();
     /** The replicas without a link that have keys, although their primaries have none. */
     private final Set<NodeId> onlyCopies = new TreeSet<>();
+    /** One of these replicas for each primary. */
+    private final Map<NodeId, NodeId> onlyCopyByPrimary = new HashMap<>();
 
     public ReplicationCheck(List<ViewFacts> views) {
         for (ViewFacts facts : views) {
@@ -63,8 +65,10 @@ public final class ReplicationCheck {
         }
         for (ViewFacts facts : views) {
             ClusterNode node = queried(facts);
-            if (node != null && isLinkDown(facts) && hasKeysOfEmptyPrimary(node)) {
+            NodeId primary = node == null ? null : ViewFacts.primaryId(node);
+            if (node != null && primary != null && isLinkDown(facts) && hasLostKeysOf(primary, node.id())) {
                 onlyCopies.add(node.id());
+                onlyCopyByPrimary.putIfAbsent(primary, node.id());
             }
         }
     }
@@ -73,12 +77,18 @@ public final class ReplicationCheck {
         return !"up".equals(facts.observation.replication().getOrDefault("master_link_status", "up"));
     }
 
-    private boolean hasKeysOfEmptyPrimary(ClusterNode node) {
-        NodeId primary = ViewFacts.primaryId(node);
-        return primary != null
-                && isEmpty(primary)
-                && keys.getOrDefault(node.id(), 0L) > 0
-                && !hasLoadedAllWrites(primary, node.id());
+    private boolean hasLostKeysOf(NodeId primary, NodeId replica) {
+        return isEmpty(primary)
+                && keys.getOrDefault(replica, 0L) > 0
+                && !sharesStream(primary, replica)
+                && !hasLoadedAllWrites(primary, replica);
+    }
+
+    /** A restart changes the replication id. Without one, the keys were deleted, have expired or have migrated. */
+    private boolean sharesStream(NodeId primary, NodeId replica) {
+        String stream = replies.getOrDefault(primary, Map.of()).get("master_replid");
+        return stream != null
+                && stream.equals(replies.getOrDefault(replica, Map.of()).get("master_replid"));
     }
 
     /** A primary drops expired keys when it loads its data, whereas a replica still counts them. */
@@ -176,6 +186,11 @@ public final class ReplicationCheck {
     /** A replica that would lose all its keys if it reached its primary. */
     public Optional<NodeId> onlyCopy() {
         return onlyCopies.stream().findFirst();
+    }
+
+    /** Such a replica of this primary. */
+    public Optional<NodeId> onlyCopyOf(NodeId primary) {
+        return Optional.ofNullable(onlyCopyByPrimary.get(primary));
     }
 
     /** Whether {@link #run} has reported the node. */
