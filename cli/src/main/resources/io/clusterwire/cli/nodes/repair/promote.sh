@@ -13,23 +13,27 @@ chosen_offset=999999999999999999
 
 # choose REPLICA...: sets $best to the replica of $old with the greatest offset, if possible one with keys, and $candidates to all its replicas.
 choose() {
-    best='' best_offset=-2 best_keys=0 best_stream='' best_received='' candidates=''
+    best='' best_offset=-2 best_keys=0 candidates='' streams=''
     for replica in "$@"; do
         look "$replica"
         [ "$(field 4 "$me")" = "$old" ] || continue
+        ask "$replica" INFO replication
+        candidates="$candidates $replica" streams="$streams<$(value master_replid)>"
+    done
+    for replica in $candidates; do
         keyspace "$replica"
         ask "$replica" INFO replication
         offset=$(value slave_repl_offset) stream=$(value master_replid) received=$(value master_repl_offset)
         say "  $called has $keys keys, offset ${received:-$offset}"
-        [ "$keys" != 0 ] || offset=-1 stream=''
-        ! chosen keep "$replica" || offset=$chosen_offset stream=''
-        candidates="$candidates $replica"
-        # slave_repl_offset can be 1 after a pause, but master_repl_offset can be that of a former shard.
-        if [ -n "$stream" ] && [ "$stream" = "$best_stream" ]; then
-            offset=$received best_offset=${best_received:-0}
-        fi
+        # slave_repl_offset can be 1 after a pause. master_repl_offset can be that of a former shard, so it counts only
+        # if two replicas share a replication id. The report ranks them in the same way.
+        case $streams in
+            *"<$stream>"*"<$stream>"*) offset=${received:-$offset} ;;
+        esac
+        [ "$keys" != 0 ] || offset=-1
+        ! chosen keep "$replica" || offset=$chosen_offset
         [ "${offset:-0}" -gt "$best_offset" ] || continue
-        best=$replica best_offset=${offset:-0} best_keys=$keys best_stream=$stream best_received=$received
+        best=$replica best_offset=${offset:-0} best_keys=$keys
     done
 }
 
@@ -73,10 +77,15 @@ require_gone() {
     stop "$1 Start the old primary, or add --gone if it will never return$caution"
 }
 
-# require_current REPLICA: stops if the replica fell behind before $old went down.
+# require_current REPLICA: stops if the replica fell behind before $old went down. --keep accepts a lower offset.
 require_current() {
-    is_stale "$1" || is_behind "$1" || return 0
-    require_gone "${1#*@} has $best_keys keys, but $since. The old primary can have a newer copy, and would discard it."
+    accepted=no
+    if ! is_stale "$1"; then
+        is_behind "$1" || return 0
+        ! chosen keep "$1" || accepted=yes
+    fi
+    [ "$accepted" = yes ] \
+        || require_gone "${1#*@} has $best_keys keys, but $since. The old primary can have a newer copy, and would discard it."
     say "  ${1#*@} $since: later writes are lost"
 }
 
