@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterwire.examples.Await;
 import io.clusterwire.it.operator.Handbook.Result;
 import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.slot.SlotHash;
 import io.clusterwire.testing.Programs;
 import io.clusterwire.testkit.TestNode;
 import java.io.IOException;
@@ -23,9 +24,9 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Repairs of the whole cluster: after the loss of the majority, and after a restart at new addresses. */
+/** Repairs after the loss of the majority, and after restarts at new addresses or without data. */
 @Tag("long")
 @Tag("release-only")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
@@ -81,9 +82,9 @@ class OutageRepairIT {
         assertThat(assertRepaired(DATA_LOSS)).contains("not checked: whether " + incidents.replica(0) + " is behind");
     }
 
-    @ParameterizedTest(name = "in the first step: {0}")
-    @ValueSource(booleans = {true, false})
-    void aStalledReplicaStopsOnlyItsOwnPromotion(boolean isFirst) throws Exception {
+    @ParameterizedTest(name = "in the first step: {0}, then {1}")
+    @CsvSource({"true, --gone", "false, --keep"})
+    void aStalledReplicaStopsOnlyItsOwnPromotion(boolean isFirst, String consent) throws Exception {
         boolean ascending =
                 incidents.primary(0).id().compareTo(incidents.primary(1).id()) < 0;
         int shard = ascending == isFirst ? 0 : 1;
@@ -101,7 +102,7 @@ class OutageRepairIT {
         assertThat(stopped.err()).contains(stalled + " has 8 keys, but lacks at least", "add --gone");
         assertThat(stalled.isPrimary()).isFalse();
         assertThat(incidents.replica(1 - shard).isPrimary()).isTrue();
-        assertRepaired(DATA_LOSS, "--gone");
+        assertRepaired(DATA_LOSS, consent.equals("--keep") ? "--keep=" + stalled : consent);
     }
 
     private void awaitAnnouncedOffset(TestNode primary) {
@@ -163,18 +164,95 @@ class OutageRepairIT {
 
     @Test
     void theOnlyCopyGoesToItsPrimaryBeforeTheNodesMeet() throws Exception {
-        TestNode primary = incidents.primary(1);
-        TestNode replica = incidents.replica(1);
-        moveAllNodes(List.of(primary));
+        moveAllNodes(List.of(incidents.primary(1)));
 
         assertThat(checkMovedNodes()).contains("send SAVE").doesNotContain("MEET", "REPLICATE");
         assertThat(handbook.repair(DATA_LOSS).out()).contains("is withheld", "send SAVE", "No command to run");
 
+        restorePrimary(1);
+        checkMovedNodes();
+        assertRepaired(DATA_LOSS);
+    }
+
+    /** Follows the advice for an only copy. */
+    private void restorePrimary(int shard) throws IOException {
+        TestNode primary = incidents.primary(shard);
+        TestNode replica = incidents.replica(shard);
         incidents.save(replica);
         primary.kill();
         Files.copy(snapshot(replica), snapshot(primary), REPLACE_EXISTING);
         primary.start();
-        checkMovedNodes();
+    }
+
+    private void leaveOnlyCopyAtReplica(int shard) throws IOException {
+        TestNode primary = incidents.primary(shard);
+        incidents.breakReplication(shard);
+        primary.kill();
+        Files.deleteIfExists(snapshot(primary));
+        primary.start();
+        awaitService();
+    }
+
+    private void awaitService() {
+        incidents.cluster.await(
+                "each node to serve",
+                () -> incidents.running().stream()
+                        .allMatch(node -> node.text("CLUSTER", "INFO").contains("cluster_state:ok")));
+    }
+
+    private void assertRepairedAfterItsPrimary(String code) throws Exception {
+        String report = handbook.check().out();
+        Result withheld = handbook.repair(DATA_LOSS);
+
+        restorePrimary(1);
+        incidents.repairReplication();
+        awaitService();
+        incidents.awaitReplicas();
+        handbook.check();
         assertRepaired(DATA_LOSS);
+        assertThat(report).contains("Do not move these keys");
+        assertThat(withheld.out()).contains("The repair of " + code + " is withheld");
+        assertThat(handbook.check().out()).startsWith("ok: ");
+    }
+
+    @ParameterizedTest(name = "from shard {0} to shard {1}")
+    @CsvSource({"0, 1", "1, 0"})
+    void theOnlyCopyGoesToItsPrimaryBeforeASlotMoves(int source, int target) throws Exception {
+        leaveOnlyCopyAtReplica(1);
+        incidents.interruptMove(source, target, incidents.slot(source, 0), List.of(), false);
+
+        assertRepairedAfterItsPrimary("open-slot");
+    }
+
+    @Test
+    void theOnlyCopyGoesToItsPrimaryBeforeStrandedKeysReturn() throws Exception {
+        int slot = incidents.slot(1, 0);
+        List<String> stranded = incidents.write(0, slot, 2, 0);
+        keys.addAll(stranded);
+        incidents.interruptMove(1, 0, slot, stranded, false);
+        incidents.setStable(0, slot);
+        incidents.setStable(1, slot);
+        leaveOnlyCopyAtReplica(1);
+
+        assertRepairedAfterItsPrimary("stranded-keys");
+    }
+
+    @Test
+    void theMoveOfADrainedSourceIsFinishedAlthoughItsReplicaStillHasKeys() throws Exception {
+        incidents.breakReplication(1);
+        for (int index = 0; index < Incidents.USED_SLOTS; index++) {
+            int slot = incidents.slot(1, index);
+            incidents.interruptMove(
+                    1,
+                    0,
+                    slot,
+                    keys.stream().filter(key -> SlotHash.slot(key) == slot).toList(),
+                    false);
+        }
+        assertThat(handbook.check().out()).contains("replica-not-synced").doesNotContain("send SAVE");
+        incidents.repairReplication();
+
+        assertRepaired(DATA_LOSS);
+        assertThat(handbook.check().out()).startsWith("ok: ");
     }
 }
