@@ -56,7 +56,11 @@ final class ConsequenceLine {
                     Finding.SHARD_ID_MISMATCH,
                     Finding.SLOT_OWNER_DIFFERS -> advice;
             default ->
-                finding.details().containsKey(Details.SUCCESSOR) || Findings.isMoveToDeadNode(finding) ? advice : "";
+                finding.details().containsKey(Details.SUCCESSOR)
+                                || finding.details().containsKey(Details.WITHHELD_FOR)
+                                || Findings.isMoveToDeadNode(finding)
+                        ? advice
+                        : "";
         };
     }
 }

@@ -80,6 +80,38 @@ class WithheldRepairTest extends MockedScripts {
     }
 
     @Test
+    void shouldFinishAMoveToANewPrimaryWhoseReplicaStillHasTheKeysOfAnotherShard() {
+        String dump = withStream(withStream(withMove(emptyPrimary(), 1, 3), 6, "a"), 3, "b");
+
+        assertThat(repair(withStream(dump, 2, "a"))).contains("finish_move").doesNotContain(ONLY_COPY);
+        assertThat(repair(withStream(dump, 5, "a"))).contains(ONLY_COPY);
+    }
+
+    @Test
+    void shouldNotCountOnTheCopyOfAPrimaryThatHasLostItsSlots() {
+        String dump = withStream(withStream(emptyPrimary(), 6, "a"), 2, "a")
+                .replaceFirst("(?s)(6:6379> CLUSTER NODES.*?) 5461-10922(.*?) 10923-", "$1$2 5461-");
+
+        assertThat(repair(dump)).contains(ONLY_COPY);
+    }
+
+    @Test
+    void shouldWarnOfWithheldKeysAtANodeThatHasAnotherRepair() {
+        String dump =
+                withMove(emptyPrimary(), 1, 2).replaceFirst("\\(integer\\) 20\n", "$0# Probes\nstranded_keys:3\n");
+
+        assertThat(SixNodes.nodes(dump, "check").out())
+                .containsSubsequence(
+                        "These findings concern the same nodes", "stranded-keys", "Do not move these keys");
+    }
+
+    @Test
+    void shouldAdviseToPreventAnElectionBeforeThePrimaryStops() {
+        assertThat(repair(emptyPrimary()))
+                .containsSubsequence("cluster-replica-no-failover yes", "Stop the primary", "Undo");
+    }
+
+    @Test
     void shouldKeepAWithheldMoveApartFromTheRepairOfAnother() {
         String dump = withMove(withMove(emptyPrimary(), 1, 2), 2, 3);
 

@@ -34,6 +34,9 @@ public final class ReplicationCheck {
     private final Map<NodeId, Long> keys = new HashMap<>();
     private final Map<NodeId, Map<String, String>> replies = new HashMap<>();
     private final Map<NodeId, Observation> observations = new HashMap<>();
+    /** The primaries by their replication ids. */
+    private final Map<String, NodeId> writers = new HashMap<>();
+
     private final Set<NodeId> unsynced = new HashSet<>();
     /** The replicas without a link that have keys, although their primaries have none. */
     private final Set<NodeId> onlyCopies = new TreeSet<>();
@@ -61,12 +64,16 @@ public final class ReplicationCheck {
                 if (!facts.observation.replication().isEmpty()) {
                     replies.put(node.id(), facts.observation.replication());
                 }
+                String stream = facts.observation.replication().get("master_replid");
+                if (stream != null && node.role() == NodeRole.PRIMARY) {
+                    writers.put(stream, node.id());
+                }
             }
         }
         for (ViewFacts facts : views) {
             ClusterNode node = queried(facts);
             NodeId primary = node == null ? null : ViewFacts.primaryId(node);
-            if (node != null && primary != null && isLinkDown(facts) && hasLostKeysOf(primary, node.id())) {
+            if (node != null && primary != null && isLinkDown(facts) && hasLostKeysOf(primary, node, facts)) {
                 onlyCopies.add(node.id());
                 onlyCopyByPrimary.putIfAbsent(primary, node.id());
             }
@@ -77,18 +84,23 @@ public final class ReplicationCheck {
         return !"up".equals(facts.observation.replication().getOrDefault("master_link_status", "up"));
     }
 
-    private boolean hasLostKeysOf(NodeId primary, NodeId replica) {
+    private boolean hasLostKeysOf(NodeId primary, ClusterNode replica, ViewFacts facts) {
         return isEmpty(primary)
-                && keys.getOrDefault(replica, 0L) > 0
-                && !sharesStream(primary, replica)
-                && !hasLoadedAllWrites(primary, replica);
+                && keys.getOrDefault(replica.id(), 0L) > 0
+                && !hasRunningSource(replica, primary, facts)
+                && !hasLoadedAllWrites(primary, replica.id());
     }
 
-    /** A restart changes the replication id. Without one, the keys were deleted, have expired or have migrated. */
-    private boolean sharesStream(NodeId primary, NodeId replica) {
-        String stream = replies.getOrDefault(primary, Map.of()).get("master_replid");
-        return stream != null
-                && stream.equals(replies.getOrDefault(replica, Map.of()).get("master_replid"));
+    /**
+     * Whether the keys came from a primary that has not restarted since. If that is the replica's own, they were
+     * deleted, have expired or have migrated. Otherwise they are those of its former shard. A primary also changes its
+     * replication id after {@code repl-backlog-ttl} without a replica, which looks like a restart.
+     */
+    private boolean hasRunningSource(ClusterNode replica, NodeId primary, ViewFacts facts) {
+        NodeId source = writers.get(field(replica, "master_replid"));
+        return source != null
+                && (source.equals(primary)
+                        || facts.view.node(source).stream().anyMatch(owner -> owner.slotRangeCount() > 0));
     }
 
     /** A primary drops expired keys when it loads its data, whereas a replica still counts them. */
