@@ -30,7 +30,8 @@ final class FailoverRepair {
     private static final String COMPARE =
             "Compare the keys of the stray node and of the replica. If the stray node has more, stop, and use the script of --repair.";
     private static final String OFFSETS = "Compare slave_repl_offset: promote the replica with the greatest one."
-            + " For those with the same master_replid, compare master_repl_offset instead.";
+            + " For those with the same master_replid, compare master_repl_offset instead."
+            + " A slave_repl_offset of 1 can hide the newest copy, so then compare the keys too.";
     private static final String FORCE =
             "Only if no replica was promoted within a few node timeouts. Loses the writes that this replica has not"
                     + " received.";
