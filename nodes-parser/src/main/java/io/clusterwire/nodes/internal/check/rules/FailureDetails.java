@@ -39,7 +39,7 @@ public final class FailureDetails {
         }
         ClusterNode node = facts.view.node(finding.nodes().get(0)).orElseThrow();
         boolean atRisk = node.role() != NodeRole.REPLICA
-                && (failed || (!replied.contains(node.id()) && isReplacedWhileSuspected(node, facts, views)));
+                && (failed || (!replied.contains(node.id()) && isReplacedWhileSuspected(node, views)));
         return atRisk ? FindingCopy.withDetail(finding, Finding.DETAIL_RESTART_RISK, Details.IMPORTING) : finding;
     }
 
@@ -47,7 +47,7 @@ public final class FailureDetails {
      * A TAKEOVER does not wait for the flag {@code fail}. If a view lists the node as a failed member, that finding has
      * the detail instead.
      */
-    private static boolean isReplacedWhileSuspected(ClusterNode node, ViewFacts facts, List<ViewFacts> views) {
+    private static boolean isReplacedWhileSuspected(ClusterNode node, List<ViewFacts> views) {
         return node.slotRangeCount() == 0
                 && views.stream()
                         .flatMap(other -> other.view.node(node.id()).stream())
