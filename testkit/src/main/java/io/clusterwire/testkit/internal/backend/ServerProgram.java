@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -29,6 +30,12 @@ public record ServerProgram(String version, boolean protectsBus) {
     private static final Pattern REDIS_RELEASE = Pattern.compile("Redis server v=(\\d{1,9})\\.(\\d{1,9})\\..*");
     private static final String REDIS_DEVELOPMENT_BUILD = "Redis server v=255.255.255";
     private static final int OUTPUT_LIMIT_SECONDS = 10;
+
+    /** ETXTBSY in the messages of JDK 17 and 25. The text after the number depends on the locale. */
+    private static final Pattern FILE_BUSY = Pattern.compile("error(=|: )26\\b");
+
+    private static final int START_ATTEMPTS = 100;
+    private static final int RETRY_MILLIS = 20;
 
     /** A test of an upgrade may replace the file between two starts of a node. */
     private record Revision(Path file, long modifiedMillis) {}
@@ -85,8 +92,26 @@ public record ServerProgram(String version, boolean protectsBus) {
         }
     }
 
+    /**
+     * Linux runs no file that is open for writing. If another thread starts a process while a program is unpacked, that
+     * process has the file open for a moment.
+     */
+    private static Process start(ProcessBuilder command) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return command.start();
+            } catch (IOException e) {
+                if (attempt == START_ATTEMPTS
+                        || !FILE_BUSY.matcher(String.valueOf(e.getMessage())).find()) {
+                    throw e;
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS));
+            }
+        }
+    }
+
     private static String output(ProcessBuilder command) throws IOException {
-        Process process = command.start();
+        Process process = start(command);
         try (InputStream in = process.getInputStream()) {
             process.getOutputStream().close();
             process.onExit()

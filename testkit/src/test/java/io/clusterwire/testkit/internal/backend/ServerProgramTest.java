@@ -1,16 +1,22 @@
 package io.clusterwire.testkit.internal.backend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +58,35 @@ class ServerProgramTest {
         assertThat(ServerProgram.of(program).protectsBus()).isFalse();
         assertThat(ServerProgram.of(printing("Redis server v=8.12.0")).protectsBus())
                 .isTrue();
+    }
+
+    @Test
+    void aProgramThatIsStillOpenForWritingIsStartedOnceItIsClosed() throws Exception {
+        Path program = printing("Redis server v=8.8.0");
+        FutureTask<ServerProgram> examined = new FutureTask<>(() -> ServerProgram.of(program));
+        Thread thread = new Thread(examined);
+        try (OutputStream writer = Files.newOutputStream(program, StandardOpenOption.APPEND)) {
+            writer.write('\n');
+            thread.start();
+            while (thread.isAlive() && thread.getState() != Thread.State.TIMED_WAITING) {
+                thread.join(1);
+            }
+        }
+
+        assertThat(examined.get().version()).isEqualTo("Redis server v=8.8.0");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aProgramThatStaysOpenForWritingFailsWithTheCause() throws IOException {
+        Path program = printing("Redis server v=8.8.0");
+        try (OutputStream writer = Files.newOutputStream(program, StandardOpenOption.APPEND)) {
+            writer.write('\n');
+
+            assertThatThrownBy(() -> ServerProgram.of(program))
+                    .isInstanceOf(UncheckedIOException.class)
+                    .hasMessageContaining(program.toString());
+        }
     }
 
     @ParameterizedTest
