@@ -93,7 +93,9 @@ class UnlinkedReplicaTest {
         String withUnknownThird = twoReplicas.replace("slave " + SixNodes.id(1), "slave " + SixNodes.id(2));
 
         for (String text : new String[] {twoReplicas, withUnknownThird}) {
-            assertThat(nodes(text, "check").out()).contains("192.0.2." + promoted + " -p 6379 CLUSTER FAILOVER");
+            assertThat(nodes(text, "check").out())
+                    .contains("192.0.2." + promoted + " -p 6379 CLUSTER FAILOVER")
+                    .containsIgnoringWhitespaces("can hide the newest copy");
         }
     }
 
