@@ -95,7 +95,8 @@ class UnlinkedReplicaTest {
         for (String text : new String[] {twoReplicas, withUnknownThird}) {
             assertThat(nodes(text, "check").out())
                     .contains("192.0.2." + promoted + " -p 6379 CLUSTER FAILOVER")
-                    .containsIgnoringWhitespaces("can hide the newest copy");
+                    .containsIgnoringWhitespaces(
+                            "can hide the newest copy, so then compare the data, not only the number of keys");
         }
     }
 

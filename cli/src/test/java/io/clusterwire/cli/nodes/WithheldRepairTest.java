@@ -112,6 +112,12 @@ class WithheldRepairTest extends MockedScripts {
     }
 
     @Test
+    void shouldAdviseToRestoreTheFormerPrimaryOfAReplicaThatHasChangedShards() {
+        assertThat(repair(emptyPrimary()))
+                .containsSubsequence("its former primary owns the keys", "only if it is empty", "Stop the primary");
+    }
+
+    @Test
     void shouldKeepAWithheldMoveApartFromTheRepairOfAnother() {
         String dump = withMove(withMove(emptyPrimary(), 1, 2), 2, 3);
 

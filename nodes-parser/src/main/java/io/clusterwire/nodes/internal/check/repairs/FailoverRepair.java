@@ -31,7 +31,8 @@ final class FailoverRepair {
             "Compare the keys of the stray node and of the replica. If the stray node has more, stop, and use the script of --repair.";
     private static final String OFFSETS = "Compare slave_repl_offset: promote the replica with the greatest one."
             + " For those with the same master_replid, compare master_repl_offset instead."
-            + " A slave_repl_offset of 1 can hide the newest copy, so then compare the keys too.";
+            + " A slave_repl_offset of 1 can hide the newest copy, so then compare the data,"
+            + " not only the number of keys.";
     private static final String FORCE =
             "Only if no replica was promoted within a few node timeouts. Loses the writes that this replica has not"
                     + " received.";
