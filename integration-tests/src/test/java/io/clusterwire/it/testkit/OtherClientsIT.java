@@ -77,7 +77,13 @@ class OtherClientsIT extends OtherClients {
             cluster.await("Redisson to follow", () -> map.put("step", "2") != null);
             assertThat(cluster.primaryOf("job").text("HLEN", "{job}:state")).isEqualTo("1");
             cluster.await("the lock to be held", lock::isHeldByCurrentThread);
-            lock.unlock();
+            // Redisson can still fail a call while it replaces its connections to the old primary.
+            cluster.await("the lock to be released", () -> {
+                if (lock.isHeldByCurrentThread()) {
+                    lock.unlock();
+                }
+                return !lock.isLocked();
+            });
             assertThat(cluster.primaryOf("job").text("EXISTS", "{job}:lock")).isEqualTo("0");
         } finally {
             client.shutdown();
