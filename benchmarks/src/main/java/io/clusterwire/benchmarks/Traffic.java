@@ -31,7 +31,7 @@ final class Traffic {
     private static int count(String kind) {
         return switch (kind) {
             case "large" -> TrafficTiming.BATCH;
-            case "ascii", "chinese" -> MANY / 16;
+            case "ascii", "chinese", "mediumBytes" -> MANY / 16;
             default -> MANY;
         };
     }
@@ -69,11 +69,13 @@ final class Traffic {
         for (int i = 0; i < commands.length; i++) {
             String key = "user:" + random.nextInt(1_000_000) + ":" + ascii(2, 16);
             commands[i] = switch (kind) {
-                case "get" -> new String[] {key};
+                case "get", "getBytes" -> new String[] {key};
                 case "set" -> new String[] {key, ascii(4, 200), "EX", Integer.toString(random.nextInt(1, 86_400))};
                 case "ascii" -> new String[] {key, ascii(1000, 3000)};
                 case "chinese" -> new String[] {key, text(1000, 3000, 0.1)};
                 case "large" -> new String[] {key, ascii(50_000, 150_000)};
+                case "setBytes" -> new String[] {key, ascii(4, 200)};
+                case "mediumBytes" -> new String[] {key, ascii(1000, 5000)};
                 default -> throw new IllegalArgumentException("kind of command: " + kind);
             };
         }

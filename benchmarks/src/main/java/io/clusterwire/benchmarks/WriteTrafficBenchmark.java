@@ -3,6 +3,7 @@ package io.clusterwire.benchmarks;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.resp.RespWriter;
+import io.lettuce.core.codec.ByteArrayCodec;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.output.StatusOutput;
 import io.lettuce.core.protocol.CommandArgs;
@@ -21,27 +22,34 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullUnmarked;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.TearDown;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol;
+import redis.clients.jedis.args.Rawable;
 import redis.clients.jedis.util.RedisOutputStream;
 
 /**
- * Writes the commands of {@link Traffic} from strings into a buffer that is large enough. Other libraries also create
- * the objects that their callers need for each command. Jedis flushes once for a batch, as in a pipeline.
+ * Writes the commands of {@link Traffic} into a buffer that is large enough. The arguments are arrays in the kinds
+ * that end in {@code Bytes}, and strings in the others. Other libraries also create the objects that their callers need
+ * for each command. Jedis flushes once for a batch, as in a pipeline.
  */
 @NullUnmarked
 public class WriteTrafficBenchmark extends TrafficTiming {
     private static final int CAPACITY = 4 << 20;
+    private static final byte[] GET = "GET".getBytes(UTF_8);
+    private static final byte[] SET = "SET".getBytes(UTF_8);
 
-    @Param({"get", "set", "ascii", "chinese", "large"})
+    @Param({"get", "set", "ascii", "chinese", "large", "getBytes", "setBytes", "mediumBytes"})
     public String kind;
 
     private boolean isGet;
+    private boolean isBytes;
     private String[][] commands;
+    private byte[][][] encodedCommands;
     private int next;
     private ByteBuf out;
     private final RespWriter writer = new RespWriter();
@@ -65,9 +73,18 @@ public class WriteTrafficBenchmark extends TrafficTiming {
 
     @Override
     void prepare(String work) {
-        isGet = work.equals("get");
+        isGet = work.startsWith("get");
+        isBytes = work.endsWith("Bytes");
         commands = new Traffic().arguments(work);
+        if (isBytes) {
+            encodedCommands =
+                    Stream.of(commands).map(WriteTrafficBenchmark::encode).toArray(byte[][][]::new);
+        }
         out = buffer.equals("heap") ? Unpooled.buffer(CAPACITY) : ByteBufAllocator.DEFAULT.directBuffer(CAPACITY);
+    }
+
+    private static byte[][] encode(String[] arguments) {
+        return Stream.of(arguments).map(text -> text.getBytes(UTF_8)).toArray(byte[][]::new);
     }
 
     @TearDown
@@ -81,12 +98,36 @@ public class WriteTrafficBenchmark extends TrafficTiming {
     }
 
     private String[] nextArguments() {
+        return commands[nextIndex()];
+    }
+
+    private byte[][] nextBytes() {
+        return encodedCommands[nextIndex()];
+    }
+
+    private int nextIndex() {
         next = next == commands.length ? 1 : next + 1;
-        return commands[next - 1];
+        return next - 1;
     }
 
     @Benchmark
     public ByteBuf ours() {
+        return isBytes ? oursFromBytes() : oursFromText();
+    }
+
+    private ByteBuf oursFromBytes() {
+        writer.wrap(out.clear());
+        for (int i = 0; i < BATCH; i++) {
+            byte[][] arguments = nextBytes();
+            writer.command(1 + arguments.length).argument(isGet ? GET : SET);
+            for (byte[] argument : arguments) {
+                writer.argument(argument);
+            }
+        }
+        return out;
+    }
+
+    private ByteBuf oursFromText() {
         writer.wrap(out.clear());
         for (int i = 0; i < BATCH; i++) {
             String[] arguments = nextArguments();
@@ -100,6 +141,24 @@ public class WriteTrafficBenchmark extends TrafficTiming {
 
     @Benchmark
     public ByteBuf jedis() throws IOException {
+        return isBytes ? jedisFromBytes() : jedisFromText();
+    }
+
+    private ByteBuf jedisFromBytes() throws IOException {
+        out.clear();
+        for (int i = 0; i < BATCH; i++) {
+            CommandArguments command = new CommandArguments(isGet ? Protocol.Command.GET : Protocol.Command.SET);
+            for (byte[] argument : nextBytes()) {
+                Rawable uncopied = () -> argument; // add(byte[]) would copy the array.
+                command.add(uncopied);
+            }
+            Protocol.sendCommand(jedis, command);
+        }
+        jedis.flush();
+        return out;
+    }
+
+    private ByteBuf jedisFromText() throws IOException {
         out.clear();
         for (int i = 0; i < BATCH; i++) {
             CommandArguments command = new CommandArguments(isGet ? Protocol.Command.GET : Protocol.Command.SET);
@@ -114,6 +173,24 @@ public class WriteTrafficBenchmark extends TrafficTiming {
 
     @Benchmark
     public ByteBuf lettuce() {
+        return isBytes ? lettuceFromBytes() : lettuceFromText();
+    }
+
+    private ByteBuf lettuceFromBytes() {
+        out.clear();
+        for (int i = 0; i < BATCH; i++) {
+            CommandArgs<byte[], byte[]> arguments = new CommandArgs<>(ByteArrayCodec.INSTANCE);
+            for (byte[] argument : nextBytes()) {
+                arguments.add(argument);
+            }
+            CommandType type = isGet ? CommandType.GET : CommandType.SET;
+            new io.lettuce.core.protocol.Command<>(type, new StatusOutput<>(ByteArrayCodec.INSTANCE), arguments)
+                    .encode(out);
+        }
+        return out;
+    }
+
+    private ByteBuf lettuceFromText() {
         out.clear();
         for (int i = 0; i < BATCH; i++) {
             CommandArgs<String, String> arguments = new CommandArgs<>(StringCodec.UTF8);
@@ -129,6 +206,22 @@ public class WriteTrafficBenchmark extends TrafficTiming {
 
     @Benchmark
     public ByteBuf vertx() {
+        return isBytes ? vertxFromBytes() : vertxFromText();
+    }
+
+    private ByteBuf vertxFromBytes() {
+        out.clear();
+        for (int i = 0; i < BATCH; i++) {
+            Request request = Request.cmd(isGet ? Command.GET : Command.SET);
+            for (byte[] argument : nextBytes()) {
+                request.arg(argument);
+            }
+            out.writeBytes(((BufferInternal) ((RequestImpl) request).encode()).getByteBuf());
+        }
+        return out;
+    }
+
+    private ByteBuf vertxFromText() {
         out.clear();
         for (int i = 0; i < BATCH; i++) {
             Request request = Request.cmd(isGet ? Command.GET : Command.SET);
@@ -142,6 +235,24 @@ public class WriteTrafficBenchmark extends TrafficTiming {
 
     @Benchmark
     public ByteBuf nettyCodecRedis() {
+        return isBytes ? nettyCodecRedisFromBytes() : nettyCodecRedisFromText();
+    }
+
+    private ByteBuf nettyCodecRedisFromBytes() {
+        out.clear();
+        for (int i = 0; i < BATCH; i++) {
+            byte[][] arguments = nextBytes();
+            List<RedisMessage> children = new ArrayList<>(1 + arguments.length);
+            children.add(bulk(isGet ? GET : SET));
+            for (byte[] argument : arguments) {
+                children.add(bulk(argument));
+            }
+            netty.encode(new ArrayRedisMessage(children), out);
+        }
+        return out;
+    }
+
+    private ByteBuf nettyCodecRedisFromText() {
         out.clear();
         for (int i = 0; i < BATCH; i++) {
             String[] arguments = nextArguments();
@@ -156,6 +267,10 @@ public class WriteTrafficBenchmark extends TrafficTiming {
     }
 
     private static RedisMessage bulk(String text) {
-        return new FullBulkStringRedisMessage(Unpooled.wrappedBuffer(text.getBytes(UTF_8)));
+        return bulk(text.getBytes(UTF_8));
+    }
+
+    private static RedisMessage bulk(byte[] bytes) {
+        return new FullBulkStringRedisMessage(Unpooled.wrappedBuffer(bytes));
     }
 }

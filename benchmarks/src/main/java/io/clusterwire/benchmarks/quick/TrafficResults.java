@@ -48,7 +48,10 @@ final class TrafficResults {
             new Kind(Group.WRITING, "set", "write SET EX, 4 to 200 characters"),
             new Kind(Group.WRITING, "ascii", "write SET, 1 to 3 kB of ASCII"),
             new Kind(Group.WRITING, "chinese", "the same, a tenth of it Chinese"),
-            new Kind(Group.WRITING, "large", "write SET, 50 to 150 kB of ASCII"));
+            new Kind(Group.WRITING, "large", "write SET, 50 to 150 kB of ASCII"),
+            new Kind(Group.WRITING, "getBytes", "write GET from byte[]"),
+            new Kind(Group.WRITING, "setBytes", "write SET, 4 to 200 bytes from byte[]"),
+            new Kind(Group.WRITING, "mediumBytes", "write SET, 1 to 5 kB from byte[]"));
 
     /** The number of kinds. */
     static final int SIZE = KINDS.size();
