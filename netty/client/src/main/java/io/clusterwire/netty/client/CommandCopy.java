@@ -16,11 +16,6 @@ final class CommandCopy {
 
     private static final String NO_NAME = "INVALID";
     private static final int LONGEST_NAME = 64;
-    private static final int LONG_TEXT = 4096;
-
-    /** A longer text gets no temporary copy, which the limits for the heap do not count. */
-    private static final int LONGEST_COPIED_TEXT = 1 << 20;
-
     private static final double LARGEST_WHOLE = 0x1p63;
 
     /** {@code $n CR LF} and {@code CR LF} */
@@ -118,29 +113,17 @@ final class CommandCopy {
     }
 
     void writeTo(RespWriter writer) {
-        if (words instanceof String[] texts && length < LONG_TEXT) {
+        if (words instanceof String[] texts) {
             writer.command(texts);
             return;
         }
         writer.command(words.length);
         for (Object word : words) {
             if (word instanceof String text) {
-                write(text, writer);
+                writer.argument(text);
             } else {
                 writer.argument((byte[]) word);
             }
-        }
-    }
-
-    /**
-     * The writer allocates nothing, and therefore encodes a long text twice: first for its length. The JDK encodes it
-     * once, and only copies ASCII. The row "SET 100 kB as text" of {@code clients.sh} shows the gain.
-     */
-    private static void write(String text, RespWriter writer) {
-        if (text.length() >= LONG_TEXT && text.length() <= LONGEST_COPIED_TEXT) {
-            writer.argument(text.getBytes(UTF_8));
-        } else {
-            writer.argument(text);
         }
     }
 }
