@@ -151,14 +151,16 @@ public final class CommandParser {
     /** {@return the data that a command or transaction uses} */
     public Footprint footprint(ByteBuf commands) {
         Set<String> keys = new LinkedHashSet<>();
+        Set<String> channels = new LinkedHashSet<>();
         boolean isOpen = false;
         while (commands.isReadable()) {
             next(commands);
-            Footprint one = Footprint.of(command());
+            Footprint one = Footprint.of(command(), usesChannels());
             keys.addAll(one.keys());
+            channels.addAll(one.channels());
             isOpen |= one.isOpen();
         }
-        return new Footprint(keys, isOpen);
+        return new Footprint(keys, channels, isOpen);
     }
 
     /** {@return the command that was read last, with other words from an argument on} */
@@ -205,9 +207,9 @@ public final class CommandParser {
             count++;
             ResendRule rule = routing.resendRule();
             strictest = rule.compareTo(strictest) > 0 ? rule : strictest;
-            Footprint footprint = Footprint.of(command());
+            Footprint footprint = Footprint.of(command(), usesChannels());
             isOpen |= footprint.isOpen();
-            for (String key : footprint.keys()) {
+            for (String key : footprint.names()) {
                 if (!routing.isReplicaAllowed()) {
                     written.add(key);
                 }

@@ -9,21 +9,34 @@ import java.util.Set;
  * The data that a command or transaction uses.
  *
  * @param keys the keys that it names, one character for each byte
+ * @param channels the shard channels that it names, in the same form. A script can use a name as key and as channel
  * @param isOpen whether it may use other keys of its slot too: a script, SORT with patterns, an unknown command
  */
-public record Footprint(Set<String> keys, boolean isOpen) {
-    static Footprint of(CommandCursor command) {
-        Set<String> keys = new LinkedHashSet<>();
+public record Footprint(Set<String> keys, Set<String> channels, boolean isOpen) {
+    static Footprint of(CommandCursor command, boolean usesChannels) {
+        Set<String> names = new LinkedHashSet<>();
         for (int i = 0; i < command.keyCount(); i++) {
-            keys.add(CommandParser.text(command, command.keyArgument(i)));
+            names.add(CommandParser.text(command, command.keyArgument(i)));
         }
         CommandInfo info = command.info();
+        boolean mayPublish = info == null || info.isScript();
         return new Footprint(
-                keys,
+                usesChannels ? Set.of() : names,
+                usesChannels || mayPublish ? names : Set.of(),
                 info == null
                         || info.isScript()
                         || info.name().startsWith("sort")
                         || command.keyCount() < 0
-                        || (keys.isEmpty() && (info.isWrite() || info.isReadOnly())));
+                        || (names.isEmpty() && (info.isWrite() || info.isReadOnly())));
+    }
+
+    /** {@return the keys and the channels, which both decide the route} */
+    public Set<String> names() {
+        if (channels.isEmpty()) {
+            return keys;
+        }
+        Set<String> names = new LinkedHashSet<>(keys);
+        names.addAll(channels);
+        return names;
     }
 }

@@ -93,7 +93,7 @@ public final class CacheInvalidation {
     }
 
     public Set<String> keys(CoreCall call) {
-        return parser.footprint(call.command()).keys();
+        return parser.footprint(call.command()).names();
     }
 
     public void invalidate(Collection<String> keys) {

@@ -4,6 +4,7 @@ import io.clusterwire.client.internal.command.Footprint;
 import io.clusterwire.client.internal.state.CoreCall;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 
 /** The commands of a held slot that were executed, or may have been. Earlier ones that conflict are overtaken. */
 final class ExecutedCommands {
@@ -23,6 +24,7 @@ final class ExecutedCommands {
     }
 
     private final Map<String, Latest> byKey = new HashMap<>();
+    private final Map<String, Latest> byChannel = new HashMap<>();
     private final Latest all = new Latest();
     private final Latest open = new Latest();
 
@@ -31,9 +33,13 @@ final class ExecutedCommands {
         if (footprint.isOpen()) {
             open.add(call);
         }
-        footprint
-                .keys()
-                .forEach(key -> byKey.computeIfAbsent(key, name -> new Latest()).add(call));
+        add(call, footprint.keys(), byKey);
+        add(call, footprint.channels(), byChannel);
+    }
+
+    private static void add(CoreCall call, Set<String> names, Map<String, Latest> byName) {
+        names.forEach(
+                name -> byName.computeIfAbsent(name, absent -> new Latest()).add(call));
     }
 
     boolean hasLaterThan(CoreCall call) {
@@ -43,10 +49,14 @@ final class ExecutedCommands {
     boolean overtakes(CoreCall call, Footprint footprint) {
         // While a slot is on two nodes, a script can rely only on the keys that it names.
         boolean namedOnly = (call.asked() != null || call.attempts().hasMetMigration())
-                && !footprint.keys().isEmpty();
+                && !footprint.names().isEmpty();
         if (!namedOnly && (footprint.isOpen() ? all : open).overtakes(call)) {
             return true;
         }
-        return footprint.keys().stream().map(byKey::get).anyMatch(latest -> latest != null && latest.overtakes(call));
+        return overtakes(call, footprint.keys(), byKey) || overtakes(call, footprint.channels(), byChannel);
+    }
+
+    private static boolean overtakes(CoreCall call, Set<String> names, Map<String, Latest> byName) {
+        return names.stream().map(byName::get).anyMatch(latest -> latest != null && latest.overtakes(call));
     }
 }

@@ -65,12 +65,12 @@ final class SessionRouting {
         }
         if (asked != null) {
             session.follow(asked);
-            session.moved(parser.footprint(call.command()).keys(), timers.now());
+            session.moved(parser.footprint(call.command()).names(), timers.now());
         }
         Shard owner = cluster.owner(session.slot());
         if (session.importer() != null && owner != null && owner.primary() != session.importer()) {
             Set<String> keys =
-                    new LinkedHashSet<>(parser.footprint(call.command()).keys());
+                    new LinkedHashSet<>(parser.footprint(call.command()).names());
             keys.removeIf(key -> session.hasMoved(key, timers.now() - LOCATION_TIME));
             if (!keys.isEmpty()) {
                 locate(keys, owner.primary(), call, session);
@@ -127,7 +127,7 @@ final class SessionRouting {
         connections.add(link, call);
         if (session.isBlocked()
                 || (call.traits().isBlocking()
-                        && parser.footprint(call.command()).keys().isEmpty())) {
+                        && parser.footprint(call.command()).names().isEmpty())) {
             endings.leaveOrder(call);
         }
     }
