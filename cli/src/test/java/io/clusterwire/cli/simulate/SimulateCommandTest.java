@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SimulateCommandTest {
     private static final String PRIMARY = "07c37dfeb235213a872192d90877d0cd55635b91";
     private static final String REPLICA = "67ed2db8d677e59ec4a4cefb06858cf2a1a89fa1";
+    private static final String RUNNING = "starts with that node running";
     private static final String DUMP = """
             07c37dfeb235213a872192d90877d0cd55635b91 10.0.0.1:6379@16379 myself,master - 0 0 1 connected 0-5460
             67ed2db8d677e59ec4a4cefb06858cf2a1a89fa1 10.0.0.2:6379@16379 slave 07c37dfeb235213a872192d90877d0cd55635b91 0 0 1 connected
@@ -240,7 +241,59 @@ class SimulateCommandTest {
 
         assertThat(run.status()).isEqualTo(ExitStatus.FINDINGS);
         assertThat(run.out()).contains("again in 0 of 3 runs");
-        assertThat(run.err()).contains("10.0.0.2:6379", "unable to take over");
+        assertThat(run.err()).contains("10.0.0.2:6379", "unable to take over, but servers may still elect it");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nofailover", "fail"})
+    void shouldNotSayThatServersMayElectAReplicaWithThisFlag(String flag) throws IOException {
+        CliRun run = simulateText(DUMP.replace("slave", "slave," + flag)
+                + "10.0.0.2:6379> info replication\nrole:slave\nmaster_link_status:down\n");
+
+        assertThat(run.err()).contains("unable to take over").doesNotContain("elect");
+    }
+
+    @Test
+    void shouldNameEachNodeThatMayHaveJustStopped() throws IOException {
+        String stopped = DUMP.replace("1 connected\n", "1 disconnected\n").replace("3 connected", "3 disconnected");
+
+        CliRun run = simulateText(stopped, "--fail", PRIMARY);
+
+        assertThat(run.status()).isZero();
+        assertThat(run.err())
+                .containsOnlyOnce("10.0.0.2:6379")
+                .containsOnlyOnce("10.0.0.3:6379")
+                .contains(RUNNING);
+        assertThat(simulate("--fail", PRIMARY).err()).doesNotContain(RUNNING);
+    }
+
+    @Test
+    void shouldNameAReplicaThatOnlyTheClientCouldNotReach() throws IOException {
+        CliRun run = simulateText(DUMP + "Could not connect to Redis at 10.0.0.2:6379: Connection timed out\n");
+
+        assertThat(run.err()).contains("10.0.0.2:6379").containsOnlyOnce(RUNNING);
+    }
+
+    @Test
+    void shouldNameAReplicaThatOnlyAnotherViewSuspects() throws IOException {
+        String other =
+                DUMP.replace("myself,", "").replace("16380 ", "16380 myself,").replace("slave", "slave,fail?");
+
+        CliRun run = simulateText(DUMP + "\n" + other, "--fail", PRIMARY);
+
+        assertThat(run.status()).isZero();
+        assertThat(run.err()).contains("10.0.0.2:6379").containsOnlyOnce(RUNNING);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fail", "fail?", "noaddr", "handshake"})
+    void shouldNotClaimToRunANodeWithThisFlag(String flag) throws IOException {
+        String down = DUMP.replace("1 connected\n", "1 disconnected\n").replace("slave", "slave," + flag);
+
+        CliRun run = simulateText(down, "--fail", PRIMARY);
+
+        assertThat(run.out()).contains("again in 0 of 3 runs");
+        assertThat(run.err()).doesNotContain(RUNNING);
     }
 
     @ParameterizedTest
@@ -260,8 +313,8 @@ class SimulateCommandTest {
         CliRun run = simulateText(DUMP.replace("myself,master", "master," + flag));
 
         assertThat(run.status()).isZero();
-        assertThat(run.err()).containsOnlyOnce("whether a replica takes over");
-        assertThat(simulateText(DUMP.replace("slave", "slave," + flag)).err()).doesNotContain("may elect");
+        assertThat(run.err()).containsOnlyOnce("may recover differently");
+        assertThat(simulateText(DUMP.replace("slave", "slave," + flag)).err()).doesNotContain("differently");
     }
 
     @Test

@@ -1,0 +1,105 @@
+package io.clusterwire.cli.simulate;
+
+import io.clusterwire.cli.console.EscapedText;
+import io.clusterwire.cli.console.Terminal;
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.ClusterView;
+import io.clusterwire.nodes.check.CheckReport;
+import io.clusterwire.nodes.check.Finding;
+import io.clusterwire.nodes.dump.Observation;
+import io.clusterwire.nodes.dump.Trouble;
+import io.clusterwire.nodes.internal.check.facts.Details;
+import io.clusterwire.slot.NodeId;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Says on standard error where the simulation of a view can differ from what the servers do. */
+record DumpWarnings(CheckReport report, ClusterView view, Terminal terminal) {
+    private static final Set<String> UNREACHABLE =
+            Set.of(Finding.FAILED_PRIMARY, Finding.SUSPECTED, Finding.NO_ADDRESS);
+
+    /** A node that has just stopped has no flag yet, or has one only in other views. */
+    private static final Set<String> POSSIBLY_DOWN = Set.of(
+            Finding.LINK_DOWN,
+            Finding.REPORTED_TROUBLE,
+            Finding.SUSPECTED,
+            Finding.FAILED_MEMBER,
+            Finding.FAILED_PRIMARY,
+            Finding.NO_ADDRESS);
+
+    private static final String RUNNING =
+            " The simulation starts with that node running. If it is down, include it in --fail.";
+
+    void print(Collection<Observation> observations) {
+        findings(Set.of(Finding.REPLICA_NOT_SYNCED))
+                .forEach(finding -> terminal.complain(finding.message() + " " + election(finding.nodes())));
+        warnOfFirst(findings(Set.of(Finding.OPEN_SLOT)), "The simulation ignores open slots and their moved keys.");
+        Map<NodeId, String> doubts = possiblyDown(observations);
+        warnOfFirst(
+                findings(UNREACHABLE).filter(finding -> finding.nodes().stream().noneMatch(doubts::containsKey)),
+                "The servers may recover differently.");
+        doubts.values().stream().distinct().forEach(evidence -> terminal.complain(evidence + RUNNING));
+    }
+
+    /** The nodes that run in the simulation but may be down, each with a sentence that says why. */
+    private Map<NodeId, String> possiblyDown(Collection<Observation> observations) {
+        Map<NodeId, String> doubts = new LinkedHashMap<>();
+        findings(POSSIBLY_DOWN)
+                .filter(finding -> !finding.details().containsKey(Details.REPLIED))
+                .forEach(finding ->
+                        running(finding.nodes()).forEach(node -> doubts.putIfAbsent(node.id(), finding.message())));
+        // A replica that hangs keeps its links, and the finding about a failed connection to it names no node.
+        Set<String> silent = observations.stream()
+                .flatMap(observation -> observation.dump().context().troubles().stream())
+                .filter(trouble -> trouble.kind() == Trouble.Kind.UNREACHABLE)
+                .flatMap(trouble -> Stream.ofNullable(trouble.node()))
+                .map(address -> address.host() + ":" + address.port())
+                .collect(Collectors.toSet());
+        for (ClusterNode node : view.nodes()) {
+            Stream.of(node.host(), node.hostname())
+                    .map(host -> host + ":" + node.portOrTlsPort())
+                    .filter(address -> silent.contains(address) && runs(node))
+                    .forEach(address -> doubts.putIfAbsent(
+                            node.id(), "The input reports that " + EscapedText.show(address) + " was unreachable."));
+        }
+        return doubts;
+    }
+
+    /** What is assumed about a replica that may lack writes. */
+    private String election(List<NodeId> replica) {
+        if (replica.isEmpty()) {
+            return "The text does not show which, so the simulation ignores this.";
+        }
+        return running(replica).anyMatch(node -> !node.hasFlag(ClusterNode.NOFAILOVER))
+                ? "It is simulated as unable to take over, but servers may still elect it."
+                : "It is simulated as unable to take over.";
+    }
+
+    private Stream<ClusterNode> running(List<NodeId> ids) {
+        return ids.stream().flatMap(id -> view.node(id).stream()).filter(DumpWarnings::runs);
+    }
+
+    /** Whether a node runs when the simulation starts. */
+    private static boolean runs(ClusterNode node) {
+        return node.portOrTlsPort() != 0
+                && Stream.of(ClusterNode.FAIL, ClusterNode.SUSPECTED, ClusterNode.NOADDR, ClusterNode.HANDSHAKE)
+                        .noneMatch(node::hasFlag);
+    }
+
+    /** Prints the first of the findings that concerns slots. */
+    private void warnOfFirst(Stream<Finding> findings, String assumption) {
+        findings.filter(finding -> !finding.slots().isEmpty())
+                .findFirst()
+                .ifPresent(finding ->
+                        terminal.complain(finding.message() + " " + assumption + " See clusterwire nodes check."));
+    }
+
+    private Stream<Finding> findings(Set<String> codes) {
+        return report.findings().filter(finding -> codes.contains(finding.code()));
+    }
+}
