@@ -9,10 +9,14 @@ import io.clusterwire.nodes.dump.Observation;
 import io.clusterwire.nodes.internal.ShellScript;
 import io.clusterwire.nodes.internal.ShellWords;
 import io.clusterwire.nodes.internal.check.facts.Details;
+import io.clusterwire.nodes.internal.check.repairs.RepairPlan;
+import io.clusterwire.nodes.internal.check.repairs.WithheldMeets;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes the repairs of a diagnosis as a shell script: the steps, and then the functions that they use. */
 final class RepairScript {
@@ -50,6 +54,16 @@ final class RepairScript {
         # DEL is for the second copy of a key that two nodes have (BUSYKEY), never for the copy that clients read.
         # Password: set REDISCLI_AUTH.
         """;
+    private static final String IF_DISCARDED = """
+        # These steps need --discard. They run first but have the last numbers, so --skip means the same without them.
+        if [ "$may_meet" = yes ]; then
+        """;
+    private static final String INCOMPLETE = """
+        # A dry run succeeds, so that "sh repair.sh && sh repair.sh --allow RISK" reaches the steps.
+        [ -n "$allow" ] || exit 0
+        say "The repair is incomplete: the first lines say what is withheld." >&2
+        exit 1
+        """;
     private static final String NO_COMMAND =
             "No command to run. clusterwire nodes check without --repair prints the state and the advice.";
     private static final List<String> FILES = List.of(
@@ -81,30 +95,78 @@ final class RepairScript {
     }
 
     static String of(Diagnosis diagnosis, Collection<Observation> observations) {
+        CheckReport report = diagnosis.report();
         List<Diagnosis.Action> actions = diagnosis.actions();
-        String warning = warning(diagnosis.report());
-        if (actions.isEmpty()) {
-            return "#!/bin/sh\n" + warning + print(NO_COMMAND);
+        WithheldMeets meets = RepairPlan.of(diagnosis).withheldMeets();
+        List<String> withheld = withheld(report);
+        if (actions.isEmpty() && meets.actions().isEmpty()) {
+            return "#!/bin/sh\n" + warning(report, withheld) + print(NO_COMMAND) + run(report, actions, withheld);
         }
         ShellScript script = functions(diagnosis.cli());
+        String steps = steps(actions, 0, script);
+        String start;
+        if (meets.actions().isEmpty()) {
+            start = warning(report, withheld) + run(report, actions, withheld);
+        } else {
+            steps = IF_DISCARDED + "number=" + actions.size() + "\n" + steps(meets.actions(), actions.size(), script)
+                    + "number=0\nfi\n" + steps;
+            start = runIfDiscarded(report, actions, meets);
+        }
+        return script.write(HEAD + steps + USAGE, KnownCluster.assignments(actions, observations) + start.strip());
+    }
+
+    /** The steps for some actions, whose numbers follow {@code previous}. */
+    private static String steps(List<Diagnosis.Action> actions, int previous, ShellScript script) {
         Map<String, String> changes = new HashMap<>();
-        StringBuilder top = new StringBuilder(HEAD);
-        int number = 0;
+        StringBuilder steps = new StringBuilder();
+        int number = previous;
         for (Diagnosis.Action action : actions) {
-            top.append("# Step " + ++number + "\n")
+            steps.append("# Step " + ++number + "\n")
                     .append(changes.computeIfAbsent(action.name(), script::changes))
                     .append("\nstep " + action.risk() + " "
                             + word(action.summary().replace("…", "...")))
                     .append(" \\\n    " + (action.onlyIfGone() ? "if_gone " : "") + action.name());
-            action.arguments().forEach(argument -> top.append(' ').append(word(argument)));
-            top.append('\n');
+            action.arguments().forEach(argument -> steps.append(' ').append(word(argument)));
+            steps.append('\n');
+        }
+        return steps.toString();
+    }
+
+    /** Commands that run the actions, and exit with 1 if the repairs of some codes stay withheld. */
+    private static String run(CheckReport report, List<Diagnosis.Action> actions, List<String> withheld) {
+        if (actions.isEmpty()) {
+            return withheld.isEmpty() ? "" : "exit 1\n";
         }
         boolean losing = actions.stream().anyMatch(action -> action.risk() == Risk.DATA_LOSS);
-        String start = "run_steps " + actions.size() + " " + (losing ? Risk.DATA_LOSS : Risk.OUTAGE);
-        if (diagnosis.report().findings().anyMatch(each -> each.details().containsKey(Finding.DETAIL_RESTART_RISK))) {
-            start += "\n[ \"$gone\" = yes ] || say \"$restart_advice\"";
+        String commands = "run_steps " + actions.size() + " " + (losing ? Risk.DATA_LOSS : Risk.OUTAGE) + "\n";
+        if (report.findings().anyMatch(each -> each.details().containsKey(Finding.DETAIL_RESTART_RISK))) {
+            commands += "[ \"$gone\" = yes ] || say \"$restart_advice\"\n";
         }
-        return script.write(top + USAGE, KnownCluster.assignments(actions, observations) + warning + start);
+        return withheld.isEmpty() ? commands : commands + INCOMPLETE;
+    }
+
+    /** Commands that run the actions, and the withheld MEETs too if the operator has given up each only copy. */
+    private static String runIfDiscarded(CheckReport report, List<Diagnosis.Action> actions, WithheldMeets meets) {
+        List<Diagnosis.Action> all =
+                Stream.concat(meets.actions().stream(), actions.stream()).toList();
+        List<String> withheld = withheld(report);
+        List<String> remaining =
+                withheld.stream().filter(code -> !meets.codes().contains(code)).toList();
+        List<String> replicas =
+                meets.replicas().stream().map(RepairScript::word).toList();
+        String discarding = print("--discard gives up the only copy of a shard. The dump shows:")
+                + messages(onlyCopies(report))
+                + (remaining.isEmpty() ? "" : print(refusal(remaining) + " Collect again when the nodes have met."))
+                + run(report, all, remaining);
+        String keeping = warning(report, withheld)
+                + print("To give up these keys, as in a cache, and let the nodes meet, add --allow data-loss --discard "
+                        + String.join(" --discard ", replicas))
+                + run(report, actions, withheld);
+        return "if all_discarded " + String.join(" ", replicas) + "; then\n"
+                + ("may_meet=yes\n" + discarding).indent(4)
+                + "else\n"
+                + ("may_meet=no\n" + keeping).indent(4)
+                + "fi\n";
     }
 
     /** The codes of the findings whose repair the script lacks because a replica has the only copy. */
@@ -118,20 +180,31 @@ final class RepairScript {
     }
 
     /** Commands that print which replicas have the only copy of a shard, and the remedy. */
-    private static String warning(CheckReport report) {
-        List<Finding> replicas = report.findings()
-                .filter(finding -> finding.details().containsKey(Details.ONLY_COPY))
-                .toList();
+    private static String warning(CheckReport report, List<String> withheld) {
+        List<Finding> replicas = onlyCopies(report);
         if (replicas.isEmpty()) {
             return "";
         }
-        List<String> withheld = withheld(report);
         String heading = withheld.isEmpty()
                 ? "Before any repair, decide whether to keep the only copy of a shard."
-                : "The repair of " + String.join(" and ", withheld) + " is withheld, because it can lose keys.";
-        StringBuilder commands = new StringBuilder(print(heading + " The dump shows:"));
-        replicas.forEach(replica -> commands.append(print("  " + replica.message())));
-        return commands + print("  " + replicas.get(0).advice());
+                : refusal(withheld);
+        return print(heading + " The dump shows:")
+                + messages(replicas)
+                + print("  " + replicas.get(0).advice());
+    }
+
+    private static String refusal(List<String> withheld) {
+        return "The repair of " + String.join(" and ", withheld) + " is withheld, because it can lose keys.";
+    }
+
+    private static List<Finding> onlyCopies(CheckReport report) {
+        return report.findings()
+                .filter(finding -> finding.details().containsKey(Details.ONLY_COPY))
+                .toList();
+    }
+
+    private static String messages(List<Finding> findings) {
+        return findings.stream().map(finding -> print("  " + finding.message())).collect(Collectors.joining());
     }
 
     private static String print(String line) {

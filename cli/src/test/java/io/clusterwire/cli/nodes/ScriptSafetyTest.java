@@ -105,6 +105,16 @@ class ScriptSafetyTest extends MockedScripts {
         assertThat(run(plan(HEALTHY), HEALTHY, DOWN).out()).startsWith("This is not a dry run");
     }
 
+    @Test
+    void shouldAdviseABackupInEachDryRunThatCanLoseData() throws Exception {
+        CliRun stopped = run(repair(FAILED), HEALTHY, "");
+
+        assertThat(stopped.status()).isOne();
+        assertThat(stopped.out()).containsOnlyOnce("send BGSAVE");
+        assertThat(run(repair(FAILED), FAILED, DOWN).out()).containsOnlyOnce("send BGSAVE");
+        assertThat(run(repair(OPEN), OPEN, "").out()).doesNotContain("BGSAVE");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         valkey-cli --tls --cacert "my ca.pem"    | valkey-cli --tls --cacert 'my ca.pem'

@@ -58,7 +58,7 @@ class UnlinkedReplicaTest {
                         .contains("(66666666) has 20 keys, but its primary has none", "send SAVE", "Do not reconnect")
                         .doesNotContain("CLUSTER MEET 1", "REPLICATE");
             }
-            assertThat(nodes(dump, "check", "--repair").out()).contains("No command to run");
+            assertThat(nodes(dump, "check", "--repair").out()).contains("if all_discarded ");
         }
     }
 
@@ -77,8 +77,10 @@ class UnlinkedReplicaTest {
                         role.formatted(23), "$0master_replid2:" + history + "\nsecond_repl_offset:" + firstNew + "\n")
                 .replaceFirst(role.formatted(26), "$0master_replid:a\nmaster_repl_offset:100\n");
 
-        assertThat(nodes(dump, "check", "--repair").out().contains("meet_if_there"))
-                .isEqualTo(isRepaired);
+        String script = nodes(dump, "check", "--repair").out();
+
+        assertThat(script).contains("    meet_if_there ");
+        assertThat(script.contains("if all_discarded ")).isEqualTo(!isRepaired);
     }
 
     @ParameterizedTest

@@ -3,6 +3,7 @@ package io.clusterwire.cli.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.cli.CliRun;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A script that lacks a repair because a replica has the only copy says so, and how to keep the keys. */
 @DisabledOnOs(OS.WINDOWS)
 class WithheldRepairTest extends MockedScripts {
+    private static final String DATA_LOSS = "--allow=data-loss";
     private static final String WITHHELD = "The repair of address-differs is withheld";
     private static final String ONLY_COPY = ") has 20 keys, but its primary has none";
 
@@ -39,9 +41,9 @@ class WithheldRepairTest extends MockedScripts {
     void shouldNameEachReplicaAndGiveTheAdviceOnce() throws Exception {
         CliRun result = run(repair(UnlinkedReplicaTest.moved("13")), HEALTHY, "", "--allow", "data-loss");
 
-        assertThat(result.status()).isZero();
+        assertThat(result.status()).isOne();
         assertThat(result.out())
-                .contains("44444444" + ONLY_COPY, "66666666" + ONLY_COPY, "No command to run")
+                .contains("44444444" + ONLY_COPY, "66666666" + ONLY_COPY, "add --allow data-loss --discard")
                 .containsOnlyOnce(WITHHELD)
                 .containsOnlyOnce("send SAVE")
                 .contains("CONFIG SET appendonly yes")
@@ -127,14 +129,106 @@ class WithheldRepairTest extends MockedScripts {
         assertThat(repair(dump)).contains("move of slot 0 ").doesNotContain("slot 6000");
     }
 
-    @Test
-    void shouldMoveSlotsOfOtherShardsWhileAMeetIsWithheld() {
-        String dump = withMove(emptyPrimary(), 1, 2)
-                .replace("192.0.2.3:6379>", "192.0.2.23:6379>")
+    private static String withMovedPrimary(String dump) {
+        return dump.replace("192.0.2.3:6379>", "192.0.2.23:6379>")
                 .replace("192.0.2.3:6379@16379 myself", "192.0.2.23:6379@16379 myself")
                 .replace("192.0.2.3:6379@16379 master", "192.0.2.3:6379@16379 master,fail?");
+    }
 
-        assertThat(repair(dump)).contains(WITHHELD, "    finish_move ");
+    /** Runs the script of a dump with repairs that only say that they have run. */
+    private CliRun runSteps(String dump, String... arguments) throws Exception {
+        String script = repair(dump)
+                .replaceAll("(?m)^(meet|meet_if_there|finish_move)\\(\\) \\{", "$0 permit run; say ran $1; return");
+        return run(script, HEALTHY, "", arguments);
+    }
+
+    @Test
+    void shouldMoveSlotsOfOtherShardsWhileAMeetIsWithheld() throws Exception {
+        String dump = withMovedPrimary(withMove(emptyPrimary(), 1, 2));
+
+        CliRun dryRun = runSteps(dump);
+        CliRun result = runSteps(dump, "--allow", "outage");
+
+        assertThat(dryRun.status()).as(dryRun.out()).isZero();
+        assertThat(dryRun.out())
+                .contains(WITHHELD, "add --allow data-loss --discard 192.0.2.6:6379\n", "with --allow outage");
+        assertThat(result.status()).isOne();
+        assertThat(result.out())
+                .containsSubsequence("step 1 ", "ran finish_move", "1 of 1 steps", "The repair is incomplete")
+                .doesNotContain("ran meet");
+        assertThat(runSteps(dump, "--allow=outage", "--discard=192.0.2.6:6379")).isEqualTo(result);
+    }
+
+    @Test
+    void shouldMeetFirstAndKeepTheNumbersOfTheOtherSteps() throws Exception {
+        String dump = withMovedPrimary(withMove(emptyPrimary(), 1, 2));
+
+        CliRun result = runSteps(dump, DATA_LOSS, "--discard", "192.0.2.6:6379");
+
+        assertThat(result.status()).as(result.out()).isZero();
+        assertThat(result.out())
+                .containsSubsequence("step 2 ", "ran meet_if_there", "step 1 ", "ran finish_move", "2 of 2 steps")
+                .doesNotContain("withheld");
+        assertThat(runSteps(dump, DATA_LOSS, "--discard=192.0.2.6:6379", "--skip", "1")
+                        .out())
+                .contains("ran meet_if_there", "1 of 2 steps")
+                .doesNotContain("ran finish_move");
+    }
+
+    @Test
+    void shouldMeetOnlyIfEachOnlyCopyIsDiscarded() throws Exception {
+        String dump = UnlinkedReplicaTest.moved("13");
+        String first = "--discard=192.0.2.24:6379";
+        String second = "--discard=192.0.2.26:6379";
+
+        for (CliRun refused :
+                List.of(runSteps(dump), runSteps(dump, DATA_LOSS, first), runSteps(dump, DATA_LOSS, second))) {
+            assertThat(refused.status()).isOne();
+            assertThat(refused.out())
+                    .endsWith("add --allow data-loss --discard 192.0.2.24:6379 --discard 192.0.2.26:6379\n");
+        }
+        assertThat(runSteps(dump, first, second).status()).isZero();
+        assertThat(runSteps(dump, "--allow=outage", first, second).out()).doesNotContain("ran meet");
+        CliRun result = runSteps(dump, DATA_LOSS, first, second);
+        assertThat(result.status()).isZero();
+        assertThat(result.out()).contains("ran meet_if_there");
+    }
+
+    @Test
+    void shouldNameTheNewAddressOfAReplicaThatIsNotSuspectedYet() {
+        String dump = UnlinkedReplicaTest.moved("3").replace("slave,fail?", "slave");
+
+        assertThat(repair(dump)).contains("add --allow data-loss --discard 192.0.2.26:6379");
+    }
+
+    @Test
+    void shouldMeetAMissingMemberIfTheOnlyCopyIsDiscarded() throws Exception {
+        String dump = emptyPrimary().replaceFirst(SixNodes.id(5) + " .*\n", "");
+
+        assertThat(runSteps(dump, DATA_LOSS).out())
+                .contains("member-missing is withheld")
+                .doesNotContain("ran meet");
+        assertThat(runSteps(dump, DATA_LOSS, "--discard=192.0.2.6:6379").out()).contains("ran meet\n");
+    }
+
+    @Test
+    void shouldFailWhileAMoveStaysWithheldInSpiteOfDiscard() throws Exception {
+        String dump = emptyPrimary().replaceFirst("\\(integer\\) 20\n", "$0# Probes\nstranded_keys:3\n");
+
+        for (String each : List.of(dump, withMovedPrimary(dump))) {
+            CliRun result = runSteps(each, DATA_LOSS, "--discard=192.0.2.6:6379");
+
+            assertThat(result.status()).isOne();
+            assertThat(result.out()).contains("The repair of stranded-keys is withheld");
+        }
+    }
+
+    @Test
+    void shouldSucceedIfNoRepairIsWithheld() throws Exception {
+        for (String dump : List.of(HEALTHY, emptyPrimary(), withMove(emptyPrimary(), 1, 2))) {
+            assertThat(runSteps(dump).status()).isZero();
+            assertThat(runSteps(dump, DATA_LOSS).status()).isZero();
+        }
     }
 
     @Test

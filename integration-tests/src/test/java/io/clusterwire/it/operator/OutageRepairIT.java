@@ -167,11 +167,25 @@ class OutageRepairIT {
         moveAllNodes(List.of(incidents.primary(1)));
 
         assertThat(checkMovedNodes()).contains("send SAVE").doesNotContain("MEET", "REPLICATE");
-        assertThat(handbook.repair(DATA_LOSS).out()).contains("is withheld", "send SAVE", "No command to run");
+        Result withheld = handbook.repair(DATA_LOSS);
+        assertThat(withheld.status()).isOne();
+        assertThat(withheld.out()).contains("is withheld", "send SAVE").doesNotContain("step 1");
 
         restorePrimary(1);
         checkMovedNodes();
         assertRepaired(DATA_LOSS);
+    }
+
+    @Test
+    void aCacheIsRepairedWithTheOptionsThatTheScriptPrints() throws Exception {
+        moveAllNodes(List.of(incidents.primary(0), incidents.primary(1), incidents.primary(2)));
+        keys.clear();
+        checkMovedNodes();
+        String refusal = handbook.repair().out();
+        String options = refusal.substring(refusal.lastIndexOf(", add ") + ", add".length())
+                .strip();
+
+        assertRepaired(options.split(" "));
     }
 
     /** Follows the advice for an only copy. */
@@ -211,6 +225,7 @@ class OutageRepairIT {
         handbook.check();
         assertRepaired(DATA_LOSS);
         assertThat(report).contains("Do not move these keys");
+        assertThat(withheld.status()).isOne();
         assertThat(withheld.out()).contains("The repair of " + code + " is withheld");
         assertThat(handbook.check().out()).startsWith("ok: ");
     }

@@ -74,7 +74,7 @@ require_gone() {
     else
         stop_status=$shard_status
     fi
-    stop "$1 Start the old primary, or add --gone if it will never return$caution"
+    stop "$1 Back up the old primary's data files. Start the old primary, or add --gone if it will never return$caution"
 }
 
 # require_current REPLICA: stops if the replica fell behind before $old went down. --keep accepts a lower offset.

@@ -82,6 +82,14 @@ if_gone() {
     "$@"
 }
 
+# all_discarded ADDRESS...: whether the operator has given up the copy of each of these nodes.
+all_discarded() {
+    [ "$allow" != outage ] || return 1 # That allows no MEET, so the script would stop before its other steps.
+    for address in "$@"; do
+        chosen discard "$address" || return 1
+    done
+}
+
 require_no_blocked_step() {
     allowed=yes place="the rehearsal"
     [ -z "$blocked" ] || stop "nothing was changed. Remove the obstacles, or leave out their steps with$blocked"
@@ -91,6 +99,9 @@ require_no_blocked_step() {
 run_steps() {
     number=0 pending=0 skipped=0 blocked='' stopped='' stopped_repair='' rehearsing=yes
     [ -n "$allow" ] || say "This is a dry run: without --allow, the script changes nothing."
+    [ -n "$allow" ] || [ "$2" != data-loss ] \
+        || say "Back up before you allow data-loss, because no check finds every loss: copy the data files of all nodes." \
+            "Then send BGSAVE to those that run. When it has ended, copy the new dump.rdb too."
     [ -z "$allow" ] || [ "$1" = 1 ] || steps
     require_no_blocked_step
     number=0 rehearsing=no
@@ -99,10 +110,10 @@ run_steps() {
     require_no_stopped_step
     if [ -z "$allow" ]; then
         say "Nothing was changed. To repair, run this script with --allow $2."
-    elif [ "$skipped" != 0 ] && [ "$skipped" = "$number" ]; then
-        say "0 of $number steps are done. Each skipped step says what it needs."
+    elif [ "$skipped" != 0 ] && [ "$skipped" = "$1" ]; then
+        say "0 of $1 steps are done. Each skipped step says what it needs."
     else
-        say "$((number - skipped)) of $number steps are done. Collect and check again."
+        say "$(($1 - skipped)) of $1 steps are done. Collect and check again."
     fi
 }
 

@@ -18,10 +18,12 @@ import java.util.RandomAccess;
 public final class RepairPlan extends AbstractList<Action> implements RandomAccess {
     private final List<Action> actions;
     private final Map<List<RepairStep>, List<Repair>> byCommands;
+    private final WithheldMeets withheldMeets;
 
-    RepairPlan(List<Action> actions, Map<List<RepairStep>, List<Repair>> byCommands) {
+    RepairPlan(List<Action> actions, Map<List<RepairStep>, List<Repair>> byCommands, WithheldMeets withheldMeets) {
         this.actions = List.copyOf(actions);
         this.byCommands = Map.copyOf(byCommands);
+        this.withheldMeets = withheldMeets;
     }
 
     /** The plan of a diagnosis. */
@@ -33,11 +35,18 @@ public final class RepairPlan extends AbstractList<Action> implements RandomAcce
     public static RepairPlan join(List<RepairPlan> plans) {
         List<Action> actions = new ArrayList<>();
         Map<List<RepairStep>, List<Repair>> byCommands = new HashMap<>();
+        WithheldMeets meets = WithheldMeets.NONE;
         for (RepairPlan plan : plans) {
             actions.addAll(plan.actions);
             byCommands.putAll(plan.byCommands);
+            meets = meets.plus(plan.withheldMeets);
         }
-        return new RepairPlan(actions, byCommands);
+        return new RepairPlan(actions, byCommands, meets);
+    }
+
+    /** Further actions, which are not in this list. */
+    public WithheldMeets withheldMeets() {
+        return withheldMeets;
     }
 
     /** The repairs of a finding that the actions carry out. One that another view does differently is left out. */

@@ -200,6 +200,11 @@ public final class ReplicationCheck {
         return onlyCopies.stream().findFirst();
     }
 
+    /** All such replicas. */
+    public List<NodeId> onlyCopies() {
+        return List.copyOf(onlyCopies);
+    }
+
     /** Such a replica of this primary. */
     public Optional<NodeId> onlyCopyOf(NodeId primary) {
         return Optional.ofNullable(onlyCopyByPrimary.get(primary));
