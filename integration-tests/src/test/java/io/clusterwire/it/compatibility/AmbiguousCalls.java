@@ -7,9 +7,6 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.net.URI;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,8 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.jar.JarEntry;
-import java.util.jar.JarFile;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaFileObject;
@@ -32,7 +27,7 @@ import javax.tools.ToolProvider;
  * <p>The compiler decides. Each public method and constructor of the release is called with {@code null} in every
  * combination of its arguments, and these calls are compiled against the release and against the new jars.
  *
- * <p>{@code .ci/api-check} runs this source file with three class paths: the released jars, the new jars, and the
+ * <p>{@code .ci/api-check} runs this program with three class paths: the released jars, the new jars, and the
  * dependencies. The exit status is 1 if a call has become ambiguous.
  */
 final class AmbiguousCalls {
@@ -59,35 +54,14 @@ final class AmbiguousCalls {
     }
 
     private static List<String> callsOf(String jars, String classPath) throws IOException, ClassNotFoundException {
-        List<URL> urls = new ArrayList<>();
-        for (String entry : classPath.split(File.pathSeparator, -1)) {
-            urls.add(Path.of(entry).toUri().toURL());
-        }
         Set<String> calls = new TreeSet<>();
-        try (var loader = new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
-            for (String jar : jars.split(File.pathSeparator, -1)) {
-                for (String name : exportedClasses(jar)) {
-                    addCalls(Class.forName(name, false, loader), calls);
-                }
-            }
+        try (var loader = ApiClasses.loader(classPath)) {
+            ApiClasses.of(jars, loader).forEach(type -> addCalls(type, calls));
         }
         return List.copyOf(calls);
     }
 
-    private static List<String> exportedClasses(String jar) throws IOException {
-        try (JarFile file = new JarFile(jar)) {
-            return file.stream()
-                    .map(JarEntry::getName)
-                    .filter(name -> name.matches("io/clusterwire/[^-]*\\.class") && !name.contains("/internal/"))
-                    .map(name -> name.replace(".class", "").replace('/', '.'))
-                    .toList();
-        }
-    }
-
     private static void addCalls(Class<?> type, Set<String> calls) {
-        if (!isPublic(type)) {
-            return;
-        }
         String name = type.getCanonicalName();
         for (Method method : type.getMethods()) {
             String receiver = Modifier.isStatic(method.getModifiers()) ? name : "((" + name + ") null)";
@@ -102,7 +76,7 @@ final class AmbiguousCalls {
 
     private static void addCalls(String callee, Executable target, Set<String> calls) {
         List<Class<?>> declared = List.of(target.getParameterTypes());
-        if (!declared.stream().allMatch(AmbiguousCalls::isPublic)) {
+        if (!declared.stream().allMatch(ApiClasses::isPublic)) {
             return;
         }
         addCalls(callee, declared, List.of(), calls);
@@ -130,11 +104,6 @@ final class AmbiguousCalls {
             longer.add(choice);
             addCalls(callee, types, longer, calls);
         }
-    }
-
-    private static boolean isPublic(Class<?> type) {
-        Class<?> outer = type.getEnclosingClass();
-        return Modifier.isPublic(type.getModifiers()) && (outer == null || isPublic(outer));
     }
 
     /** Returns the calls that do not compile, each with the compiler's code for the error. */
