@@ -21,6 +21,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.Method;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -184,7 +185,9 @@ class HostTroubleTest {
             AtomicInteger polls = new AtomicInteger();
             long start = System.nanoTime();
             CompletableFuture<RespValue> call = client.send(hung.withTimeout(Duration.ofMillis(40)), command("PING"));
-            keepLate(client, call, polls);
+            // Fails if the method is renamed. Otherwise no poll would count, and the test would be skipped.
+            Method poll = BlockingClient.class.getDeclaredMethod("poll");
+            keepLate(client, call, BlockingClient.class.getName() + "." + poll.getName() + "(", polls);
 
             assertThatThrownBy(call::join).hasCauseInstanceOf(ClientException.class);
             assumeTrue(System.nanoTime() - start < 2e9, "a pause of this process adds a grace period");
@@ -194,14 +197,14 @@ class HostTroubleTest {
     }
 
     /** Makes each poll read one reply, whose callback is slow. */
-    private static void keepLate(BlockingClient client, Future<?> call, AtomicInteger polls) {
+    private static void keepLate(BlockingClient client, Future<?> call, String pollFrame, AtomicInteger polls) {
         client.send("PING").thenRun(() -> {
             if (!call.isDone()) {
-                if (Arrays.toString(new Throwable().getStackTrace()).contains("BlockingClient.poll")) {
+                if (Arrays.toString(new Throwable().getStackTrace()).contains(pollFrame)) {
                     polls.incrementAndGet(); // Otherwise the reply came before this callback was added.
                     assertThatNoException().isThrownBy(() -> Thread.sleep(50));
                 }
-                keepLate(client, call, polls);
+                keepLate(client, call, pollFrame, polls);
             }
         });
     }
