@@ -225,7 +225,11 @@ public final class TestCluster implements AutoCloseable {
         return new HeldMove(this, slot, target);
     }
 
-    /** {@return a new member without slots} Give it some with {@link #moveSlots}. */
+    /**
+     * {@return a new member without slots} Give it some with {@link #moveSlots}.
+     *
+     * <p>It has none of the cluster's functions. Send it FUNCTION LOAD before it gets slots, or FCALL fails there.
+     */
     public TestNode addPrimary() {
         return handle(cluster.call(control -> Membership.add(control, null)));
     }

@@ -32,7 +32,7 @@ class IsolationIT {
                         .replicas(0)
                         .nodeTimeout(Duration.ofSeconds(60))
                         .start();
-                ClusterClient client = ClusterClient.connect(cluster.uris().get(0))) {
+                ClusterClient client = ClusterClient.connect(cluster.uris().toArray(String[]::new))) {
             client.call("MSET", "{a}1", "x", "{a}2", "x", "b", "x").join();
             TestNode node = cluster.primaryOf("a");
             node.startLoading();
