@@ -32,9 +32,6 @@ record DumpWarnings(CheckReport report, ClusterView view, Terminal terminal) {
             Finding.FAILED_PRIMARY,
             Finding.NO_ADDRESS);
 
-    private static final String RUNNING =
-            " The simulation starts with that node running. If it is down, include it in --fail.";
-
     void print(Collection<Observation> observations) {
         findings(Set.of(Finding.REPLICA_NOT_SYNCED))
                 .forEach(finding -> terminal.complain(finding.message() + " " + election(finding.nodes())));
@@ -43,7 +40,8 @@ record DumpWarnings(CheckReport report, ClusterView view, Terminal terminal) {
         warnOfFirst(
                 findings(UNREACHABLE).filter(finding -> finding.nodes().stream().noneMatch(doubts::containsKey)),
                 "The servers may recover differently.");
-        doubts.values().stream().distinct().forEach(evidence -> terminal.complain(evidence + RUNNING));
+        doubts.forEach((id, evidence) -> terminal.complain(
+                evidence + " Node " + id + " runs in the simulation. If it is down, include it in --fail."));
     }
 
     /** The nodes that run in the simulation but may be down, each with a sentence that says why. */
@@ -60,10 +58,15 @@ record DumpWarnings(CheckReport report, ClusterView view, Terminal terminal) {
                 .flatMap(trouble -> Stream.ofNullable(trouble.node()))
                 .map(address -> address.host() + ":" + address.port())
                 .collect(Collectors.toSet());
+        // A node with a view of its own was only tried at a former address.
+        Set<NodeId> replied = observations.stream()
+                .flatMap(observation -> observation.dump().view().flatMap(ClusterView::myself).stream())
+                .map(ClusterNode::id)
+                .collect(Collectors.toSet());
         for (ClusterNode node : view.nodes()) {
             Stream.of(node.host(), node.hostname())
                     .map(host -> host + ":" + node.portOrTlsPort())
-                    .filter(address -> silent.contains(address) && runs(node))
+                    .filter(address -> silent.contains(address) && runs(node) && !replied.contains(node.id()))
                     .forEach(address -> doubts.putIfAbsent(
                             node.id(), "The input reports that " + EscapedText.show(address) + " was unreachable."));
         }

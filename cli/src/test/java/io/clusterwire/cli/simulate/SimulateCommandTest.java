@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SimulateCommandTest {
     private static final String PRIMARY = "07c37dfeb235213a872192d90877d0cd55635b91";
     private static final String REPLICA = "67ed2db8d677e59ec4a4cefb06858cf2a1a89fa1";
-    private static final String RUNNING = "starts with that node running";
+    private static final String RUNNING = "runs in the simulation";
     private static final String DUMP = """
             07c37dfeb235213a872192d90877d0cd55635b91 10.0.0.1:6379@16379 myself,master - 0 0 1 connected 0-5460
             67ed2db8d677e59ec4a4cefb06858cf2a1a89fa1 10.0.0.2:6379@16379 slave 07c37dfeb235213a872192d90877d0cd55635b91 0 0 1 connected
@@ -269,9 +269,13 @@ class SimulateCommandTest {
 
     @Test
     void shouldNameAReplicaThatOnlyTheClientCouldNotReach() throws IOException {
-        CliRun run = simulateText(DUMP + "Could not connect to Redis at 10.0.0.2:6379: Connection timed out\n");
+        String failure = "Could not connect to Redis at 10.0.0.2:6379: Connection timed out\n";
+        String ownView = DUMP.replace("myself,", "").replace("slave", "myself,slave");
 
-        assertThat(run.err()).contains("10.0.0.2:6379").containsOnlyOnce(RUNNING);
+        assertThat(simulateText(DUMP + failure).err())
+                .contains("10.0.0.2:6379", REPLICA)
+                .containsOnlyOnce(RUNNING);
+        assertThat(simulateText(ownView + failure).err()).doesNotContain(RUNNING);
     }
 
     @Test
