@@ -328,6 +328,7 @@ class ScriptsTest extends MockedScripts {
                 repair(HEALTHY),
                 repair(OPEN),
                 repair(crowded),
+                repair(UnlinkedReplicaTest.moved("13")),
                 repair(FAILED + STRAY),
                 repair(FAILED.replace("slave <b>", "slave <a>") + STRAY),
                 repair(FAILED.replace("slave <b>", "slave <a>")),
