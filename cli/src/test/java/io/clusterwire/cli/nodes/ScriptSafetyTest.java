@@ -110,7 +110,7 @@ class ScriptSafetyTest extends MockedScripts {
         CliRun stopped = run(repair(FAILED), HEALTHY, "");
 
         assertThat(stopped.status()).isOne();
-        assertThat(stopped.out()).containsOnlyOnce("send BGSAVE");
+        assertThat(stopped.out()).containsOnlyOnce("send BGSAVE").contains("without persistence, move that file");
         assertThat(run(repair(FAILED), FAILED, DOWN).out()).containsOnlyOnce("send BGSAVE");
         assertThat(run(repair(OPEN), OPEN, "").out()).doesNotContain("BGSAVE");
     }

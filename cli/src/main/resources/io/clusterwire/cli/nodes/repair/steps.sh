@@ -101,7 +101,8 @@ run_steps() {
     [ -n "$allow" ] || say "This is a dry run: without --allow, the script changes nothing."
     [ -n "$allow" ] || [ "$2" != data-loss ] \
         || say "Back up before you allow data-loss, because no check finds every loss: copy the data files of all nodes." \
-            "Then send BGSAVE to those that run. When it has ended, copy the new dump.rdb too."
+            "Then send BGSAVE to those that run. When it has ended, copy the new dump.rdb too." \
+            "If a node runs without persistence, move that file instead, or its next start loads old values."
     [ -z "$allow" ] || [ "$1" = 1 ] || steps
     require_no_blocked_step
     number=0 rehearsing=no
