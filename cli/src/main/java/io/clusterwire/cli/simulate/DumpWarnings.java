@@ -41,7 +41,7 @@ record DumpWarnings(CheckReport report, ClusterView view, Terminal terminal) {
                 findings(UNREACHABLE).filter(finding -> finding.nodes().stream().noneMatch(doubts::containsKey)),
                 "The servers may recover differently.");
         doubts.forEach((id, evidence) -> terminal.complain(
-                evidence + " Node " + id + " runs in the simulation. If it is down, include it in --fail."));
+                evidence + " Node " + id + " may be down, but runs in the simulation unless --fail includes it."));
     }
 
     /** The nodes that run in the simulation but may be down, each with a sentence that says why. */
