@@ -45,6 +45,19 @@ class ScriptSafetyTest extends MockedScripts {
     }
 
     @Test
+    void shouldRejoinThroughAMemberThatHasALink() throws Exception {
+        String view = """
+            <a> 127.0.0.2:2@12 slave <b> 0 0 1 disconnected
+            <b> 127.0.0.1:1@11 myself,master - 0 0 1 connected 0-16383
+            """;
+        String mark = "# Probes\nfirst_node:<b>\n";
+
+        CliRun run = run(repair(view + mark + STRAY + mark), view, DOWN);
+
+        assertThat(run.out()).contains("CLUSTER MEET").doesNotContain("refused");
+    }
+
+    @Test
     void shouldNotFollowALonePrimaryIntoAnotherCluster() throws Exception {
         String script = repair("""
             <a> 127.0.0.1:1@11 myself,master - 0 0 1 connected 0-16383
