@@ -58,6 +58,19 @@ class ScriptSafetyTest extends MockedScripts {
     }
 
     @Test
+    void shouldForgetThroughAMemberThatHasALink() throws Exception {
+        String view = """
+            <a> 127.0.0.2:2@12 slave <b> 0 0 1 disconnected
+            <b> 127.0.0.1:1@11 myself,master - 0 0 1 connected 0-16383
+            <d> :0@0 slave,fail,noaddr <b> 0 0 1 disconnected
+            """;
+
+        CliRun run = run(repair(view), view, DOWN + "*FORGET*) echo OK;;", "--gone", "--allow=outage");
+
+        assertThat(changes()).as(run.out()).containsExactly(ids("1 CLUSTER FORGET <d>"));
+    }
+
+    @Test
     void shouldNotFollowALonePrimaryIntoAnotherCluster() throws Exception {
         String script = repair("""
             <a> 127.0.0.1:1@11 myself,master - 0 0 1 connected 0-16383
