@@ -11,7 +11,6 @@ import io.clusterwire.nodes.NodeRole;
 import io.clusterwire.nodes.TopologyFormat;
 import io.clusterwire.nodes.check.Finding;
 import io.clusterwire.nodes.check.Finding.Severity;
-import io.clusterwire.nodes.internal.AuxFields;
 import io.clusterwire.nodes.internal.check.facts.Details;
 import io.clusterwire.nodes.internal.check.facts.Findings;
 import io.clusterwire.nodes.internal.check.facts.Quorum;
@@ -199,19 +198,11 @@ public final class HealthCheck {
             Supplier<String> message =
                     () -> subject(node) + " has no known address" + ownSlots(node) + "." + followers(node);
             findings.add(node.slotRangeCount() > 0 ? ERROR : WARNING, Finding.NO_ADDRESS, node, true, message);
-        } else if (node.linkState().equals(ClusterNode.DISCONNECTED) && !node.isMyself() && !isSaved(node)) {
+        } else if (facts.lacksLinkTo(node)) {
             Supplier<String> message = () -> "The node that printed this view has no link to " + name(node)
                     + (node.busPort() > 0 ? ", bus port " + node.busPort() : "") + ".";
             findings.add(WARNING, Finding.LINK_DOWN, node, false, message);
         }
-    }
-
-    /**
-     * Whether a line is of a nodes.conf, which a server does not save when a link opens or closes. An excerpt can lack
-     * the last line of the file, but only the file has shard ids.
-     */
-    private boolean isSaved(ClusterNode node) {
-        return facts.format() == TopologyFormat.NODES_CONF || node.aux().containsKey(AuxFields.SHARD_ID);
     }
 
     private String followers(ClusterNode node) {
