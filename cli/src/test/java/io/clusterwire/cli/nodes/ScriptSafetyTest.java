@@ -49,6 +49,7 @@ class ScriptSafetyTest extends MockedScripts {
         String view = """
             <a> 127.0.0.2:2@12 slave <b> 0 0 1 disconnected
             <b> 127.0.0.1:1@11 myself,master - 0 0 1 connected 0-16383
+            <c> 127.0.0.3:3@13 slave <b> 0 0 1 connected
             """;
         String mark = "# Probes\nfirst_node:<b>\n";
 
@@ -62,12 +63,34 @@ class ScriptSafetyTest extends MockedScripts {
         String view = """
             <a> 127.0.0.2:2@12 slave <b> 0 0 1 disconnected
             <b> 127.0.0.1:1@11 myself,master - 0 0 1 connected 0-16383
+            <c> 127.0.0.3:3@13 slave <b> 0 0 1 connected
             <d> :0@0 slave,fail,noaddr <b> 0 0 1 disconnected
             """;
 
         CliRun run = run(repair(view), view, DOWN + "*FORGET*) echo OK;;", "--gone", "--allow=outage");
 
-        assertThat(changes()).as(run.out()).containsExactly(ids("1 CLUSTER FORGET <d>"));
+        assertThat(changes()).as(run.out()).containsExactly(ids("1 CLUSTER FORGET <d>"), ids("3 CLUSTER FORGET <d>"));
+    }
+
+    /** The links of a node that is cut off, and those in a nodes.conf, do not show which members run. */
+    @ParameterizedTest
+    @CsvSource({
+        "connected, connected, '', <b>",
+        "connected, disconnected, '', <a>",
+        "disconnected, disconnected, '', <a>",
+        "connected, connected, vars currentEpoch 1 lastVoteEpoch 0, <a>"
+    })
+    void shouldFollowOnlyTheCurrentLinksOfAMajority(String first, String second, String end, String contact) {
+        String view = """
+            <a> 127.0.0.1:1@11 master - 0 0 1 disconnected 0-16383
+            <b> 127.0.0.2:2@12 myself,slave <a> 0 0 1 connected
+            <c> 127.0.0.3:3@13 slave <a> 0 0 1 %s
+            <e> 127.0.0.5:5@15 slave <a> 0 0 1 %s
+            <d> :0@0 slave,fail,noaddr <a> 0 0 1 disconnected
+            %s
+            """.formatted(first, second, end);
+
+        assertThat(repair(view)).contains(ids("forget " + contact + "@"));
     }
 
     @Test
