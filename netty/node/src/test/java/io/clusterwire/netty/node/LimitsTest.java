@@ -86,6 +86,18 @@ class LimitsTest extends NodeFixture {
         assertThat(other.call("GET {k}last")).isEqualTo("1");
     }
 
+    /** The limit is 18 MiB and 128 KiB. A buffer of 16 MiB that grew by a quarter would exceed it. */
+    @Test
+    void shouldSendAReplyJustBelowALimitAbove16MiB() throws Exception {
+        PlainClient large = connect(serving(builder().clientMemory(36 << 20)));
+        large.call("SET k " + LARGE);
+        large.write("MULTI\r\n" + "GET k\r\n".repeat(36) + "EXEC\r\n");
+        for (int i = 0; i <= 36; i++) {
+            assertThat(large.read()).isIn("+OK", "+QUEUED");
+        }
+        assertThat(large.read().chars().filter(c -> c == 'x').count()).isEqualTo(36L * LARGE.length());
+    }
+
     @ParameterizedTest
     @CsvSource({"MULTI, SET k", "PING, WATCH", "PING, SUBSCRIBE"})
     void shouldCountWhatAClientLeavesAtTheNode(String first, String repeated) throws IOException {
