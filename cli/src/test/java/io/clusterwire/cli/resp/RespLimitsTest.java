@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterwire.cli.CliRun;
 import io.clusterwire.testing.Allocation;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,17 @@ class RespLimitsTest {
         assertThat(Allocation.bytesOf(() -> runs.add(CliRun.with(input, "resp", "--format", "json"))))
                 .isLessThan(50L * input.length);
         assertThat(runs.get(0).out()).isEqualTo("{\"type\":\"big number\",\"value\":-" + digits + "}\n");
+    }
+
+    /** Steps of 4 MiB would allocate ten times the input. The item is incomplete, so that printing does not count. */
+    @ParameterizedTest
+    @CsvSource({"'', resp", "'*1\r\n', resp --request"})
+    void shouldAllocateInProportionToALongItem(String start, String command) {
+        byte[] input = Arrays.copyOf((start + "$100000000\r\n").getBytes(ISO_8859_1), 72 << 20);
+        List<CliRun> runs = new ArrayList<>();
+        assertThat(Allocation.bytesOf(() -> runs.add(CliRun.with(input, command.split(" ", -1)))))
+                .isLessThan(7L * input.length);
+        assertThat(runs.get(0).err()).isEqualTo("incomplete\n");
     }
 
     @ParameterizedTest
