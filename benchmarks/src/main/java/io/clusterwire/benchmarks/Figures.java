@@ -2,6 +2,7 @@ package io.clusterwire.benchmarks;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.math.RoundingMode;
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 
@@ -20,6 +21,19 @@ public final class Figures {
                 Locale.ROOT, "%,." + Math.max(0, rounded.scale() + 2 - rounded.precision()) + "f", rounded);
     }
 
+    /** {@return the error of a value, rounded up to the value's last digit, and to at most two significant digits} */
+    public static String error(double value, double error) {
+        if (value == 0 || !Double.isFinite(value) || !Double.isFinite(error)) {
+            return of(error);
+        }
+        BigDecimal rounded = BigDecimal.valueOf(value).round(new MathContext(2));
+        BigDecimal shown = BigDecimal.valueOf(error)
+                .round(MathContext.DECIMAL32) // 0.4000000000000001 must not become 0.5.
+                .setScale(rounded.scale() + 2 - rounded.precision(), RoundingMode.CEILING)
+                .round(new MathContext(2, RoundingMode.CEILING));
+        return String.format(Locale.ROOT, "%,." + Math.max(0, shown.scale()) + "f", shown);
+    }
+
     /** {@return a number of bytes, without a fraction} */
     public static String bytes(double value) {
         return value < 10 ? Long.toString(Math.round(value)) : of(value);
@@ -27,6 +41,6 @@ public final class Figures {
 
     /** {@return the median of sorted samples, and their range in parentheses} */
     public static String medianAndRange(double[] sorted) {
-        return of(sorted[sorted.length / 2]) + " (" + of(sorted[0]) + "-" + of(sorted[sorted.length - 1]) + ")";
+        return of(sorted[sorted.length / 2]) + " (" + of(sorted[0]) + " to " + of(sorted[sorted.length - 1]) + ")";
     }
 }

@@ -95,10 +95,9 @@ final class MainResults {
             Score peer = scores.get(1);
             out.append(String.format(
                     Locale.ROOT,
-                    "| %s | %s ± %.0f %% | %s | %s | %s | %s |\n",
+                    "| %s | %s | %s | %s | %s | %s |\n",
                     operation.label,
-                    time(ours.nanoseconds()),
-                    Math.ceil(100 * ours.error() / ours.nanoseconds()),
+                    timeWithError(ours),
                     ours.ratioText(peer),
                     peer.peer().orElseThrow(),
                     Figures.bytes(ours.bytes()),
@@ -130,6 +129,13 @@ final class MainResults {
         return scores.stream()
                 .map(score -> new Time(score.peer().orElse("Clusterwire"), score.nanoseconds(), score.error()))
                 .toList();
+    }
+
+    /** Returns a text such as {@code 5.1 ± 0.2 ns}. */
+    private static String timeWithError(Score score) {
+        String time = time(score.nanoseconds());
+        double unit = time.endsWith(" ns") ? 1 : 1000;
+        return time.replace(" ", " ± " + Figures.error(score.nanoseconds() / unit, score.error() / unit) + " ");
     }
 
     /** Returns a time with a unit and two significant digits. */

@@ -52,7 +52,7 @@ record QuickReport(List<Score> scores) {
                 name,
                 String.join(" ", score.parameters()),
                 Figures.of(score.nanoseconds()),
-                "± " + Figures.of(score.error()),
+                "± " + Figures.error(score.nanoseconds(), score.error()),
                 Figures.bytes(score.bytes()),
                 rival.map(score::ratioText).orElse(""),
                 rival.map(Score::method).orElse("")

@@ -45,7 +45,7 @@ record Ratio(double value, double error, boolean isTie, String text) {
         double value = rival.nanoseconds() / ours.nanoseconds();
         double error = value * (ours.error() / ours.nanoseconds() + rival.error() / rival.nanoseconds());
         boolean isTie = Math.abs(ours.nanoseconds() - rival.nanoseconds()) <= ours.error() + rival.error();
-        String text = Figures.of(value) + " ± " + Figures.of(error);
+        String text = Figures.of(value) + " ± " + Figures.error(value, error);
         return new Ratio(value, error, isTie, isTie ? "tie (" + text + ")" : text);
     }
 }

@@ -32,12 +32,12 @@ class CompareClientsTest {
                 .mapToObj(commands -> new Load.Sample(commands, 1_000_000, 500_000_000, latencies))
                 .toList();
         assertThat(CompareClients.row(new Load("any", 1, 16, () -> {}), samples))
-                .isEqualTo("| any | 1 | 16 | 0.50 (0.25-1.0) | 4,000 | 200 |");
+                .isEqualTo("| any | 1 | 16 | 0.50 (0.25 to 1.0) | 4,000 | 200 |");
     }
 
     @Test
     void shouldDivideSamplesOfTheSamePass() {
-        assertThat(CompareClients.ratio(costing(2, 8, 3), costing(1, 8, 6))).isEqualTo("1.0 (0.50-2.0)");
+        assertThat(CompareClients.ratio(costing(2, 8, 3), costing(1, 8, 6))).isEqualTo("1.0 (0.50 to 2.0)");
     }
 
     @Test
@@ -51,10 +51,10 @@ class CompareClientsTest {
                 load("Jedis, pool", 1, 1), costing(150),
                 load("Jedis, pool", 64, 1), costing(900));
         assertThat(CompareClients.table(samples).lines())
-                .anyMatch(
-                        row -> row.contains("futures | 1 | 16 |") && row.endsWith("| 7.0 (7.0-7.0) | 2.0 (2.0-2.0) |"))
-                .anyMatch(row -> row.contains("futures | 1 | 1 |") && row.endsWith("| 0.50 (0.50-0.50) |  |"));
-        assertThat(CompareClients.gainOfEpoll(samples)).endsWith(": 1.5 (1.5-1.5)");
+                .anyMatch(row ->
+                        row.contains("futures | 1 | 16 |") && row.endsWith("| 7.0 (7.0 to 7.0) | 2.0 (2.0 to 2.0) |"))
+                .anyMatch(row -> row.contains("futures | 1 | 1 |") && row.endsWith("| 0.50 (0.50 to 0.50) |  |"));
+        assertThat(CompareClients.gainOfEpoll(samples)).endsWith(": 1.5 (1.5 to 1.5)");
         assertThat(CompareClients.gainOfEpoll(Map.of())).contains("not measured");
     }
 

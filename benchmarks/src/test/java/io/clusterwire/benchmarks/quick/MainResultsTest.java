@@ -35,7 +35,7 @@ class MainResultsTest {
         measured("NodesTextBenchmark.floorSplit", "nodes=1000,runs=8", 5);
 
         assertThat(new MainResults(report).markdown())
-                .endsWith("|\n| parse CLUSTER NODES, 1000 nodes | 13 ns ± 10 % | 2.0 ± 0.40 | Lettuce | 0 | 0 |\n");
+                .endsWith("|\n| parse CLUSTER NODES, 1000 nodes | 13 ± 2 ns | 2.0 ± 0.4 | Lettuce | 0 | 0 |\n");
     }
 
     @Test
@@ -46,7 +46,7 @@ class MainResultsTest {
         }
 
         assertThat(new MainResults(report).markdown())
-                .contains("| write GET | 2.0 ± 0.40 | 2.0 ± 0.40 | Jedis | 20 ns |")
+                .contains("| write GET | 2.0 ± 0.4 | 2.0 ± 0.4 | Jedis | 20 ns |")
                 .contains("| **writing, geometric mean** | **4.0** (ties: 0 of 2) | **2.0** (ties: 0 of 2) |");
     }
 
@@ -63,7 +63,7 @@ class MainResultsTest {
                 .containsSubsequence(
                         "| **reading, geometric mean** |  | **2.0** (ties: 1 of 2) |",
                         "| **writing, geometric mean** |  | **8.0** (ties: 0 of 1) |",
-                        "| pass over mixed replies with skip |  | 4.0 ± 0.80 |");
+                        "| pass over mixed replies with skip |  | 4.0 ± 0.8 |");
     }
 
     @Test
@@ -71,7 +71,7 @@ class MainResultsTest {
         measured("ReadTrafficBenchmark.ours", "buffer=direct,kind=scan", 20);
         measured("ReadTrafficBenchmark.jedis", "buffer=direct,kind=scan", 40);
 
-        assertThat(new MainResults(report).markdown()).contains("| read SCAN, 5 to 15 keys |  | 2.0 ± 0.40 | Jedis |");
+        assertThat(new MainResults(report).markdown()).contains("| read SCAN, 5 to 15 keys |  | 2.0 ± 0.4 | Jedis |");
     }
 
     @Test

@@ -24,8 +24,8 @@ class QuickReportTest {
     @Test
     void printsATieExactlyIfTheIntervalsOverlap() throws IOException {
         assertThat(against(12, "[[12]]").text())
-                .containsPattern("ours +length=7 +10 +± 1.0 +24 +tie \\(1.2 ± 0.22\\) +jedis");
-        assertThat(against(12.1, "[[12]]").text()).contains("1.2 ± 0.22").doesNotContain("tie");
+                .containsPattern("ours +length=7 +10 +± 1 +24 +tie \\(1.2 ± 0.3\\) +jedis");
+        assertThat(against(12.1, "[[12]]").text()).contains("1.2 ± 0.3").doesNotContain("tie");
         assertThat(against(5, "[[5]]").text()).contains("0.50 ± 0.15").doesNotContain("tie");
     }
 
