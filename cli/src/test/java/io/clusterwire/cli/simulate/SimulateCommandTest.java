@@ -253,6 +253,61 @@ class SimulateCommandTest {
         assertThat(run.err()).contains("unable to take over").doesNotContain("elect");
     }
 
+    /** The view of the replica, in which its primary has this flag and its link is down. */
+    private static String beforeElection(String flag) {
+        return "10.0.0.2:6379> cluster nodes\n"
+                + DUMP.replace("myself,master", "master," + flag).replace("slave", "myself,slave")
+                + "10.0.0.2:6379> info replication\nrole:slave\nmaster_link_status:down\n";
+    }
+
+    /** The view of another primary after the election, with these flags and this primary for the former owner. */
+    private static String afterElection(String former) {
+        return "10.0.0.3:6379> cluster nodes\n"
+                + DUMP.replace("myself,master - 0 0 1 connected 0-5460", former + " 0 0 1 connected")
+                        .replace("slave " + PRIMARY + " 0 0 1 connected", "master - 0 0 4 connected 0-5460")
+                        .replace("master - 0 0 3", "myself,master - 0 0 3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fail", "fail?", "noaddr"})
+    void shouldNotWarnOfAShardFromBeforeItsElection(String flag) throws IOException {
+        for (String former : List.of("master,fail -", "slave " + REPLICA)) {
+            CliRun run = simulateText(beforeElection(flag) + afterElection(former));
+
+            assertThat(run.status()).isZero();
+            assertThat(run.err()).doesNotContain("take over", "differently", RUNNING);
+        }
+    }
+
+    @Test
+    void shouldStillWarnOfAnotherShardAfterAnElection() throws IOException {
+        String dump = beforeElection("fail") + afterElection("master,fail -");
+
+        assertThat(simulateText(dump.replace("16380 master", "16380 master,fail"))
+                        .err())
+                .containsOnlyOnce("may recover differently")
+                .contains("5461-10922")
+                .doesNotContain("0-5460");
+    }
+
+    @Test
+    void shouldPromoteAReplicaThatWasCountedAfterTheLastKeyWasDeleted() throws IOException {
+        String stream = "master_replid:" + "a".repeat(40) + "\n";
+        CliRun run = simulateText(
+                "10.0.0.1:6379> cluster nodes\n" + DUMP
+                        + "10.0.0.1:6379> info replication\nrole:master\n" + stream
+                        + "10.0.0.1:6379> dbsize\n(integer) 1\n"
+                        + "10.0.0.2:6379> cluster nodes\n"
+                        + DUMP.replace("myself,", "").replace("slave", "myself,slave")
+                        + "10.0.0.2:6379> info replication\nrole:slave\nmaster_link_status:up\n" + stream
+                        + "10.0.0.2:6379> dbsize\n(integer) 0\n",
+                "--fail",
+                PRIMARY);
+
+        assertThat(run.status()).isZero();
+        assertThat(run.err()).doesNotContain("take over");
+    }
+
     @Test
     void shouldNameEachNodeThatMayHaveJustStopped() throws IOException {
         String stopped = DUMP.replace("1 connected\n", "1 disconnected\n").replace("3 connected", "3 disconnected");
