@@ -21,6 +21,8 @@ public final class JavaNode implements AutoCloseable {
     private final NettyNode host;
     /** Incomplete while the node is frozen; its thread then runs the result before anything else. */
     private volatile CompletableFuture<Runnable> thaw = CompletableFuture.completedFuture(() -> {});
+    /** The value of {@code cluster-replica-no-failover} from before {@link #load}. Only the node's thread uses it. */
+    private boolean noFailover;
 
     JavaNode(@Nullable Path folder, UnaryOperator<NodeBuilder> settings, long replicationTimeout) throws IOException {
         store = new StringStore(new DumpFile(folder), log, replicationTimeout);
@@ -100,8 +102,11 @@ public final class JavaNode implements AutoCloseable {
     /** Makes the node reply LOADING, or ends that. Like a server that loads, it takes no part in elections as a candidate. */
     public void load(boolean loading) {
         host.call(core -> {
+            if (!store.isLoading()) {
+                noFailover = core.options().isNoFailover();
+            }
             store.load(loading);
-            core.reconfigure(core.options().noFailover(loading), System.currentTimeMillis());
+            core.reconfigure(core.options().noFailover(loading || noFailover), System.currentTimeMillis());
             return true;
         });
     }
