@@ -18,17 +18,22 @@ import org.junit.platform.launcher.LauncherSessionListener;
 public final class UnsafeCheck implements LauncherSessionListener {
     private static final String MEMORY_ACCESS = "sun.misc.unsafe.memory.access";
 
+    /** The build sets this property in the JVMs that run tests. Maven's own JVM opens a session too, to find them. */
+    private static final boolean ENABLED = System.getProperty("io.netty.leakDetection.level") != null;
+
     /** Called by the service loader. */
     public UnsafeCheck() {}
 
     @Override
     public void launcherSessionOpened(LauncherSession session) {
-        System.getProperties().remove(MEMORY_ACCESS, "allow");
+        if (ENABLED) {
+            System.getProperties().remove(MEMORY_ACCESS, "allow");
+        }
     }
 
     @Override
     public void launcherSessionClosed(LauncherSession session) {
-        if (Runtime.version().feature() < 25 || System.getProperty("io.netty.noUnsafe") != null) {
+        if (!ENABLED || Runtime.version().feature() < 25 || System.getProperty("io.netty.noUnsafe") != null) {
             return;
         }
         Version netty = Version.identify(Version.class.getClassLoader()).get("netty-common");
