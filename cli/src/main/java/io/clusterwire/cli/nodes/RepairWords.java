@@ -19,9 +19,6 @@ final class RepairWords {
     static String heading(List<Repair> alike, boolean isFirst) {
         Action action = alike.get(0).action();
         String condition = action.onlyIfGone() ? ", only if the nodes that do not reply will never return" : "";
-        if (alike.get(0).isMeetOfReplica()) {
-            condition = ", once the running primaries list each other";
-        }
         Risk level = risk(alike.get(0));
         String risk = level == Risk.NONE ? "no risk" : "risk of " + consequence(level);
         return (isFirst ? "Repair (" : "After that (") + risk + ")" + condition + ": " + summary(alike);

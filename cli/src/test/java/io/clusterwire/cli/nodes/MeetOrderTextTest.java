@@ -22,7 +22,6 @@ class MeetOrderTextTest {
                 .toList();
         assertThat(meets).hasSize(7).doesNotHaveDuplicates();
         assertThat(meets.subList(0, 3)).noneMatch(line -> line.matches(".*192\\.0\\.2\\.2[456] .*"));
-        assertThat(report.replaceAll("\\s+(# )?", " "))
-                .contains("wait until they list each other", "once the running primaries list each other:");
+        assertThat(report.replaceAll("\\s+(# )?", " ")).contains("wait until they list each other");
     }
 }
