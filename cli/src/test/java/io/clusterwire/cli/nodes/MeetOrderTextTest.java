@@ -2,11 +2,20 @@ package io.clusterwire.cli.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A person runs the commands of a report from top to bottom. */
 class MeetOrderTextTest {
+    @Test
+    void shouldSayToWaitAtTheMeetOfEachReplica() {
+        String report = SixNodes.nodes(SixNodes.moved(), "check").out().replaceAll("\\s+(# )?", " ");
+
+        assertThat(Arrays.stream(report.split("CLUSTER MEET ")).map(before -> before.contains("replica: wait first")))
+                .containsExactly(false, false, false, true, true, true, false);
+    }
+
     @Test
     void shouldPrintTheMeetsOfPrimariesFirstWhateverFindingsTheyRepair() {
         String dump = SixNodes.moved();
