@@ -13,8 +13,10 @@ import io.clusterwire.nodes.text.NodesTextReader;
 import io.clusterwire.resp.RespException;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
+import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import io.clusterwire.slot.SlotTable;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -57,12 +59,18 @@ record NodeFacts(SlotSet slots, int stamp) {
                 myself.slots().minus(open), (run + ' ' + myself.id() + ' ' + myself.configEpoch()).hashCode());
     }
 
-    /** {@return the facts in a reply to CLUSTER SLOTS, which has no open slots and no epochs; null if it is invalid} */
-    static @Nullable NodeFacts ofSlots(ReplyFrame reply, String run, Cluster cluster, Node node) {
+    /**
+     * {@return the facts in a reply to CLUSTER SLOTS, which has no open slots and no epochs; null if it is invalid}
+     *
+     * @param id the node's reply to CLUSTER MYID, which finds its entry at another address too; null if it is unknown
+     */
+    static @Nullable NodeFacts ofSlots(ReplyFrame reply, String run, Cluster cluster, Node node, @Nullable NodeId id) {
         SlotTable<Node> owners = new SlotTable<>();
         SlotTable.Draft<Node> draft = owners.draft();
-        SlotTableReader<Node> reader =
-                new SlotTableReader<>(nodes -> cluster.shard(nodes, node).primary());
+        SlotTableReader<Node> reader = new SlotTableReader<>(
+                nodes -> id != null && Objects.equals(id, nodes.get(0).id())
+                        ? node
+                        : cluster.shard(nodes, node).primary());
         reader.begin(draft);
         try {
             reader.read(reply.bytes());

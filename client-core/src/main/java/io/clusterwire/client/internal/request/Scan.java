@@ -12,11 +12,13 @@ import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.Timers;
 import io.clusterwire.client.internal.state.Trouble;
+import io.clusterwire.client.internal.wire.Greeting;
 import io.clusterwire.client.internal.wire.ReplyFrame;
 import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.command.CommandCursor;
+import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
@@ -34,6 +36,7 @@ final class Scan extends Job {
         INFO,
         NODES,
         SLOTS,
+        ID,
         PAGE
     }
 
@@ -51,6 +54,8 @@ final class Scan extends Job {
     private Awaited awaited = Awaited.INFO;
     private @Nullable Node node;
     private String run = "";
+    private boolean hasAskedForId;
+    private @Nullable NodeId id;
     /** The keys of this step; null until the node has sent them. */
     private @Nullable RespValue keys;
 
@@ -113,6 +118,7 @@ final class Scan extends Job {
             case INFO -> CommandParser.encode("INFO", "server");
             case NODES -> CommandParser.encode("CLUSTER", "NODES");
             case SLOTS -> CommandParser.encode("CLUSTER", "SLOTS");
+            case ID -> CommandParser.encode("CLUSTER", "MYID");
             case PAGE -> CommandParser.encode(arguments, "SCAN");
         };
         CoreCall call = calls.create(command, 0, command.readableBytes(), node, null, deadline);
@@ -131,11 +137,17 @@ final class Scan extends Job {
         } else if (awaited == Awaited.INFO) {
             run = NodeFacts.run(reply.value(), from);
             ask(Awaited.NODES);
+        } else if (awaited == Awaited.ID) {
+            hasAskedForId = true;
+            id = Greeting.idOf(reply.value());
+            ask(Awaited.SLOTS);
         } else {
             NodeFacts facts = awaited == Awaited.NODES
                     ? NodeFacts.ofNodes(reply.value(), run)
-                    : NodeFacts.ofSlots(reply, run, cluster, from);
-            if (facts != null) {
+                    : NodeFacts.ofSlots(reply, run, cluster, from, id);
+            if (facts != null && facts.slots().isEmpty() && awaited == Awaited.SLOTS && !hasAskedForId) {
+                ask(Awaited.ID); // It may list a former IP for itself: see OwnEntries.
+            } else if (facts != null) {
                 compare(facts, from);
             } else if (awaited == Awaited.NODES) {
                 ask(Awaited.SLOTS);
