@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.clusterwire.client.ClientException;
 import io.clusterwire.client.ClientException.Reason;
+import io.clusterwire.client.ClientOptions;
 import io.clusterwire.it.support.Live;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.netty.client.Batch;
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sessions and transactions of the published client. docs/client/guide.md shows the retry loop. */
 @Live
@@ -67,6 +70,30 @@ class SessionIT {
                     .isEqualTo(Reason.TRANSACTION_ABORTED);
         }
         assertThat(client.transaction(new Batch()).join()).hasToString("*[]");
+    }
+
+    /** The client refuses the key of another slot, and the server the key that the user may not use. */
+    @ParameterizedTest
+    @ValueSource(strings = {"app:price", "admin:{7}:closed"})
+    void shouldRunNoTransactionAfterARefusedWatch(String refusedKey) {
+        String stock = "app:{7}:stock";
+        LIVE.cluster().node(0).text("ACL", "SETUSER", "app", "on", ">secret", "~app:*", "+@all");
+        other.call("SET", stock, "10").join();
+        try (ClusterClient client = ClusterClient.builder(
+                                LIVE.cluster().addresses().get(0))
+                        .options(ClientOptions.DEFAULT.withPassword("app", "secret"))
+                        .connect();
+                Session session = client.session(stock)) {
+            session.call("WATCH", stock, refusedKey);
+            assertThat(session.call(LONG, "GET", stock).join()).isEqualTo(10);
+            other.call("DECRBY", stock, "5").join();
+            assertThat(reason(session.transaction(new Batch().add("SET", stock, "9"))))
+                    .isEqualTo(Reason.TRANSACTION_ABORTED);
+
+            session.call("WATCH", stock);
+            assertThat(session.transaction(new Batch().add("DECR", stock)).join())
+                    .hasToString("*[:4]");
+        }
     }
 
     @Test
