@@ -120,10 +120,42 @@ class LongBufferTest {
         assertThat(out.isReadable()).isFalse();
     }
 
+    @ParameterizedTest
+    @MethodSource("writes")
+    void shouldReportARefusedGrowthThatHasEmptiedTheBuffer(Consumer<RespWriter> write) {
+        int full = 20 * MIB;
+        RespWriter writer = new RespWriter().wrap(new EmptiedOnce(full).writerIndex(full));
+        assertThatThrownBy(() -> write.accept(writer))
+                .isInstanceOf(OutOfMemoryError.class)
+                .hasMessage("refused");
+    }
+
     private static int lengthOf(Consumer<RespWriter> write) {
         ByteBuf out = Unpooled.buffer();
         write.accept(new RespWriter().wrap(out));
         return out.readableBytes();
+    }
+
+    /** Refuses its first growth as a buffer of Netty 4.2.2 does: it keeps its indexes, but has lost its memory. */
+    private static final class EmptiedOnce extends UnpooledHeapByteBuf {
+        private int growths;
+
+        EmptiedOnce(int capacity) {
+            super(UnpooledByteBufAllocator.DEFAULT, capacity, Integer.MAX_VALUE);
+        }
+
+        @Override
+        public int capacity() {
+            return growths == 1 ? 0 : super.capacity();
+        }
+
+        @Override
+        public ByteBuf capacity(int wanted) {
+            if (++growths == 1) {
+                throw new OutOfMemoryError("refused");
+            }
+            return super.capacity(wanted);
+        }
     }
 
     private static final class BoundedComposite extends CompositeByteBuf {
