@@ -8,13 +8,14 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 
-/** The IP address that a restarted node gives to clients before another node has connected to it. */
+/** Compares IP addresses with those of this machine. */
 public final class OwnAddress {
     private OwnAddress() {}
 
     /**
-     * Replaces the node's saved address if it does not listen there any more. A node that listens on all interfaces
-     * then has no address, like a new node: clients use the one that they have connected to.
+     * Replaces the node's saved address if it does not listen there any more, because clients get that address until
+     * another node has connected. A node that listens on all interfaces then has no address, like a new node: clients
+     * use the one that they have connected to.
      */
     public static ClusterView correct(ClusterView saved, InetAddress bound) {
         ClusterNode self = saved.myself().orElse(null);
@@ -25,6 +26,17 @@ public final class OwnAddress {
         }
         String host = bound.isAnyLocalAddress() ? null : NetUtil.toAddressString(bound);
         return saved.withNode(self.toBuilder().host(host).build());
+    }
+
+    /** Whether an address is known to belong to no interface of this machine. */
+    static boolean isOfOtherHost(InetAddress address) {
+        try {
+            return !address.isLoopbackAddress()
+                    && !address.isAnyLocalAddress()
+                    && NetworkInterface.getByInetAddress(address) == null;
+        } catch (SocketException e) {
+            return false;
+        }
     }
 
     private static boolean listensAt(byte[] ip, InetAddress bound) {
