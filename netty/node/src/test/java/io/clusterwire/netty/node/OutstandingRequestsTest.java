@@ -38,6 +38,7 @@ class OutstandingRequestsTest extends ShardFixture {
         from.nextReply().completeExceptionally(new CommandException("ERR disk full"));
 
         assertThat(first.read()).isEqualTo("-ERR disk full");
+        settle(source); // The write ends in a later task than the one that sends its reply.
         assertThat(operator.call("CLUSTER GETKEYSINSLOT 3300 10")).isEqualTo("[{b}second]");
         assertThat(operator.call("CLUSTER SETSLOT 3300 NODE " + TARGET)).contains("still hold keys");
     }
