@@ -219,7 +219,72 @@ class FormerAddressTest {
         assertThat(client.takeDecisions()).singleElement().asString().endsWith("[key]]");
     }
 
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void listsAllPrimariesWhenItIsReady(int seed) {
+        primary("10.0.0.9", "10.0.0.1");
+        primary("10.0.0.1", "10.0.0.2");
+        connect("10.0.0.9", seed);
+        client.delayReplies("10.0.0.1", 10);
+        client.core.awaitReady("ready", 0);
+        for (int millis = 0; millis < 1_000 && !client.run().takeDecisions().contains("ready = OK"); millis++) {
+            client.after(1);
+        }
+        assertThat(client.now).isLessThan(1_000);
+        assertThat(hostsOfPrimaries()).containsExactlyInAnyOrder("10.0.0.9", "10.0.0.1");
+    }
+
+    /** Redis 7.2 reports the topology while it loads its data, but not its id. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void asksForTheIdAgainAfterANodeHasLoadedItsData(int seed) {
+        primary("10.0.0.9", "10.0.0.1");
+        primary("10.0.0.2", "10.0.0.2");
+        connect("10.0.0.2", seed);
+        client.nodes.answerWith("10.0.0.9: CLUSTER MYID", "-LOADING Redis is loading the dataset in memory");
+        assertSettledCounts(11);
+        publish();
+        retire("10.0.0.2");
+        client.after(200_000);
+        assertThat(hostsOfPrimaries()).contains("10.0.0.9");
+        assertThat(client.core.counters().refreshes()).isGreaterThan(9);
+    }
+
     // What an operator changes on purpose is followed.
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void soonFollowsPrimariesThatAnnounceNewIpsBeforeTheyWereAsked(int seed) {
+        for (int i = 1; i <= 4; i++) {
+            primary("10.0.0." + i, "10.0.0." + i);
+        }
+        connect("10.0.0.1", seed);
+        client.run().after(1_100);
+        for (Primary primary : primaries) {
+            primary.host = primary.host.replace("10.0.0.", "10.0.1.");
+            primary.ownHost = primary.host;
+        }
+        publish();
+        primaries.forEach(primary -> serve(primary.host.replace("10.0.1.", "10.0.0."), primary));
+        assertThat(count(6_000)).containsExactly("DBSIZE = :1111");
+        assertThat(hostsOfPrimaries()).hasSize(4).allMatch(host -> host.startsWith("10.0.1."));
+    }
+
+    /** A single server lists no host, so the seed's name is its address until a second server joins. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void doesNotKeepTheNameOfAServiceForTheNodeBehindIt(int seed) {
+        Primary first = primary("10.0.0.1", "");
+        connect("service", seed);
+        serve("service", first);
+        client.run().after(1_100);
+        first.ownHost = first.host;
+        Primary second = primary("10.0.0.2", "10.0.0.2");
+        publish();
+        serve("service", second);
+        client.disconnect("service");
+        assertSettledCounts(11);
+    }
 
     @ParameterizedTest
     @MethodSource("seeds")
