@@ -10,16 +10,20 @@ import org.jspecify.annotations.Nullable;
  * suspect is sent alone. The next connection starts with a window of one unanswered call, and each reply adds one, as
  * in the slow start of TCP. So closes that no command has caused cost a pipeline only a few round trips.
  *
- * <p>One object serves the successive connections at one place of a node.
+ * <p>One object serves the successive shared connections at one place of a node. Any other connection has its own.
  */
 public final class SlowStart {
     private static final long FIRST_PAUSE = 20;
     private static final long LONGEST_PAUSE = 1_000;
+    /** After this time, the retries have had their turn, and a new pipeline starts at full speed. */
+    private static final long LIFETIME = 10_000;
 
     /** How many calls may be unanswered. */
     private long window = Integer.MAX_VALUE;
     /** The lowest sequence number of a call that the current connection has answered. */
     private long oldestAnswered = Long.MAX_VALUE;
+
+    private long lostAt;
 
     void opened() {
         oldestAnswered = Long.MAX_VALUE;
@@ -36,11 +40,19 @@ public final class SlowStart {
      * @param retry the first unanswered call that had lost a reply before; null if there is none
      * @param sequence the sequence number of that call
      */
-    void lost(@Nullable Attempts retry, long sequence) {
+    void lost(@Nullable Attempts retry, long sequence, long now) {
+        lostAt = now;
         if (retry != null && (isSuspect(retry) || sequence < oldestAnswered)) {
             retry.suspicions++;
             window = 1;
         } else {
+            window = Integer.MAX_VALUE;
+        }
+    }
+
+    /** The connection writes again after it has owed nothing. */
+    void resumed(long now) {
+        if (now - lostAt >= LIFETIME) {
             window = Integer.MAX_VALUE;
         }
     }
