@@ -97,7 +97,10 @@ class FormerAddressTest {
 
     /** Returns what DBSIZE gives within some milliseconds. It reads the topology first. */
     private List<String> count(long millis) {
-        client.call("DBSIZE", CallOptions.DEFAULT).after(millis);
+        client.call("DBSIZE", CallOptions.DEFAULT).after(0);
+        for (long end = client.now + millis; client.now < end; ) {
+            client.after(10); // A timer can send a query whose reply is delayed.
+        }
         List<String> results = client.takeDecisions().stream()
                 .filter(decision -> decision.startsWith("DBSIZE"))
                 .toList();
@@ -384,7 +387,8 @@ class FormerAddressTest {
         connect("endpoint", seed);
         serve("endpoint", shard);
         client.nodes.answerWith("10.0.0.1: CLUSTER SLOTS", "-ERR unknown command");
-        assertThat(count(0)).containsExactly("DBSIZE = :11");
+        List.of("endpoint", "10.0.0.1").forEach(host -> client.delayReplies(host, 200));
+        assertThat(count(3_000)).containsExactly("DBSIZE = :11");
         client.nodes.showsQueries = true;
         assertThat(client.after(30_000).takeDecisions()).isEmpty();
     }
