@@ -6,6 +6,7 @@ import io.clusterwire.nodes.check.Finding;
 import io.clusterwire.nodes.check.Finding.Severity;
 import io.clusterwire.nodes.internal.AuxFields;
 import io.clusterwire.nodes.internal.check.facts.Findings;
+import io.clusterwire.nodes.internal.check.facts.NodeCli;
 import io.clusterwire.nodes.internal.check.facts.ViewFacts;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
@@ -96,11 +97,11 @@ public final class PlacementCheck {
         // A node that was queried on its own machine can be listed with a loopback address.
         boolean remote = view.view.nodes().stream()
                 .map(ClusterNode::host)
-                .anyMatch(host -> host != null && !UniquenessCheck.isLoopback(host));
+                .anyMatch(host -> host != null && !NodeCli.isLoopback(host));
         for (ClusterNode node : view.view.nodes()) {
             String hostname = node.hostname();
             String host = node.host() != null ? node.host() : hostname;
-            if (host != null && !(remote && view.isQueried(node) && UniquenessCheck.isLoopback(host))) {
+            if (host != null && !(remote && view.isQueried(node) && NodeCli.isLoopback(host))) {
                 hosts.names.putIfAbsent(node.id(), host.equals("localhost") ? "127.0.0.1" : host);
             }
             String zone =

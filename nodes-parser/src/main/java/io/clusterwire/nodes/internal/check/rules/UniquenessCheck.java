@@ -7,6 +7,7 @@ import io.clusterwire.nodes.NodeRole;
 import io.clusterwire.nodes.check.Finding;
 import io.clusterwire.nodes.check.Finding.Severity;
 import io.clusterwire.nodes.internal.check.facts.Findings;
+import io.clusterwire.nodes.internal.check.facts.NodeCli;
 import io.clusterwire.nodes.internal.check.facts.ViewFacts;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
@@ -182,7 +183,7 @@ public final class UniquenessCheck {
             if (facts.isQueried(node) || node.host() == null) {
                 continue;
             }
-            if (isLoopback(node.host())) {
+            if (NodeCli.isLoopback(node.host())) {
                 loopback.add(node.id());
             } else {
                 others++;
@@ -198,12 +199,6 @@ public final class UniquenessCheck {
 
     private void add(Severity severity, SortedSet<NodeId> nodes, String message) {
         findings.add(severity, Finding.LOOPBACK_ADDRESS, nodes, SlotSet.EMPTY, message);
-    }
-
-    static boolean isLoopback(String host) {
-        return host.equalsIgnoreCase("localhost")
-                || host.equals("::1")
-                || (host.startsWith("127.") && host.matches("127\\.[0-9]{1,3}\\.[0-9]{1,3}\\.[0-9]{1,3}"));
     }
 
     /** Kvrocks prints one version and the same times on every line; a Redis or Valkey node does not ping itself. */
