@@ -34,7 +34,10 @@ final class RepairWords {
     private static String summary(List<Repair> alike) {
         String first = alike.get(0).action().summary();
         if (alike.get(0).isMeet()) {
-            return (alike.size() == 1 ? first : "Introduce each node to a peer that does not know its address.")
+            String all = alike.get(0).kind() == Repair.Kind.MEET_AGAIN
+                    ? "Let a peer meet each node again, so that the node lists its new address."
+                    : "Introduce each node to a peer that does not know its address.";
+            return (alike.size() == 1 ? first : all)
                     + " If an address belongs to another cluster, "
                     + (risk(alike.get(0)) == Risk.DATA_LOSS
                             ? "the clusters merge, and keys are lost."

@@ -48,6 +48,9 @@ final class Handbook {
     /** The environment variables of the scripts. */
     final Map<String, String> variables = new HashMap<>();
 
+    /** Whether the commands get 192.0.2.x for each 127.0.0.x, because they never compare an own loopback address. */
+    boolean hidesLoopback;
+
     private final Incidents incidents;
     private final Path folder;
     private String dump = "";
@@ -62,11 +65,14 @@ final class Handbook {
     Result nodes(String arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int status = NodesCommand.of(Terminal.plain(new ByteArrayInputStream(dump.getBytes(UTF_8)), out, err))
+        String input = hidesLoopback ? dump.replace("127.0.0.", "192.0.2.") : dump;
+        int status = NodesCommand.of(Terminal.plain(new ByteArrayInputStream(input.getBytes(UTF_8)), out, err))
                 .execute(Stream.concat(Stream.of(arguments.split(" ")), Stream.of("--cli", cli))
                         .toArray(String[]::new));
         assertThat(status).as("%s%n%s%n%s", arguments, err, dump).isLessThan(2);
-        return new Result(status, out.toString(UTF_8), err.toString(UTF_8));
+        String printed = out.toString(UTF_8);
+        return new Result(
+                status, hidesLoopback ? printed.replace("192.0.2.", "127.0.0.") : printed, err.toString(UTF_8));
     }
 
     Result run(String script, String... arguments) throws Exception {

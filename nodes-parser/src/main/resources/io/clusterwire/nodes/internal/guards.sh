@@ -170,6 +170,13 @@ line_of() {
     say "$view" | awk -v id="${1%%@*}" '$1 "" == id'
 }
 
+# members_at NODE LINES FLAGS: as members, for lines of the view of a node. Its own line can have a former address.
+members_at() {
+    for each_member in $(members "$2" "$3"); do
+        if [ "${each_member%%@*}" = "${1%%@*}" ]; then say "$1"; else say "$each_member"; fi
+    done
+}
+
 # field N LINES: 3 is the flags, 4 the primary, 7 the epoch.
 field() {
     say "$2" | awk -v n="$1" '{ print $n }'

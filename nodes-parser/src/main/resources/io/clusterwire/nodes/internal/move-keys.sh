@@ -133,7 +133,7 @@ settle() {
     await_known "$2" "$3"
     look "$1"
     [ "$(field 4 "$me")" = "${2%%@*}" ] || return 0
-    for copy in $(members "$(say "$view" | awk -v a="${1%%@*}" -v b="${2%%@*}" '$4 "" == a || $4 "" == b')" 'fail|fail[?]'); do
+    for copy in $(members_at "$1" "$(say "$view" | awk -v a="${1%%@*}" -v b="${2%%@*}" '$4 "" == a || $4 "" == b')" 'fail|fail[?]'); do
         within 15 is_unmarked "$copy" "$2" "$3" || say "  replica ${copy#*@} is still copying, or keeps a mark: check again later"
     done
 }

@@ -18,7 +18,7 @@ prefers_replica() {
 # restore STRAY MEMBER OLD-ID SLOTS: gives a primary that lost its nodes.conf its former slots. The replicas of its former id will copy it.
 restore() {
     look "$2"
-    followers=$(members "$(say "$view" | awk -v id="$3" '$4 "" == id')" 'fail|fail[?]')
+    followers=$(members_at "$2" "$(say "$view" | awk -v id="$3" '$4 "" == id')" 'fail|fail[?]')
     require_no_other_cluster "$1" "$2"
     # shellcheck disable=SC2086 # one word for each replica
     if [ "$view" != "$me" ]; then # An interrupted run has sent the MEET.

@@ -4,6 +4,8 @@ package io.clusterwire.nodes.internal.check.facts;
 public final class Details {
     /** Of unreachable nodes that have all replied to the collect script: their number. */
     public static final String REPLIED = "replied";
+    /** Of such nodes: the number of those that replied at no address that a repair can use. */
+    public static final String ADDRESS_UNKNOWN = "addressUnknown";
     /** Of a failed primary that has been replaced in another view: the id of the new owner. */
     public static final String SUCCESSOR = "successor";
     /** Of slots whose owner CLUSTER SHARDS does not show: the number of ambiguous shards. */

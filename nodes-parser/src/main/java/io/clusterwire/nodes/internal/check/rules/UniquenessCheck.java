@@ -82,7 +82,11 @@ public final class UniquenessCheck {
     public void checkAddresses(boolean queriedApart) {
         checkSharedAddresses(queriedApart);
         checkLoopback();
-        facts.view.myself().filter(self -> hasAddress(self, PRIVATE)).ifPresent(this::checkPrivate);
+        facts.view
+                .myself()
+                .map(facts::asListed)
+                .filter(self -> hasAddress(self, PRIVATE))
+                .ifPresent(this::checkPrivate);
     }
 
     /** Behind NAT, a node lists the address of its own interface, and the public addresses of the others. */
