@@ -1,6 +1,7 @@
 package io.clusterwire.nodes.check.guards;
 
 import static io.clusterwire.nodes.check.Finding.ADDRESS_DIFFERS;
+import static io.clusterwire.nodes.check.Finding.EPOCH_DIFFERS;
 import static io.clusterwire.nodes.check.Finding.FAILED_MEMBER;
 import static io.clusterwire.nodes.check.Finding.FAILED_PRIMARY;
 import static io.clusterwire.nodes.check.Finding.PRIVATE_ADDRESS;
@@ -221,5 +222,13 @@ class MovedNodeGuardsTest {
                 .noneMatch(each -> each.advice().contains("IP addresses"));
         assertThat(findings(QUORUM_LOST, isolated(1), isolated(2), isolated(3)))
                 .noneMatch(each -> each.advice().contains("IP addresses"));
+    }
+
+    @Test
+    void shouldAdviseANewEpochOnlyForADifferenceThatLasts() {
+        assertThat(findings(EPOCH_DIFFERS, THREE.at(1), THREE.epoch(1, 3).at(2))
+                        .get(0)
+                        .advice())
+                .contains("Send CLUSTER BUMPEPOCH to the primary only if the difference lasts");
     }
 }
