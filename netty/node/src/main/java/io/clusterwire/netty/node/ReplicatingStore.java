@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * fails to reply three times.
  *
  * <p>A store that CLUSTER REPLICATE has attached to a server stays there, however long its copy takes. A store also
- * follows a server that has taken the last slot of its shard. Unless it declares PSYNC, it then has three seconds to
+ * follows a server that has taken the last slot of its shard, except if it has the only copy of some keys. Unless it
+ * declares PSYNC, it then has three seconds to
  * report {@link Progress} with that source, or to be listed under its own address in the server's INFO, as it is from
  * PSYNC on. Otherwise the node becomes a primary without slots, so that the server's real replica does not migrate away.
  *
