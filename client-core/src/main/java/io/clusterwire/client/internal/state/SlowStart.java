@@ -13,25 +13,35 @@ import org.jspecify.annotations.Nullable;
  * <p>One object serves the successive shared connections at one place of a node. Any other connection has its own.
  */
 public final class SlowStart {
+    private static final long UNLIMITED = Integer.MAX_VALUE;
     private static final long FIRST_PAUSE = 20;
     private static final long LONGEST_PAUSE = 1_000;
     /** After this time, the retries have had their turn, and a new pipeline starts at full speed. */
     private static final long LIFETIME = 10_000;
 
     /** How many calls may be unanswered. */
-    private long window = Integer.MAX_VALUE;
-    /** The lowest sequence number of a call that the current connection has answered. */
+    private long window = UNLIMITED;
+    /** A suspect has been written, and is unanswered. */
+    private boolean awaitsSuspect;
+    /** The lowest sequence number of a call that the current connection has answered, unless it is ignored. */
     private long oldestAnswered = Long.MAX_VALUE;
 
     private long lostAt;
 
     void opened() {
         oldestAnswered = Long.MAX_VALUE;
+        awaitsSuspect = false;
+    }
+
+    /** A call is written again after its reply was lost. */
+    void resent(Attempts call) {
+        awaitsSuspect |= isSuspect(call);
     }
 
     void answered(long sequence) {
         oldestAnswered = Math.min(oldestAnswered, sequence);
         window++;
+        awaitsSuspect = false;
     }
 
     /**
@@ -46,20 +56,25 @@ public final class SlowStart {
             retry.suspicions++;
             window = 1;
         } else {
-            window = Integer.MAX_VALUE;
+            window = UNLIMITED;
         }
     }
 
     /** The connection writes again after it has owed nothing. */
     void resumed(long now) {
-        if (now - lostAt >= LIFETIME) {
-            window = Integer.MAX_VALUE;
+        if (window < UNLIMITED && now - lostAt >= LIFETIME) {
+            window = UNLIMITED;
         }
     }
 
-    /** {@return whether the next call may follow some unanswered ones} A call without attempts has had no trouble. */
-    boolean allows(int unanswered, @Nullable Attempts first, @Nullable Attempts next) {
-        return unanswered < window && !isSuspect(first) && !isSuspect(next);
+    /** {@return whether a call needs no turn, and its reply shows nothing} A call without attempts has had no trouble. */
+    boolean ignores(@Nullable Attempts next) {
+        return next == null && window >= UNLIMITED && !awaitsSuspect;
+    }
+
+    /** {@return whether a call may be written while some are unanswered} */
+    boolean allows(int unanswered, @Nullable Attempts next) {
+        return unanswered == 0 || (unanswered < window && !awaitsSuspect && !isSuspect(next));
     }
 
     private static boolean isSuspect(@Nullable Attempts call) {
