@@ -63,6 +63,8 @@ class RestartedNodesTest extends MockedScripts {
     @CsvSource({
         "192.0.2.1:1, id=3 laddr=192.0.2.1:1 fd=8, own",
         "[2001:db8::1]:1, id=3 laddr=[2001:db8::1]:1 fd=8, own",
+        "[2001:db8:0:0:0:0:0:1]:1, id=3 laddr=[2001:db8::1]:1 fd=8, unknown",
+        "[2001:db8::50]:1, id=3 laddr=[2001:db8::1]:1 fd=8, other",
         "192.0.2.50:1, id=3 laddr=192.0.2.1:1 fd=8, other",
         "192.0.2.1:1, id=3 laddr=127.0.0.1:1 fd=8, unknown",
         "192.0.2.1:1, NOPERM, unknown"
@@ -86,5 +88,14 @@ class RestartedNodesTest extends MockedScripts {
         assertThat(nodes(dump, plan, "sh mock").status()).isEqualTo(ExitStatus.FINDINGS);
         assertThat(nodes(dump, plan + " --force", "sh mock").out())
                 .contains(ids("\nmove 192.0.2.1 1 <a> 192.0.2.2 2 <b> "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"192.0.2.1:1", "192.0.2.91:1"})
+    void shouldFindANodeOfAPlanByItsNewAndItsListedAddress(String address) throws Exception {
+        String plan = "plan --force --from " + address + " --to bb --slots 2 --format commands";
+
+        assertThat(nodes(collect("192.0.2.1:1", true, ""), plan, "sh mock").out())
+                .contains(ids("\nmove 192.0.2.1 1 <a> "));
     }
 }

@@ -196,6 +196,16 @@ class MovedNodeGuardsTest {
 
         assertThat(codes(announced.at(1) + failure, announced.at(2) + probe("own")))
                 .doesNotContain(ADDRESS_DIFFERS);
+        String pinging = announced.at(1).replace("17002 master - 0", "17002 master - 7");
+        assertThat(codes(pinging + failure, announced.at(2) + probe("own"))).doesNotContain(ADDRESS_DIFFERS);
+    }
+
+    @Test
+    void shouldNotMeetALoopbackAddressThatIsForwardedToAPod() {
+        String forwarded = queriedAt("127.1.27.2:7002", 2, isolated(2)) + probe("unknown");
+
+        assertThat(changes(ADDRESS_DIFFERS, isolated(1), forwarded, isolated(3)))
+                .noneMatch(command -> command.contains("127.1.27.2"));
     }
 
     @Test
