@@ -253,6 +253,30 @@ class FormerAddressTest {
         assertThat(client.core.counters().refreshes()).isGreaterThan(9);
     }
 
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void backsOffWhileNoNodeReportsItsId(int seed) {
+        primary("10.0.1.1", "10.0.1.1");
+        primary("10.0.1.2", "10.0.1.2");
+        connect("10.0.1.1", seed);
+        assertSettledCounts(11);
+        primaries.forEach(primary -> primary.ownHost = primary.host.replace("10.0.1.", "10.0.0."));
+        publish();
+        for (Primary primary : primaries) {
+            client.nodes.answerWith(primary.host + ": CLUSTER MYID", "-LOADING Redis is loading the dataset in memory");
+            client.delayReplies(primary.host, 1);
+            client.disconnect(primary.host);
+        }
+        client.nodes.showsQueries = true;
+        client.call("DBSIZE", CallOptions.DEFAULT);
+        for (int millis = 0; millis < 1_000; millis++) {
+            client.after(1);
+        }
+        assertThat(client.takeDecisions())
+                .filteredOn(decision -> decision.endsWith("CLUSTER SLOTS"))
+                .hasSizeBetween(1, 20);
+    }
+
     // What an operator changes on purpose is followed.
 
     @ParameterizedTest

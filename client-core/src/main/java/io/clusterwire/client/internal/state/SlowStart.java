@@ -67,7 +67,7 @@ public final class SlowStart {
         }
     }
 
-    /** {@return whether a call needs no turn, and its reply shows nothing} A call without attempts has had no trouble. */
+    /** {@return whether a call has had no trouble, and the connection runs at full speed} */
     boolean ignores(@Nullable Attempts next) {
         return next == null && window >= UNLIMITED && !awaitsSuspect;
     }
