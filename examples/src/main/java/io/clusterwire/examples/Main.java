@@ -26,14 +26,7 @@ import picocli.CommandLine.Spec;
             "",
             "Example: java -jar clusterwire-examples.jar tour"
         },
-        subcommands = {
-            ClusterCommand.class,
-            TourCommand.class,
-            ClientCommand.class,
-            LoadCommand.class,
-            ReshardCommand.class,
-            ProxyCommand.class,
-            NodeCommand.class
+        subcommands = {ClusterCommand.class, TourCommand.class, LoadCommand.class, ProxyCommand.class, NodeCommand.class
         },
         synopsisSubcommandLabel = "COMMAND",
         mixinStandardHelpOptions = true,

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterwire.examples.Address;
 import io.clusterwire.examples.Connection;
-import io.clusterwire.examples.Reshard;
 import io.clusterwire.examples.proxy.ClusterProxy;
 import io.clusterwire.it.support.Live;
 import io.clusterwire.it.support.LiveServers;
@@ -164,14 +163,12 @@ class ProxyIT {
     @Test
     void slotsMayMoveMeanwhile() throws Exception {
         SlotSet slots = SlotSet.parse("0-19");
-        TestNode from = cluster.node(0);
-        TestNode to = cluster.node(1);
         AtomicBoolean moved = new AtomicBoolean();
         ExecutorService thread = Executors.newSingleThreadExecutor();
         try {
             Future<Integer> rounds = thread.submit(() -> count(slots, moved));
-            try (Reshard reshard = new Reshard(LiveServers.address(from), (slot, step, keys) -> {})) {
-                reshard.run(List.of(new Reshard.Move(slots, from.id(), to.id())));
+            try {
+                cluster.moveSlots(slots, cluster.node(1));
             } finally {
                 moved.set(true);
             }

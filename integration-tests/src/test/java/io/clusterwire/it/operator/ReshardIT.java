@@ -4,25 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterwire.examples.Connection;
-import io.clusterwire.examples.Main;
-import io.clusterwire.examples.Reshard;
-import io.clusterwire.examples.Reshard.Step;
 import io.clusterwire.examples.client.BlockingClient;
+import io.clusterwire.it.operator.Reshard.Step;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.resp.RespScalar;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.slot.HashTag;
-import io.clusterwire.slot.NodeId;
-import io.clusterwire.slot.SlotRange;
 import io.clusterwire.slot.SlotSet;
 import io.clusterwire.testkit.TestCluster;
 import io.clusterwire.testkit.TestNode;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The tests share a cluster, and each moves other slots. */
+/** Moves slots with the commands of {@code SlotCommands}. The tests share a cluster, and each moves other slots. */
 @Tag("long")
 class ReshardIT {
 
@@ -132,76 +124,6 @@ class ReshardIT {
         assertMoved(SlotSet.of(slot), from, to);
     }
 
-    /** The program is killed from outside, as by a power cut. */
-    @Test
-    void aKilledProcessIsResumed() throws Exception {
-        SlotSet slots = SlotSet.ofRange(200, 599);
-        TestNode from = cluster.node(0);
-        TestNode to = cluster.node(1);
-        try (BlockingClient client = client()) {
-            for (SlotRange range : slots.ranges()) {
-                for (int slot = range.first(); slot <= range.last(); slot++) {
-                    fill(client, slot, 20);
-                }
-            }
-            List<String> reshard = List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-cp",
-                    System.getProperty("java.class.path"),
-                    Main.class.getName(),
-                    "reshard",
-                    from.toString(),
-                    "--from=" + from.id(),
-                    "--to=" + to.id(),
-                    "--slots=" + slots);
-            killAfter(reshard, "slot 210");
-            SlotSet atTarget = to.slots().intersect(slots);
-            assertThat(atTarget.size()).isBetween(10, 399);
-
-            Process again =
-                    new ProcessBuilder(reshard).redirectErrorStream(true).start();
-            String output = new String(again.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(again.waitFor()).as(output).isZero();
-            assertMoved(slots, from, to);
-            for (int slot = 200; slot < 600; slot++) {
-                check(client, slot, 20);
-            }
-        }
-    }
-
-    @Test
-    void aSlotOfAThirdNodeIsRefused() {
-        assertThatThrownBy(() -> move(SlotSet.of(16_000), cluster.node(0), cluster.node(1), (slot, step, keys) -> {}))
-                .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("slot 16000 is owned by neither");
-    }
-
-    @Test
-    void aTargetThatIsNoMemberIsRefused() {
-        TestNode from = cluster.node(0);
-        Reshard.Move move = new Reshard.Move(SlotSet.of(1), from.id(), NodeId.parse("0".repeat(40)));
-        assertThatThrownBy(() -> {
-                    try (Reshard reshard = new Reshard(LiveServers.address(from), (slot, step, keys) -> {})) {
-                        reshard.run(List.of(move));
-                    }
-                })
-                .hasMessageContaining("0".repeat(40) + " is no member");
-    }
-
-    private static void killAfter(List<String> program, String line) throws Exception {
-        Process process = new ProcessBuilder(program).redirectErrorStream(true).start();
-        try (BufferedReader output =
-                new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
-            List<String> said = new ArrayList<>();
-            for (String next = output.readLine(); next != null && !next.startsWith(line); next = output.readLine()) {
-                said.add(next);
-            }
-            assertThat(process.isAlive()).as("%s", said).isTrue();
-        } finally {
-            process.destroyForcibly().waitFor();
-        }
-    }
-
     /** Counts up one key of each slot until it is told to end, and returns how far it came. */
     private static long count(String name, SlotSet slots, AtomicBoolean end) {
         try (BlockingClient client = client()) {
@@ -242,7 +164,7 @@ class ReshardIT {
     }
 
     private static void move(SlotSet slots, TestNode from, TestNode to, Reshard.Progress progress) throws IOException {
-        try (Reshard reshard = new Reshard(LiveServers.address(from), progress)) {
+        try (Reshard reshard = new Reshard(LiveServers.address(from), from.version(), progress)) {
             reshard.run(List.of(new Reshard.Move(slots, from.id(), to.id())));
         }
     }

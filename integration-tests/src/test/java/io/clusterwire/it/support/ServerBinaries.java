@@ -1,4 +1,4 @@
-package io.clusterwire.examples.internal;
+package io.clusterwire.it.support;
 
 import io.clusterwire.testkit.internal.backend.ServerChoice;
 import java.io.File;
@@ -12,13 +12,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The server programs that an {@code EmbeddedCluster} runs: those that the system property {@value #PROPERTY} names, separated
- * by commas; otherwise a server of release 7.0 or later from the path; otherwise Java nodes. In the property,
- * {@code java} means the Java node of this project, and {@code redis} the default.
+ * The server programs of the live tests, which the system property {@value #PROPERTY} names. There, {@code java} means
+ * the Java node of this project, and {@code redis} a server of release 7.0 or later from the path.
  *
  * <p>Several programs are used in turn, which creates a cluster of mixed versions.
  */
-public final class ServerBinaries {
+final class ServerBinaries {
 
     /** The system property that names the paths of {@code redis-server} or {@code valkey-server} programs. */
     private static final String PROPERTY = "live.server";
@@ -38,18 +37,8 @@ public final class ServerBinaries {
 
     private ServerBinaries() {}
 
-    /**
-     * Finds the programs. The script that starts Java nodes is written into {@code directory}.
-     *
-     * @throws IOException if it cannot be written, or if a named file is not executable
-     */
-    public static List<Path> find(Path directory) throws IOException {
-        String named = System.getProperty(PROPERTY, "");
-        return named.isBlank() ? List.of(installed(directory)) : find(List.of(named.split(",", -1)), directory);
-    }
-
     /** Finds the programs with given names. */
-    public static List<Path> find(List<String> names, Path directory) throws IOException {
+    static List<Path> find(List<String> names, Path directory) throws IOException {
         List<Path> programs = new ArrayList<>();
         for (String name : names) {
             Path program = switch (name.strip()) {
@@ -63,11 +52,6 @@ public final class ServerBinaries {
             programs.add(program);
         }
         return programs;
-    }
-
-    /** Returns whether a program that {@link #find} has returned starts a Java node. */
-    public static boolean isJavaNode(Path program) {
-        return program.endsWith(JAVA_NODE_FILE);
     }
 
     private static Path javaNode(Path directory) throws IOException {

@@ -1,6 +1,7 @@
-package io.clusterwire.examples;
+package io.clusterwire.it.operator;
 
 import io.clusterwire.client.CallOptions;
+import io.clusterwire.examples.Address;
 import io.clusterwire.examples.client.BlockingClient;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterNode.OpenSlot;
@@ -35,7 +36,7 @@ import java.util.function.Consumer;
  * <p>A run that was interrupted anywhere can be repeated with the same moves: it asks source and target how far each slot is, and
  * continues there. Not thread-safe.
  */
-public final class Reshard implements AutoCloseable {
+final class Reshard implements AutoCloseable {
 
     /**
      * Slots to move.
@@ -44,10 +45,10 @@ public final class Reshard implements AutoCloseable {
      * @param from the primary that owns them
      * @param to the new owner
      */
-    public record Move(SlotSet slots, NodeId from, NodeId to) {}
+    record Move(SlotSet slots, NodeId from, NodeId to) {}
 
     /** The steps of moving a slot, in order. */
-    public enum Step {
+    enum Step {
         IMPORTING,
         MIGRATING,
         KEYS_MOVED,
@@ -58,7 +59,7 @@ public final class Reshard implements AutoCloseable {
 
     /** Called after each step. An exception ends the resharding there. */
     @FunctionalInterface
-    public interface Progress {
+    interface Progress {
 
         /**
          * Called when a step is complete.
@@ -92,11 +93,11 @@ public final class Reshard implements AutoCloseable {
      * @param seed any member
      * @param progress called after each step
      */
-    public Reshard(Address seed, Progress progress) throws IOException {
+    Reshard(Address seed, ServerVersion version, Progress progress) throws IOException {
         this.seed = seed;
         this.progress = progress;
         client = BlockingClient.connect(seed.toSocketAddress());
-        commands = new SlotCommands(version(seed));
+        commands = new SlotCommands(version);
         members = view(seed);
     }
 
@@ -106,7 +107,7 @@ public final class Reshard implements AutoCloseable {
      * @throws IOException if a server cannot be reached or refuses a command; repeat the call when the cause is removed
      * @throws IllegalStateException if a slot is owned by neither its source nor its target
      */
-    public void run(List<Move> moves) throws IOException {
+    void run(List<Move> moves) throws IOException {
         for (Move move : moves) {
             ClusterNode source = myself(move.from());
             ClusterNode target = myself(move.to());
@@ -245,12 +246,7 @@ public final class Reshard implements AutoCloseable {
     }
 
     private ClusterView view(Address node) throws IOException {
-        return ReplyReader.NODES.read(call(node, Command.of("CLUSTER", "NODES")::writeTo));
-    }
-
-    private ServerVersion version(Address node) throws IOException {
-        return Connection.version(
-                checked(call(node, Command.of("INFO", "server")::writeTo)).text());
+        return ReplyReader.NODES.read(call(node, out -> out.command("CLUSTER", "NODES")));
     }
 
     @Override
