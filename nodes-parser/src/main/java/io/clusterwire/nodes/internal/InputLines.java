@@ -1,4 +1,4 @@
-package io.clusterwire.nodes.internal.dump.lines;
+package io.clusterwire.nodes.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -38,7 +38,7 @@ public final class InputLines {
     }
 
     /** The next line without its end; null after the last. */
-    byte @Nullable [] next() throws IOException {
+    public byte @Nullable [] next() throws IOException {
         if (!hasMore()) {
             return null;
         }
@@ -68,12 +68,12 @@ public final class InputLines {
     }
 
     /** The number of the last line, from 1. */
-    int number() {
+    public int number() {
         return number;
     }
 
     /** Whether the end of the last line has a CR. */
-    boolean hasCarriageReturn() {
+    public boolean hasCarriageReturn() {
         return carriageReturn;
     }
 
