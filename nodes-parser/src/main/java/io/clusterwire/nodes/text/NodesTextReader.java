@@ -5,10 +5,15 @@ import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.Reading;
 import io.clusterwire.nodes.TopologyException;
 import io.clusterwire.nodes.TopologyFormat;
+import io.clusterwire.nodes.internal.InputLines;
 import io.clusterwire.nodes.internal.Problems;
 import io.clusterwire.nodes.internal.QuotedText;
 import io.clusterwire.slot.internal.Escaped;
 import io.netty.buffer.ByteBuf;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -92,6 +97,35 @@ public final class NodesTextReader {
      */
     public ClusterView parse(ByteBuf text) {
         return parse(text, Problems.thrown());
+    }
+
+    /**
+     * Reads a whole text as editors and shells save it: in UTF-8 with or without a byte order mark, or in UTF-16 with
+     * that mark. Lines can end in LF, CR LF or CR.
+     *
+     * @param file the bytes of the file; not changed, not kept
+     * @return the view
+     * @throws TopologyException if the text is malformed, lists no node, or has more than 20 million lines or a line
+     *     above 64 MiB. Unknown flags, fields and variables are accepted
+     */
+    public ClusterView parseFile(byte[] file) {
+        ByteArrayOutputStream lines = new ByteArrayOutputStream(file.length + 1);
+        try {
+            InputLines input = new InputLines(file, InputStream.nullInputStream());
+            for (byte[] line = input.next(); line != null; line = input.next()) {
+                lines.writeBytes(line);
+                lines.write('\n');
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e); // An array does not fail.
+        }
+        byte[] text = lines.toByteArray();
+        int start = skipByteOrderMark(text, 0, text.length, Problems.thrownExcept(Problem.BAD_NODE_ID));
+        ClusterView view = parse(text, start, text.length, Problems.thrown());
+        if (view.nodes().isEmpty()) { // A shell creates the file even if its command fails.
+            throw new TopologyException(new Problem(Problem.EMPTY_INPUT, 0, "", "", "at least one node in the file"));
+        }
+        return view;
     }
 
     /**
