@@ -3,11 +3,10 @@ package io.clusterwire.resp;
 import io.clusterwire.resp.internal.DoublePrinter;
 import io.clusterwire.resp.internal.IntegerPrinter;
 import java.util.Arrays;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** An integer, a double, a boolean or a null. Immutable. Doubles are equal if their bits are equal; all NaNs are equal. */
-public final class RespScalar implements RespValue {
+public final class RespScalar implements RespValue, Comparable<RespScalar> {
     /** The null of RESP3, {@code _}. */
     public static final RespScalar NULL = new RespScalar(RespType.NULL, 0);
 
@@ -119,7 +118,19 @@ public final class RespScalar implements RespValue {
 
     @Override
     public int hashCode() {
-        return Objects.hash(type().wireByte(), bits);
+        // Never that of a RespText, because a hash table cannot order keys of two classes.
+        return (31 * Long.hashCode(bits) + type().wireByte()) | Integer.MIN_VALUE;
+    }
+
+    /** Orders scalars by type, and then by value. The order keeps a hash table fast when they have one hash code. */
+    @Override
+    public int compareTo(RespScalar other) {
+        if (type() != other.type()) {
+            return type().compareTo(other.type());
+        }
+        return type() == RespType.DOUBLE
+                ? Double.compare(doubleValue(), other.doubleValue())
+                : Long.compare(bits, other.bits);
     }
 
     @Override

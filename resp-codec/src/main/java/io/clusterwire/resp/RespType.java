@@ -90,6 +90,15 @@ public enum RespType {
         return this == SIMPLE_ERROR || this == BULK_ERROR;
     }
 
+    /** {@return whether its token has bytes that the caller can read in place} */
+    boolean isText() {
+        return switch (this) {
+            case SIMPLE_STRING, SIMPLE_ERROR, BULK_STRING, BULK_ERROR, VERBATIM_STRING, BIG_NUMBER, DOUBLE, CHUNK ->
+                true;
+            default -> false;
+        };
+    }
+
     /** {@return whether it has keys and values: map and attribute} */
     boolean isPairs() {
         return this == MAP || this == ATTRIBUTE;

@@ -1,0 +1,97 @@
+package io.clusterwire.resp;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class WriterMisuseTest {
+    @Test
+    void shouldWriteACharacterAsText() {
+        ByteBuf out = Unpooled.buffer();
+        new RespWriter().wrap(out).command(3).argument('*').argument('\u00e9').argument((byte) 42);
+        assertThat(out.toString(ISO_8859_1)).isEqualTo("*3\r\n$1\r\n*\r\n$2\r\n\u00c3\u00a9\r\n$2\r\n42\r\n");
+    }
+
+    @Test
+    void shouldNoticeABufferThatChangesBetweenArguments() {
+        List<Consumer<ByteBuf>> changes =
+                List.of(ByteBuf::clear, out -> out.skipBytes(4).discardReadBytes(), out -> out.writeByte('x'));
+        for (Consumer<ByteBuf> change : changes) {
+            for (ByteBuf out : List.of(Unpooled.buffer(1024), Unpooled.directBuffer(1024))) {
+                RespWriter writer = new RespWriter().wrap(out).command("INCR", "orders");
+                writer.command(2).argument("GET");
+                change.accept(out);
+                int length = out.writerIndex();
+                assertThatIllegalStateException().isThrownBy(() -> writer.argument("key"));
+                assertThat(out.writerIndex()).isEqualTo(length);
+                out.release();
+            }
+        }
+    }
+
+    @Test
+    void shouldRefuseANegativeNumberOfPairs() {
+        RespWriter writer = new RespWriter().wrap(Unpooled.buffer());
+        assertThatIllegalArgumentException().isThrownBy(() -> writer.map(Integer.MIN_VALUE));
+    }
+
+    @Test
+    void shouldWriteLineBreaksInAnErrorAsSpaces() {
+        ByteBuf out = Unpooled.buffer();
+        String text = "ERR a\r\n+b\r\n";
+        new RespWriter()
+                .wrap(out)
+                .error(text)
+                .reply(RespText.error(text))
+                .reply(RespText.of(RespType.SIMPLE_ERROR, text.getBytes(ISO_8859_1)));
+        assertThat(out.toString(ISO_8859_1)).isEqualTo("-ERR a  +b\r\n".repeat(3));
+    }
+
+    @Test
+    void shouldRefuseANameThatServersRefuse() {
+        assertThat(HelloRequest.of(3).withName("!~").name()).isEqualTo(RespText.bulk("!~"));
+        assertThatIllegalArgumentException().isThrownBy(() -> HelloRequest.of(3).withName("a b"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldCloseAStreamThatFailsInsideACommand(boolean isUpload) {
+        IOException failure = new IOException("broken");
+        boolean[] closed = {false};
+        OutputStream out = new OutputStream() {
+            @Override
+            public void write(int value) throws IOException {
+                throw failure;
+            }
+
+            @Override
+            public void close() throws IOException {
+                closed[0] = true;
+                throw failure;
+            }
+        };
+        List<byte[]> words = List.of(new byte[3]);
+        assertThatThrownBy(() -> {
+                    if (isUpload) {
+                        RespWriter.writeCommand(out, words, InputStream.nullInputStream(), 0);
+                    } else {
+                        RespWriter.writeCommand(out, words);
+                    }
+                })
+                .isSameAs(failure);
+        assertThat(closed[0]).isTrue();
+    }
+}
