@@ -38,6 +38,7 @@ public final class BusBody {
     private final BusBytes node;
     private final BusBytes channel;
     private final BusBytes content;
+    private final BusBytes whole;
     private final SlotBitmap slots;
 
     BusBody(BusFrame frame) {
@@ -45,6 +46,7 @@ public final class BusBody {
         node = new BusBytes(frame);
         channel = new BusBytes(frame);
         content = new BusBytes(frame);
+        whole = new BusBytes(frame);
         slots = new SlotBitmap(frame);
     }
 
@@ -87,8 +89,8 @@ public final class BusBody {
     }
 
     /**
-     * {@return the message, any bytes; of a PUBLISH or PUBLISHSHARD} The object is reused for the next frame, and by
-     * {@link #bytes}. To keep the value, copy it with {@link BusBytes#toByteArray}.
+     * {@return the message, any bytes; of a PUBLISH or PUBLISHSHARD} The object is reused for the next frame. To
+     * keep the value, copy it with {@link BusBytes#toByteArray}.
      */
     public BusBytes message() {
         int lengthAt = at(PUBLISH_CHANNEL_LENGTH);
@@ -111,7 +113,7 @@ public final class BusBody {
     }
 
     /**
-     * {@return the payload, any bytes; of a MODULE} The object is reused for the next frame, and by {@link #bytes}. To
+     * {@return the payload, any bytes; of a MODULE} The object is reused for the next frame. To
      * keep the value, copy it with {@link BusBytes#toByteArray}.
      */
     public BusBytes modulePayload() {
@@ -139,11 +141,11 @@ public final class BusBody {
     }
 
     /**
-     * {@return all bytes after the header, of any message type} The object is reused for the next frame, and by {@link
-     * #message} and {@link #modulePayload}. To keep the value, copy it with {@link BusBytes#toByteArray}.
+     * {@return all bytes after the header, of any message type} The object is reused for the next frame. To keep
+     * the value, copy it with {@link BusBytes#toByteArray}.
      */
     public BusBytes bytes() {
-        return rest(frame.bodyStart());
+        return whole.point(frame.bodyStart(), frame.length() - frame.layout.headerLength());
     }
 
     private BusBytes rest(int start) {

@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * A node id, text or payload of a {@link BusFrame}, read in place. The accessor that returned the view moves it with
- * its next call, and the view is valid as long as the frame is. Comparing and hashing allocate nothing; the {@code to…}
+ * A node id, text or payload of a {@link BusFrame}, read in place. The view is valid as long as the frame is.
+ * Comparing and hashing allocate nothing; the {@code to…}
  * methods copy. Not thread-safe.
  */
 public final class BusBytes {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * address.
  *
  * <p>A setter throws {@link IllegalStateException} if the layout has no such field and {@link IllegalArgumentException}
- * if the value is out of range; the value of the field is unspecified then. Setters allocate nothing. Not thread-safe.
+ * if the value is out of range. The field then keeps its value. Setters allocate nothing. Not thread-safe.
  */
 public final class HeaderTemplate {
     final BusLayout layout;

@@ -1,6 +1,7 @@
 package io.clusterwire.bus;
 
 import io.clusterwire.slot.internal.Escaped;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>The {@linkplain #form form} decides which accessor has a meaning; the others return an unspecified value or throw
- * {@link IllegalStateException}. Extensions come in any order, and if a type with a single value repeats, the last one
- * counts. Reading allocates nothing. Not thread-safe.
+ * <p>The accessors of another {@linkplain #form form} throw {@link IllegalStateException}, unless the form is unknown.
+ * Extensions come in any order, and if a type with a single value repeats, the last one counts. The {@link BusBytes}
+ * stay valid when the cursor moves, and are reused for the next frame. Reading allocates nothing, unless a frame has
+ * more extensions than all before. Not thread-safe.
  */
 public final class PingExtension {
     /** Bytes before the payload: length, type and two unused. */
@@ -28,30 +30,57 @@ public final class PingExtension {
     /** Lengths are multiples of this. */
     static final int ALIGNMENT = 8;
 
+    /** Only one layout has extensions. */
+    static final int TYPE_AT = WireField.EXTENSION_TYPE.offset(BusLayout.V1_7_0);
+
+    private static final int VIEWS = 3;
+
     private final BusFrame frame;
-    private final BusBytes value;
+
+    /** For each extension, a view for {@link #payload}, {@link #text} and {@link #id}. */
+    private BusBytes[] views = {};
+    /** The index of the first view of the current extension. */
+    private int firstView;
+
     private int start;
     private int length;
+    private int type;
     private int next;
     private int end;
 
     PingExtension(BusFrame frame) {
         this.frame = frame;
-        value = new BusBytes(frame);
+    }
+
+    void dropViews() {
+        views = new BusBytes[0];
+    }
+
+    private BusBytes view(int accessor) {
+        if (firstView >= views.length) {
+            BusBytes[] old = views;
+            views = new BusBytes[2 * (firstView + VIEWS)];
+            Arrays.setAll(views, i -> i < old.length ? old[i] : new BusBytes(frame));
+        }
+        return views[firstView + accessor];
     }
 
     PingExtension point(int first, int end) {
         this.next = first;
         this.end = end;
         this.length = 0;
+        firstView = -VIEWS;
         return this;
     }
 
     /** {@return true after a move to the next extension, false if there is none} */
     public boolean next() {
         start = next;
-        length = start == end ? 0 : Bytes.i32(frame.bytes, start);
+        long header = start == end ? 0 : Bytes.u64(frame.bytes, start);
+        length = (int) (header >>> Integer.SIZE);
+        type = (char) (header >>> (Byte.SIZE * (HEADER_LENGTH - TYPE_AT - Short.BYTES)));
         next = start + length;
+        firstView += VIEWS;
         return length > 0;
     }
 
@@ -65,7 +94,8 @@ public final class PingExtension {
 
     /** {@return the type, a number of {@link ExtensionType} or an unknown one, 0..65535} */
     public int type() {
-        return Bytes.u16(frame.bytes, payloadStart() - HEADER_LENGTH + WireField.EXTENSION_TYPE.offset(frame.layout));
+        length();
+        return type;
     }
 
     /**
@@ -88,33 +118,27 @@ public final class PingExtension {
         return payloadLength() < form.minLength ? Form.UNKNOWN : form;
     }
 
-    /**
-     * {@return the whole payload, with its padding} The object is reused for the next extension, and by {@link #text}
-     * and {@link #id}. To keep the value, copy it with {@link BusBytes#toByteArray}.
-     */
+    /** {@return the whole payload of any form, with its padding} */
     public BusBytes payload() {
-        return value.point(payloadStart(), payloadLength());
+        int at = payloadStart();
+        return view(0).point(at, payloadLength());
     }
 
-    /**
-     * {@return the payload as text, for example a hostname: the bytes before the first NUL} The object is reused for
-     * the next extension, and by {@link #payload} and {@link #id}. To keep the value, copy it with {@link
-     * BusBytes#toString}.
-     */
+    /** {@return the payload as text, for example a hostname: the bytes before the first NUL} */
     public BusBytes text() {
-        return value.pointText(payloadStart(), payloadLength());
+        int at = require(Form.TEXT, 0);
+        return view(1).pointText(at, payloadLength());
     }
 
     /**
-     * Returns the shard id, the internal secret or the id of the forgotten node. The object is reused for the next
-     * extension, and by {@link #payload} and {@link #text}. To keep the value, copy it with {@link BusBytes#toNodeId}
-     * or {@link BusBytes#toByteArray}.
+     * Returns the shard id, the internal secret or the id of the forgotten node.
      *
      * @return the first 40 bytes of the payload
      * @throws IllegalStateException if the payload is shorter
      */
     public BusBytes id() {
-        return value.pointId(require(BusLayout.NODE_ID_LENGTH));
+        int at = require(Form.ID, BusLayout.NODE_ID_LENGTH);
+        return view(2).pointId(at);
     }
 
     /**
@@ -124,7 +148,8 @@ public final class PingExtension {
      * @throws IllegalStateException if the payload is shorter than 48 bytes
      */
     public long ttl() {
-        return Bytes.u64(frame.bytes, require(Form.FORGOTTEN_NODE.minLength) + BusLayout.NODE_ID_LENGTH);
+        return Bytes.u64(
+                frame.bytes, require(Form.FORGOTTEN_NODE, Form.FORGOTTEN_NODE.minLength) + BusLayout.NODE_ID_LENGTH);
     }
 
     /**
@@ -134,7 +159,7 @@ public final class PingExtension {
      * @throws IllegalStateException if the payload is shorter than 2 bytes
      */
     public int port() {
-        return Bytes.u16(frame.bytes, require(Form.PORT.minLength));
+        return Bytes.u16(frame.bytes, require(Form.PORT, Form.PORT.minLength));
     }
 
     /** {@return whether this is a {@link ExtensionType#REPLICA_PRIORITY} with its number} Its {@linkplain #form form} is {@link Form#UNKNOWN}. */
@@ -151,7 +176,7 @@ public final class PingExtension {
      * @throws IllegalStateException if the payload is shorter than 4 bytes
      */
     public long priority() {
-        return Bytes.u32(frame.bytes, require(Integer.BYTES));
+        return Bytes.u32(frame.bytes, require(Form.UNKNOWN, Integer.BYTES));
     }
 
     /** {@return one line for a log, in an unspecified format} It omits secret and unknown bytes. */
@@ -160,10 +185,9 @@ public final class PingExtension {
         if (length == 0 || end != frame.end() || end > frame.bytes.length || Bytes.i32(frame.bytes, start) != length) {
             return "no extension";
         }
-        BusBytes view = new BusBytes(frame); // The view of the accessors may be in use.
         Object content = switch (form()) {
-            case TEXT -> view.pointText(payloadStart(), payloadLength());
-            case ID, FORGOTTEN_NODE -> view.pointId(payloadStart());
+            case TEXT -> text();
+            case ID, FORGOTTEN_NODE -> id();
             case PORT -> port();
             case SECRET, UNKNOWN -> isPriority() ? priority() : payloadLength() + " bytes";
         };
@@ -179,7 +203,12 @@ public final class PingExtension {
         return length() - HEADER_LENGTH;
     }
 
-    private int require(int bytes) {
+    private int require(Form expected, int bytes) {
+        Form form = ExtensionType.formOf(type(), frame.family());
+        boolean hasId = form == Form.SECRET || form == Form.FORGOTTEN_NODE;
+        if (form != expected && form != Form.UNKNOWN && !(expected == Form.ID && hasId)) {
+            throw new IllegalStateException("extension " + name() + ": form " + form + " (expected: " + expected + ")");
+        }
         if (payloadLength() < bytes) {
             throw new IllegalStateException("extension of type " + type() + ": payload of " + payloadLength()
                     + " bytes (expected: at least " + bytes + ")");

@@ -1,5 +1,6 @@
 package io.clusterwire.bus;
 
+import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
 import java.util.Objects;
 
@@ -76,6 +77,7 @@ public final class SlotBitmap {
      * @throws IllegalArgumentException if {@code from} is out of range
      */
     public int nextDifference(SlotSet set, int from) {
+        Bytes.requireRange("from", from, SlotHash.SLOT_COUNT);
         return set.nextDifference(from, frame.bytes, start);
     }
 

@@ -113,6 +113,8 @@ class AnnouncementsTest {
             assertThatIllegalArgumentException().isThrownBy(() -> options.announce(ExtensionType.HUMAN_NODENAME, name));
         }
         assertThatIllegalArgumentException().isThrownBy(() -> options.announce(ExtensionType.HOSTNAME, "ü"));
+        assertThatIllegalArgumentException().isThrownBy(() -> options.announce(ExtensionType.HUMAN_NODENAME, "a:1"));
+        assertThatIllegalArgumentException().isThrownBy(() -> options.announce(ExtensionType.AVAILABILITY_ZONE, "a%"));
         assertThatIllegalArgumentException().isThrownBy(() -> options.replicaPriority(-1));
         assertThatIllegalArgumentException().isThrownBy(() -> options.replicaPriority(1L << 32));
     }
