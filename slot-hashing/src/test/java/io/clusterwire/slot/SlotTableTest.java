@@ -206,4 +206,15 @@ class SlotTableTest {
             assertThatIllegalArgumentException().isThrownBy(() -> table.draft().assign(slot, slot, "a"));
         }
     }
+
+    @Test
+    void shouldFindTheSlotsOfEqualOwners() {
+        SlotTable<SlotRange> table = new SlotTable<>();
+        table.draft()
+                .assign(0, 9, new SlotRange(1, 1))
+                .assign(10, 19, new SlotRange(2, 2))
+                .assign(20, 29, new SlotRange(1, 1))
+                .publish();
+        assertThat(table.snapshot().slotsOf(table.get(0))).hasToString("0-9 20-29");
+    }
 }
