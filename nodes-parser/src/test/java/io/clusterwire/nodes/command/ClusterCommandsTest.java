@@ -98,6 +98,16 @@ class ClusterCommandsTest {
                         "3.0",
                         (c, out) -> c.slots.migrate(out, "a", 7000, KEY, 1, MigrateOptions.NONE)),
                 new Case(
+                        "MIGRATE a 7000 k\0\r 3 1 COPY REPLACE",
+                        "3.0",
+                        (c, out) -> c.slots.migrate(
+                                out,
+                                "a",
+                                7000,
+                                KEY,
+                                1,
+                                MigrateOptions.NONE.withDatabase(3).withCopy().withReplace())),
+                new Case(
                         "MIGRATE a 7000 k\0\r 0 5000 COPY REPLACE",
                         "3.0",
                         (c, out) -> c.slots.migrate(out, "a", 7000, KEY, 5000, all)),
@@ -175,6 +185,7 @@ class ClusterCommandsTest {
                 (c, out) -> c.slots.setSlotNode(out, 1, NODE, -1),
                 (c, out) -> c.slots.countKeysInSlot(out, 16384),
                 (c, out) -> c.nodes.setConfigEpoch(out, -1),
+                (c, out) -> c.slots.migrate(out, "a", 1, KEY, 1, MigrateOptions.NONE.withDatabase(-1)),
                 (c, out) -> c.slots.migrate(out, "a", 1, new byte[0], 1, MigrateOptions.NONE),
                 (c, out) -> c.slots.migrate(out, "a", 1, List.of(), 1, MigrateOptions.NONE),
                 (c, out) -> c.slots.migrate(out, "a", 1, KEY, 0, MigrateOptions.NONE),
