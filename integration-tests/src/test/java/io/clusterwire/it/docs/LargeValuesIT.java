@@ -154,9 +154,6 @@ class LargeValuesIT {
                     RespWriter.writeCommand(socket.getOutputStream(), "GET", "video");
                     return replies.readTo(sink); // the length, or -1 if the key does not exist
                 }
-            } catch (IOException | RuntimeException e) {
-                socket.close();
-                throw e;
             }
         }
 
