@@ -56,7 +56,7 @@ class BusCommandTest {
     @ParameterizedTest
     @MethodSource("vectors")
     void shouldTellEveryFieldOfTheVectorsAsJson(BusVectors.Row row) throws IOException {
-        CliRun run = CliRun.with(row.bytes(), row.arguments("--format", "json", "-"));
+        CliRun run = CliRun.with(row.bytes(), row.arguments("--format", "json", "--show-secrets", "-"));
         assertThat(run.lines()).hasSize(1);
         assertThat(JSON.readTree(run.out())).isEqualTo(BusVectors.json(row));
         assertThat(run.status()).isEqualTo(statusOf(row.expect()));

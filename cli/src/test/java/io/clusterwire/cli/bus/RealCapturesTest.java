@@ -102,11 +102,18 @@ class RealCapturesTest {
     @Test
     void shouldShowSuspicionAndMaskTheSecret() {
         byte[] file = Recording.REAL.get("redis-crash/bus.pcap");
-        String secret =
-                read("redis-crash/bus.pcap", "").get(0).at("/ext/1/value").asText();
+        String secret = read("redis-crash/bus.pcap", " --show-secrets")
+                .get(0)
+                .at("/ext/1/value")
+                .asText();
         assertThat(CliRun.with(file, "bus", "--show-secrets").out())
                 .contains("internal-secret " + secret, "fail? 127.0.0.1:21452");
-        for (String command : List.of("bus", "bus --format hex", "bus --format hex --family valkey --lenient")) {
+        for (String command : List.of(
+                "bus",
+                "bus --format json",
+                "bus --format json --family valkey --lenient",
+                "bus --format hex",
+                "bus --format hex --family valkey --lenient")) {
             assertThat(CliRun.with(file, command.split(" ", -1)).out())
                     .contains("(masked)")
                     .doesNotContain(

@@ -289,4 +289,20 @@ class RespCommandTest {
         text.chars().forEach(bytes::write);
         return bytes.toByteArray();
     }
+
+    @ParameterizedTest
+    @CsvSource({"notation", "tree", "json"})
+    void shouldMaskThePasswordsOfRawRequests(String format) {
+        byte[] requests =
+                "*2\r\n$4\r\nAUTH\r\n$7\r\nhunter2\r\nHELLO 3 AUTH ops hunter2\r\nSET k visible\r\n".getBytes(US_ASCII);
+
+        assertThat(CliRun.with(requests, "resp", "--request", "--format", format)
+                        .out())
+                .contains("ops", "visible", "(masked)")
+                .doesNotContain("hunter2");
+        assertThat(CliRun.with(requests, "resp", "--request", "--format", format, "--show-secrets")
+                        .out())
+                .contains("hunter2")
+                .doesNotContain("(masked)");
+    }
 }
