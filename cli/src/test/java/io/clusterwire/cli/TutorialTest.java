@@ -20,13 +20,13 @@ class TutorialTest {
 
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.out()).containsSubsequence(excerptAfter(TUTORIAL, "nodes check ../tutorial/nodes.txt"));
-        assertThat(run.lines()).as("repair commands").noneMatch(line -> line.matches(" +redis-cli .*"));
     }
 
     @Test
     void shouldReportTheSampleAsTheHandbookShows() throws IOException {
         assertThat(CliRun.of("nodes", "check", "--sample").out())
-                .containsSubsequence(excerptAfter("operations/check-a-cluster.md", "nodes check --sample"));
+                .containsSubsequence(excerptAfter("operations/check-a-cluster.md", "nodes check --sample"))
+                .containsSubsequence(excerptAfter(TUTORIAL, "nodes check --sample"));
     }
 
     /** Returns the parts of a block between its line ends and ellipses. */

@@ -16,11 +16,7 @@ public final class Paragraph {
 
     /** Prints {@code text} with {@code indent} blanks before each line; nothing for an empty text. */
     public void print(int indent, String text) {
-        print(" ".repeat(indent), text);
-    }
-
-    /** Prints {@code text} with {@code start} before each line; nothing for an empty text. */
-    public void print(String start, String text) {
+        String start = " ".repeat(indent);
         StringBuilder line = new StringBuilder();
         for (String word : EscapedText.harmless(text).split(" ", -1)) {
             if (!line.isEmpty() && start.length() + line.length() + 1 + word.length() > columns) {

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 
 /** The DUMP arguments of the {@code nodes} commands, and the option that replaces them with a sample. */
 final class DumpInputs {
-    private static final String SAMPLE = "sample-nodes.txt";
+    private static final String SAMPLE = "sample-dump.txt";
 
     /** The values of {@code --input}. */
     enum Command {
@@ -58,7 +58,9 @@ final class DumpInputs {
             description = "The content: nodes, nodes.conf, slots, shards, links or info (default: detected).")
     private @Nullable Command command;
 
-    @Option(names = "--sample", description = "Use the bundled sample, a cluster with errors, instead of a DUMP.")
+    @Option(
+            names = "--sample",
+            description = "Use the bundled sample, the collected dump of a cluster with errors, instead of a DUMP.")
     private boolean sample;
 
     boolean isSample() {

@@ -50,7 +50,6 @@ final class ReportJson {
             json.writeArrayFieldStart("repair");
             for (RepairStep step : finding.repair()) {
                 json.writeStartObject();
-                json.writeStringField("command", step.command());
                 json.writeStringField("risk", step.risk().toString());
                 json.writeStringField("note", step.note());
                 json.writeEndObject();

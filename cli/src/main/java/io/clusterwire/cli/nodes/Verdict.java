@@ -23,4 +23,9 @@ record Verdict(CheckReport report, RepairPlan plan, Headline headline, NodeCondi
                 new Headline(report, observations),
                 new NodeConditions(report, observations.values()));
     }
+
+    /** Whether the input is no whole run of the collect script, and so lacks the repairs that its state may need. */
+    boolean needsCollect() {
+        return !plan.isCollected() && report.state() != CheckReport.State.OK;
+    }
 }

@@ -123,12 +123,16 @@ class ChangingClusterTest {
 
     @Test
     void shouldOfferNoRepairWhileAToolMovesTheOpenSlots() {
-        String open =
-                view('a', "0-99 [5->-<b>]", "100-16383") + view('b', "0-99", "100-16383 [5-<-<a>]") + changes('a', "");
+        String open = view('a', "0-99 [5->-<b>]", "100-16383")
+                + view('b', "0-99", "100-16383 [5-<-<a>]")
+                + changes('b', "")
+                + changes('a', "");
         String running = open + "migration_running:1\n";
 
-        assertThat(nodes(open, "check").out()).contains("# Risk of data loss").doesNotContain("topology-changed");
-        assertThat(nodes(running, "check").out()).contains("Let it finish").doesNotContain("redis-cli");
+        assertThat(nodes(open, "check").out()).contains("Finish the move").doesNotContain("topology-changed");
+        assertThat(nodes(running, "check").out())
+                .contains("Let it finish")
+                .doesNotContain("Finish the move", "Next: collect");
         assertThat(nodes(running, "check --repair").out()).doesNotContain("\nstep ");
         assertThat(nodes(running.replace(" [5-<-<a>]", ""), "check").out()).contains("error open-slot-source-only");
     }
@@ -162,12 +166,11 @@ class ChangingClusterTest {
     @Test
     void shouldOfferMeetOnlyForANewNodeThatNoMemberKnows() {
         String first = view('a', "0-99", "100-16383").replaceAll("<c>.*\n", "") + changes('a', "");
-        String known = first + view('b', "0-99", "100-16383");
-        String unknown = first + view('c', "0-99", "100-16383");
+        String known = first + view('b', "0-99", "100-16383") + changes('b', "");
+        String unknown = first + view('c', "0-99", "100-16383") + changes('c', "");
 
         assertThat(nodes(known, "check").out()).contains("member-missing").doesNotContain("data loss");
-        assertThat(nodes(unknown, "check").out())
-                .contains("CLUSTER MEET \"$(getent ahostsv4 h | awk '{ print $1; exit }')\" 3");
+        assertThat(nodes(unknown, "check").out()).contains("Let h:1 meet h:3.");
     }
 
     @Test
@@ -266,12 +269,14 @@ class ChangingClusterTest {
     void shouldOfferNoMeetWithANodeThatIsGone() {
         String dump = view('c', "0-99", "100-16383")
                 + view('a', "0-99", "100-16383")
-                + view('b', "0-99", "100-16383").replace("h:3@13 master", ":0@0 master,noaddr");
+                + view('b', "0-99", "100-16383").replace("h:3@13 master", ":0@0 master,noaddr")
+                + changes('a', "")
+                + changes('b', "");
 
-        assertThat(nodes(dump + changes('c', ""), "check").out()).contains("CLUSTER MEET");
+        assertThat(nodes(dump + changes('c', ""), "check").out()).contains("Let h:2 meet h:3.");
         assertThat(nodes(dump + "h:3> INFO changes\n# Changes\nslots_unanswered:\n", "check")
                         .out())
-                .doesNotContain("CLUSTER MEET");
+                .doesNotContain(" meet h:3", "Next: collect");
     }
 
     /** A probe that takes too long, such as the count of stranded keys, does not show that the node has failed. */
@@ -362,30 +367,15 @@ class ChangingClusterTest {
         assertThat(run.status()).as(run.out()).isEqualTo(status);
     }
 
-    @ParameterizedTest
-    @CsvSource({"'', false", "'db0:keys=1,expires=0', true"})
-    void shouldWarnOfDataLossOnlyIfTheNodeThatMeetsHasKeys(String keys, boolean risky) {
-        String dump = view('a', "0-16383", "")
-                        .replaceAll("<[bc]>.*\n", "")
-                        .replace("16383", "16383\n<b> h:2@12 slave <a> 0 0 1 connected")
-                + "h:3> CLUSTER NODES\n<c> h:3@13 myself,master - 0 0 0 connected\nh:3> INFO keyspace\n# Keyspace\n"
-                + keys + "\n" + changes('a', "") + changes('c', "");
-        String report = nodes(dump, "check").out();
-
-        assertThat(report).contains("-p 3 CLUSTER MEET");
-        assertThat(report.contains("data loss")).as(report).isEqualTo(risky);
-    }
-
-    /** The MEET comes after the empty node has claimed the slots of a, whose replicas then delete their keys. */
+    /** The empty node claims the slots of a, whose replicas then delete their keys. */
     @Test
-    void shouldWarnOfDataLossIfAnEmptyNodeMeetsAsAnOwner() {
+    void shouldWarnOfDataLossIfAnEmptyNodeBecomesAnOwner() {
         String dump = view('b', "0-99", "100-16383")
                 + "h:1> CLUSTER NODES\n<d> h:1@11 myself,master - 0 0 0 connected\nh:1> INFO keyspace\n# Keyspace\n\n"
                 + changes('b', "") + changes('a', "");
 
         assertThat(nodes(dump, "check --format json").out())
-                .contains("CLUSTER ADDSLOTS", "CLUSTER MEET")
-                .containsPattern("CLUSTER MEET [^,]*,\"risk\":\"data-loss\"");
+                .contains("{\"risk\":\"data-loss\",\"note\":\"Bring h:1 back as the owner");
     }
 
     /** Runs the collect script with the file {@code cli} of a folder as its client. */

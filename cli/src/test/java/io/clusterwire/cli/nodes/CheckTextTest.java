@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -16,25 +17,19 @@ import org.junit.jupiter.api.io.TempDir;
 /** The text of a report names the cause and the next step. */
 class CheckTextTest {
     private static final String FAILED = listing(1, 60, "fail", "2");
-    private static final String FAILOVER = "redis-cli -h 192.0.2.5 -p 6379 CLUSTER FAILOVER FORCE";
+    private static final String FAILOVER = "Promote 192.0.2.5:6379";
 
     private static String check(String text) {
-        return nodes(text, "check").out();
+        return SixNodes.report(text);
     }
 
     @Test
-    void shouldSayWhatARepairDoesBeforeItsChecks() {
+    void shouldSayWhatARepairDoesAndHowToGetItsScript() {
         assertThat(check(FAILED))
                 .containsSubsequence(
                         "\n  Repair (risk of data loss): Promote 192.0.2.5:6379 with CLUSTER FAILOVER FORCE; writes",
-                        "\n  The script of --repair makes the checks for you. By hand, run one line at a time:",
-                        "\n    # Check: Stop if this node is a primary",
-                        "\n    # Check: If master_link_status is up",
-                        "\n    # Check: If this lists no keys, stop",
-                        "\n    # Risk of data loss: Only if no replica was promoted",
-                        FAILOVER,
-                        "\nNext: the script of --repair has the repair for failed-primary.")
-                .containsOnlyOnce("If a check says to stop");
+                        "\nNext: the script of --repair has the repair for failed-primary.",
+                        "\n  clusterwire nodes check input.txt --repair > repair.sh\n  sh repair.sh\n");
     }
 
     @Test
@@ -52,38 +47,41 @@ class CheckTextTest {
     @Test
     void shouldSeparateAFailoverFromTheRemovalOfANode() {
         assertThat(check(listing(1, 60, "fail", "26")))
-                .contains("\n  Use the script of --repair, or run one line at a time:\n\n    # Risk of an outage")
+                .contains("Repair (risk of an outage), only if the nodes that do not reply will never return: Let all")
                 .contains("has the repair for failed-primary. Only for nodes that will never return, the script of"
                         + " --repair has the repair for failed-member");
     }
 
     @Test
-    void shouldPrintTheRepairOfAListingThatWasPastedTwice(@TempDir Path folder) throws IOException {
-        String twice = FAILED + listing(1, 90, "fail", "2");
+    void shouldTellAPasteOrTwoRunsToCollect(@TempDir Path folder) throws IOException {
         Path page = folder.resolve("map.html");
+        for (String text : List.of(FAILED, SixNodes.collected(FAILED).repeat(2))) {
+            nodes(text, "map", "-o", page.toString());
 
-        nodes(twice, "map", "-o", page.toString());
-
-        assertThat(check(twice)).containsOnlyOnce(FAILOVER).containsOnlyOnce("error failed-primary");
-        assertThat(Files.readString(page)).containsOnlyOnce(FAILOVER);
+            assertThat(nodes(text, "check", "--cli", "valkey-cli").out())
+                    .containsOnlyOnce("error failed-primary")
+                    .endsWith("  clusterwire nodes collect HOST:PORT HOST:PORT --cli valkey-cli | sh > dump.txt\n"
+                            + "  clusterwire nodes check dump.txt --cli valkey-cli\n")
+                    .doesNotContain(FAILOVER);
+            assertThat(Files.readString(page))
+                    .contains("nodes collect HOST:PORT")
+                    .doesNotContain(FAILOVER);
+            assertThat(nodes(text, "check", "--repair").out())
+                    .contains("nodes collect HOST:PORT")
+                    .endsWith("\nexit 1\n");
+        }
+        assertThat(nodes(listing(1, 60, "", ""), "check").out()).doesNotContain("Next:");
     }
 
     @Test
-    void shouldSayThatNodesHaveMovedAndPrintTheirNotesOnce() {
+    void shouldSayThatNodesHaveMovedAndLetPrimariesMeetFirst() {
         assertThat(check(SixNodes.moved()))
                 .containsSubsequence(
                         "error address-differs\n  6 nodes seem to have moved to new addresses",
                         "Node 22222222 has the address 192.0.2.22:6379 in its own view, but 192.0.2.2:6379 in 5 other",
-                        "# 1. Check: Stop unless it returns <id>.",
-                        "# 2. Check: Compare with CLUSTER NODES at <peer>. Run that yourself",
-                        "# 3. Risk of data loss: Only if <node> returned <id>: MEET",
-                        "# <node> is 192.0.2.22:6379, <peer> is 192.0.2.21:6379, <id> is " + id(2) + "\n"
-                                + "    redis-cli -h 192.0.2.22 -p 6379 CLUSTER MYID\n"
-                                + "    redis-cli -h 192.0.2.22 -p 6379 CLUSTER NODES\n"
-                                + "    # 3. Risk of data loss, see above.\n"
-                                + "    redis-cli -h 192.0.2.21 -p 6379 CLUSTER MEET 192.0.2.22 6379\n")
-                .containsOnlyOnce("Stop if a healthy primary")
-                .containsOnlyOnce("wait 60 seconds");
+                        "Repair (risk of data loss): Let 192.0.2.22:6379 meet 192.0.2.21:6379.",
+                        "After that (risk of data loss): Let 192.0.2.21:6379 meet 192.0.2.23:6379.",
+                        "And 2 more like the last.");
     }
 
     @Test
@@ -108,15 +106,17 @@ class CheckTextTest {
         String text = listing(1, 60, "fail?", "23").replace("192.0.2.3:6379@16379", "192.0.2.2:6380@16380");
 
         assertThat(check(text))
-                .contains("  error suspected: 2 nodes (22222222, 33333333). All 2 unreachable nodes are on host");
+                .contains("  error suspected: 2 nodes (22222222, 33333333). All unreachable nodes are on host");
     }
 
     @Test
     void shouldNameAForgottenOwnerBeforeItsSlots() {
         String forgetful = listing(1, 60, "", "").replaceAll("(?m)^.*" + id(3) + ".*\n", "");
 
-        assertThat(check(forgetful + listing(3, 60, "", "")))
-                .containsSubsequence("warning member-missing", "CLUSTER MEET", "error uncovered-slots");
+        String views = forgetful + listing(3, 60, "", "");
+
+        assertThat(check(views)).containsSubsequence("warning member-missing", " meet ", "error uncovered-slots");
+        assertThat(nodes(views, "check").out()).containsSubsequence("warning member-missing", "error uncovered-slots");
     }
 
     @Test
@@ -126,12 +126,10 @@ class CheckTextTest {
     }
 
     @Test
-    void shouldNotCallAChangeACheck() {
+    void shouldSayThatARepairHasNoRisk() {
         String spare = listing(1, 60, "", "").replace("slave " + id(3) + " 0 1700000060000 3", "master - 0 1 6");
 
-        assertThat(check(spare))
-                .contains("Repair (no risk): Make 192.0.2.6:6379 a replica", "# No risk: This node owns no slots.")
-                .doesNotContain("# Check");
+        assertThat(check(spare)).contains("Repair (no risk): Make 192.0.2.6:6379 a replica");
     }
 
     @Test
@@ -139,23 +137,21 @@ class CheckTextTest {
         String bothReplicas = FAILED.replace("slave " + id(3), "slave " + id(2));
         String other = listing(3, 60, "fail", "25").replace("slave " + id(3), "slave " + id(2));
 
-        assertThat(nodes(bothReplicas + other, "check", "--format", "json").out())
-                .contains(FAILOVER, "192.0.2.6 -p 6379 CLUSTER FAILOVER");
-        assertThat(nodes(bothReplicas + other, "check", "--repair").out()).contains("Promote 192.0.2.5:6379");
-        assertThat(check(bothReplicas + other))
-                .contains(FAILOVER, "Other views lead to more commands")
-                .doesNotContain("192.0.2.6 -p 6379 CLUSTER FAILOVER");
+        for (String option : List.of("--format=text", "--format=json", "--repair")) {
+            assertThat(SixNodes.report(bothReplicas + other, option))
+                    .contains(FAILOVER)
+                    .doesNotContain("Promote 192.0.2.6");
+        }
     }
 
     @Test
-    void shouldLeaveOutWholeRepairs() {
+    void shouldCountFurtherRepairsOfOneKind() {
         String marks = IntStream.range(1, 9)
                 .mapToObj(slot -> " [" + 10 * slot + "->-" + id(2) + "]")
                 .collect(Collectors.joining());
 
         assertThat(check(listing(1, 60, "", "").replace(" 0-5460", " 0-5460" + marks)))
-                .contains("Only the script of --repair moves keys.")
-                .contains("There are 8 such repairs.", "SETSLOT 60 STABLE", "Left out: 8 commands. Use the script")
-                .doesNotContain("COUNTKEYSINSLOT 70");
+                .contains("Finish the move of slot 40 ", "And 4 more like the last.")
+                .doesNotContain("Finish the move of slot 50 ");
     }
 }

@@ -48,7 +48,7 @@ abstract class MockedScripts {
     }
 
     static String repair(String dump) {
-        return nodes(dump, "check --repair", "sh mock").out();
+        return SixNodes.report(ids(dump), "--repair", "--cli", "sh mock");
     }
 
     static String plan(String dump) {
@@ -77,7 +77,7 @@ abstract class MockedScripts {
             5*NODES) echo '%s';;
             *NODES) sed "/@1$1 /!s/ \\[.*//; s/@1$1 /&myself,/" view;;
             *keyspace) printf '# Keyspace\\r\\ndb0:keys=5,expires=0\\r\\n';;
-            ?\\ INFO) printf 'redis_version:7.2.0\\r\\nused_memory:1000\\r\\ndb0:keys=5,expires=0\\r\\n';;
+            ?\\ INFO) printf 'redis_version:7.2.0\\r\\nused_memory:1000\\r\\nmaster_replid:f1\\r\\nmaster_repl_offset:7\\r\\ndb0:keys=5,expires=0\\r\\n';;
             *CLUSTER\\ INFO) printf 'cluster_state:ok\\r\\ncluster_current_epoch:3\\r\\n';;
             *replication) echo slave_repl_offset:7;;
             *GETSLOTMIGRATIONS | *STATUS\\ ALL) echo;;

@@ -38,14 +38,14 @@ class NodesCheckTest {
     }
 
     @Test
-    void shouldNameTheCommandThatRepairsTheSample() {
+    void shouldNameTheRepairOfTheSample() {
         CliRun run = CliRun.of("nodes", "check", "--sample");
 
         assertThat(run.status()).isEqualTo(ExitStatus.FINDINGS);
         assertThat(run.lines()[0])
-                .isEqualTo("down: the queried node reaches no majority of the primaries, and refuses all keys.");
-        assertThat(run.lines())
-                .contains("error quorum-lost", "    redis-cli -h 192.0.2.15 -p 6379 CLUSTER FAILOVER TAKEOVER");
+                .isEqualTo(
+                        "down: the queried nodes reach no majority of the primaries, and refuse all keys (4 views).");
+        assertThat(run.out()).contains("error quorum-lost", "Promote 192.0.2.15:6379", "Promote 192.0.2.14:6379");
         assertThat(run.err()).isEmpty();
     }
 
@@ -90,8 +90,12 @@ class NodesCheckTest {
 
         assertThat(run.status()).isEqualTo(ExitStatus.FINDINGS);
         assertThat(run.out().lines().filter(line -> line.matches("(error|warning|info) .*")))
-                .containsExactly("error quorum-lost", "warning no-address", "warning no-replica");
-        assertThat(run.out()).containsSubsequence("\n  error failed-primary: ", "\n  error suspected: ");
+                .containsExactly(
+                        "error quorum-lost",
+                        "error failed-primary",
+                        "error suspected",
+                        "warning no-address",
+                        "warning no-replica");
         assertThat(run.err()).isEmpty();
     }
 
@@ -104,13 +108,13 @@ class NodesCheckTest {
                 new Output(new ByteArrayOutputStream()),
                 false,
                 false,
-                () -> 60);
+                () -> 40);
 
         CliRun.on(terminal, "nodes", "check", "--sample");
 
         assertThat(out.toString(StandardCharsets.UTF_8).lines().skip(1))
-                .contains("    redis-cli -h 192.0.2.15 -p 6379 CLUSTER FAILOVER TAKEOVER")
-                .allMatch(line -> line.length() <= 60 || line.contains("redis-cli"));
+                .contains("  clusterwire nodes check --sample --repair")
+                .allMatch(line -> line.length() <= 40 || line.contains("--sample"));
     }
 
     @ParameterizedTest
@@ -207,7 +211,7 @@ class NodesCheckTest {
     void shouldCheckEveryFormThatTellsMembers(String name) {
         CliRun run = CliRun.of("nodes", "check", vector(name));
 
-        assertThat(run.status()).isLessThan(2);
+        assertThat(run.status()).isIn(ExitStatus.FINDINGS, ExitStatus.ENDS_EARLY);
         assertThat(run.err()).isEmpty();
     }
 
@@ -379,6 +383,6 @@ class NodesCheckTest {
         String warning = "at a primary that has not been replaced";
 
         assertThat(CliRun.with(text, "nodes", "check").out()).contains("Start the node.", "sed -i.bak", warning);
-        assertThat(CliRun.with(text, "nodes", "check", "--repair").out()).contains("sed -i.bak", warning);
+        assertThat(SixNodes.report(new String(text, UTF_8), "--repair")).contains("sed -i.bak", warning);
     }
 }

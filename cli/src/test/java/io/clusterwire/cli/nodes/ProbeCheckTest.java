@@ -53,16 +53,4 @@ class ProbeCheckTest {
                 .endsWith(
                         "Not checked: what this text cannot show, such as refused writes. See clusterwire nodes collect.");
     }
-
-    @Test
-    void shouldGiveSlotsAwayOnlyIfTheTextIsProvedComplete() {
-        String view = PRIMARY.replace("0-16383", "1-16383") + REPLICA;
-        String second = "\n" + view.replace("myself,", "").replace("slave", "myself,slave");
-
-        assertThat(check(view).out()).contains("collect from all nodes next").doesNotContain("ADDSLOTS");
-        assertThat(check(view + second).out()).contains("ADDSLOTS 0");
-        assertThat(check(view + "cluster_state:fail\ncluster_slots_assigned:16383\n")
-                        .out())
-                .contains("ADDSLOTS 0");
-    }
 }

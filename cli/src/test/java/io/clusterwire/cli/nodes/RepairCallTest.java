@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The command that a report names for its repair script gives the script of that report. */
 @DisabledOnOs(OS.WINDOWS)
 class RepairCallTest {
-    private static final String FAILED = SixNodes.listing(1, 60, "fail", "2");
+    private static final String FAILED = SixNodes.collected(SixNodes.listing(1, 60, "fail", "2"));
 
     @TempDir
     private Path folder;
@@ -65,7 +65,9 @@ class RepairCallTest {
 
     @Test
     void shouldQuoteSeveralFiles() throws Exception {
-        assertSameScript(save("node 1's $HOME.txt", FAILED), save("*.txt", SixNodes.listing(3, 60, "fail", "24")));
+        assertSameScript(
+                save("node 1's $HOME.txt", FAILED),
+                save("*.txt", SixNodes.collected(SixNodes.listing(3, 60, "fail", "24"))));
     }
 
     @Test

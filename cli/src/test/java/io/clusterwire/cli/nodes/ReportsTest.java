@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,7 +79,7 @@ class ReportsTest {
         JsonNode actual = JSON.readTree(run.out());
         checkSummary(actual.get("summary"), expected);
         checkFindings(findings(actual), expected);
-        checkRepairs(findings(actual), expected);
+        assertThat(actual.findValues("repair")).allMatch(JsonNode::isEmpty);
     }
 
     @ParameterizedTest
@@ -147,23 +146,6 @@ class ReportsTest {
         assertThat(findings)
                 .extracting(finding -> finding.get("code").asText())
                 .noneMatch(texts(expected.get("mustNot"))::contains);
-    }
-
-    private static void checkRepairs(List<JsonNode> findings, JsonNode expected) {
-        List<String> steps = new ArrayList<>();
-        for (JsonNode finding : findings) {
-            finding.get("repair")
-                    .forEach(step -> steps.add(step.get("command").asText() + " # "
-                            + step.get("risk").asText()));
-        }
-        for (String must : texts(expected.get("repairMust"))) {
-            assertThat(steps)
-                    .anyMatch(step -> Pattern.compile(must).matcher(step).find());
-        }
-        for (String mustNot : texts(expected.get("repairMustNot"))) {
-            assertThat(steps)
-                    .noneMatch(step -> Pattern.compile(mustNot).matcher(step).find());
-        }
     }
 
     private static List<JsonNode> findings(JsonNode report) {

@@ -41,7 +41,7 @@ class RestartAdviceTest {
     void shouldWarnInTheOneLineOfAFindingThatFollowsFromARepair() {
         String dump = replaced(1, "fail?", "235") + replaced(2, "", "").replace("192.0.2.2:", "192.0.2.22:");
 
-        assertThat(nodes(dump, "check").out()).containsSubsequence("These findings concern the same nodes", EDIT);
+        assertThat(SixNodes.report(dump)).containsSubsequence("These findings concern the same nodes", EDIT);
     }
 
     @Test

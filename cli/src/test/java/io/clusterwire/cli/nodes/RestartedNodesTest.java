@@ -74,10 +74,10 @@ class RestartedNodesTest extends MockedScripts {
     }
 
     @Test
-    void shouldNotSayThatThePeersLackTheAddresses() throws Exception {
+    void shouldMeetTheNodesAtTheirNewAddresses() throws Exception {
         assertThat(nodes(collect("192.0.2.1:1", true, ""), "check", "sh mock").out())
-                .contains("Let a peer meet each node again", "CLUSTER MEET 192.0.2.1 1 11")
-                .doesNotContain("does not know its address", "MEET 192.0.2.9");
+                .contains(" meet 192.0.2.1:1.")
+                .doesNotContain(" meet 192.0.2.9");
     }
 
     @Test

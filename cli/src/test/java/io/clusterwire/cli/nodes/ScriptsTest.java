@@ -21,11 +21,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @EnabledOnOs({OS.LINUX, OS.MAC})
 @Tag("long")
 class ScriptsTest extends MockedScripts {
-    /** A healthy cluster misses no member, so only a run of the collect script ties the stray node to it. */
-    private static String withStray(String view) {
-        String run = "# Probes\nfirst_node:<a>\n";
-        return view + run + STRAY + run;
-    }
 
     static Stream<Arguments> changedClusters() {
         String alone = FAILED.replace("slave <b>", "slave <a>");
@@ -40,15 +35,20 @@ class ScriptsTest extends MockedScripts {
                 Arguments.of("set REDISCLI_AUTH", FAILED, FAILED, "*) echo NOAUTH;;"),
                 Arguments.of("a third node", OPEN, OPEN.replace("16383", "16383 [0-<-<a>]"), ""),
                 Arguments.of("to another node", OPEN, OPEN.replace("->-<b>", "->-<c>"), ""),
-                Arguments.of("larger copy, with 5 keys", withStray(HEALTHY), HEALTHY, info(2, "db0:keys=4")),
-                Arguments.of("by database: 0=5 against 1=9", withStray(HEALTHY), HEALTHY, info(2, "db1:keys=9")),
+                Arguments.of(
+                        "larger and possibly newer copy, with 5 keys", HEALTHY + STRAY, HEALTHY, info(2, "db0:keys=4")),
+                Arguments.of("by database: 0=5 against 1=9", HEALTHY + STRAY, HEALTHY, info(2, "db1:keys=9")),
                 Arguments.of(
                         "has the newer copy",
-                        withStray(HEALTHY),
+                        HEALTHY + STRAY,
                         HEALTHY,
                         info(2, "db0:keys=9 master_replid2:f1 second_repl_offset:501")
                                 + info(5, "db0:keys=5 master_replid2:f1 second_repl_offset:601")),
-                Arguments.of("larger copy, with 5 keys", FAILED + STRAY, FAILED, DOWN + info(4, "db0:keys=4")),
+                Arguments.of(
+                        "larger and possibly newer copy, with 5 keys",
+                        FAILED + STRAY,
+                        FAILED,
+                        DOWN + info(4, "db0:keys=4")),
                 Arguments.of(
                         "add --keep 127.0.0.6:6",
                         FAILED + SECOND_REPLICA,
@@ -64,15 +64,19 @@ class ScriptsTest extends MockedScripts {
                         "bbbb replies", alone, alone, "2*NODES) echo '<b> :2@12 myself,master - 0 0 2 connected';;"),
                 Arguments.of(
                         "with epoch 9",
-                        withStray(HEALTHY),
+                        HEALTHY + STRAY,
                         HEALTHY,
                         "5*NODES) echo '<e> :5@15 myself,master - 0 0 9 connected 12';;"),
                 Arguments.of(
                         "another cluster",
-                        withStray(HEALTHY),
+                        HEALTHY + STRAY,
                         HEALTHY,
                         "5*NODES) echo '<f> :6@16 master - 0 0 1 connected" + STRAY + "';;"),
-                Arguments.of("4:4 has the larger copy", alone + STRAY, FAILED, DOWN + info(4, "db0:keys=6")),
+                Arguments.of(
+                        "4:4 has the larger and possibly newer copy",
+                        alone + STRAY,
+                        FAILED,
+                        DOWN + info(4, "db0:keys=6")),
                 Arguments.of(
                         "another owner now",
                         alone + STRAY,
@@ -115,24 +119,15 @@ class ScriptsTest extends MockedScripts {
     }
 
     /** The stray node has restarted from an append-only file: it has as many keys as the replica, and no offset. */
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        100 | false | possibly newer copy, with 5 keys
-        14  | false | and lost its link 4 s before its primary went down
-        -1  | false | and has not been synchronised since it started
-        13  | true  | not checked: whether 127.0.0.5:5 has newer values than 127.0.0.4:4
-        """)
-    void shouldAskBeforeAStaleReplicaReplacesACopyWithoutOffset(int linkDown, boolean promoted, String text)
-            throws Exception {
-        String view = FAILED.replace("fail - 0 0", "fail - 0 1700000000000");
-        String replies = DOWN + "4*replication) echo master_link_down_since_seconds:" + linkDown + ";;"
-                + "*TIME) printf '1700000010\\n5\\n';;";
-        String script = repair(view + STRAY);
+    @Test
+    void shouldAskBeforeAReplicaReplacesACopyWithoutOffset() throws Exception {
+        String script = repair(FAILED + STRAY);
+        String replies = DOWN + info(5, "db0:keys=5 master_replid:f2");
 
-        assertThat(run(script, view, replies, "--allow=data-loss", "--gone").out())
-                .contains(text);
-        assertThat(changes()).isEqualTo(promoted ? List.of("4 CLUSTER FAILOVER FORCE") : List.of());
-        run(script, view, replies, "--allow=data-loss", "--gone", "--discard=127.0.0.5:5");
+        assertThat(run(script, FAILED, replies, "--allow=data-loss", "--gone").out())
+                .contains("possibly newer copy, with 5 keys", "cannot tell which copy is newer");
+        assertThat(changes()).isEmpty();
+        run(script, FAILED, replies, "--allow=data-loss", "--gone", "--discard=127.0.0.5:5");
         assertThat(changes()).containsExactly("4 CLUSTER FAILOVER FORCE");
     }
 
@@ -187,16 +182,16 @@ class ScriptsTest extends MockedScripts {
         6.2.6 | 7.2.0 | f2 | --gone                | true
         7.2.0 | 6.2.6 | f2 | --gone                | true
         6.2.6 | 6.2.6 | f1 | --gone                | false
-        7.0.0 | 7.0.0 | f2 | --gone                | false
+        7.0.0 | 7.0.0 | f2 | --gone                | true
         6.2.6 | 6.2.6 | f2 | --discard=127.0.0.5:5 | false
         6.2.6 | 6.2.6 | f2 | --keep=127.0.0.2:2    | false
         """)
-    void shouldLetTheOperatorChooseIfRedis6HasLostItsOffset(
+    void shouldLetTheOperatorChooseIfANodeHasLostItsOffset(
             String owner, String stray, String strayHistory, String argument, boolean stops) throws Exception {
         String fields = "redis_version:%s db0:keys=%s master_replid:%s master_replid2:00 second_repl_offset:-1";
         String replies = info(2, fields.formatted(owner, 9, "f1")) + info(5, fields.formatted(stray, 5, strayHistory));
 
-        CliRun run = run(repair(withStray(HEALTHY)), HEALTHY, replies, "--allow=data-loss", argument);
+        CliRun run = run(repair(HEALTHY + STRAY), HEALTHY, replies, "--allow=data-loss", argument);
 
         if (stops) {
             assertThat(run.out()).contains("cannot tell which copy is newer", "add --discard 127.0.0.5:5");
@@ -254,7 +249,8 @@ class ScriptsTest extends MockedScripts {
         "kubectl exec pod -c db -- redis-cli --tls -c, kubectl exec -i pod -c db -- redis-cli --tls"
     })
     void shouldSendItsInputToTheNamedNodeAndFollowNoRedirection(String given, String used) {
-        assertThat(nodes(OPEN, "check --repair", given).out()).contains("limited " + used + " \"$@\"");
+        assertThat(nodes(SixNodes.collected(OPEN), "check --repair", given).out())
+                .contains("limited " + used + " \"$@\"");
     }
 
     @ParameterizedTest
@@ -284,7 +280,7 @@ class ScriptsTest extends MockedScripts {
     void shouldLeaveNoEpochWithWhichAStrayNodeCouldCollide() throws Exception {
         String view = HEALTHY.replace("0 0 3", "0 0 0");
 
-        run(repair(withStray(view)), view, "*BUMPEPOCH) echo BUMPED 3;;", "--allow=data-loss");
+        run(repair(view + STRAY), view, "*BUMPEPOCH) echo BUMPED 3;;", "--allow=data-loss");
 
         assertThat(changes()).containsExactly("3 CLUSTER BUMPEPOCH", "5 CLUSTER MEET 127.0.0.2 2 12");
     }
@@ -325,6 +321,7 @@ class ScriptsTest extends MockedScripts {
         for (String script : List.of(
                 nodes("", "collect localhost", "valkey-cli -a secret").out(),
                 plan(HEALTHY),
+                nodes(FAILED, "check --repair", "sh mock").out(),
                 repair(HEALTHY),
                 repair(OPEN),
                 repair(crowded),
@@ -333,7 +330,7 @@ class ScriptsTest extends MockedScripts {
                 repair(FAILED.replace("slave <b>", "slave <a>") + STRAY),
                 repair(FAILED.replace("slave <b>", "slave <a>")),
                 repair(HEALTHY + "stranded_keys:3\n"),
-                repair(withStray(HEALTHY)),
+                repair(HEALTHY + STRAY),
                 repair(FAILED),
                 repair(OPEN + "\n"
                         + HEALTHY.replace("myself,", "")

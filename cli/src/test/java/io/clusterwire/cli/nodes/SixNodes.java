@@ -1,8 +1,10 @@
 package io.clusterwire.cli.nodes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.cli.CliRun;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Replies of a cluster whose primaries 1, 2 and 3 have the replicas 4, 5 and 6. Node N is at 192.0.2.N. */
@@ -52,6 +54,25 @@ final class SixNodes {
                     .replace("192.0.2." + node + ":", "192.0.2.2" + node + ":"));
         }
         return text.toString();
+    }
+
+    /** Makes one run of the collect script of views that each follow their prompt or an empty line. */
+    static String collected(String views) {
+        return Stream.of(views.split("(?m)(?=^\\S+> CLUSTER NODES$)|(?<=\n)(?=\n\\S+ \\S+@)", -1))
+                .map(view -> view.contains("myself") ? view + marks(view) : view)
+                .collect(Collectors.joining());
+    }
+
+    private static String marks(String view) {
+        return "# Run\nfirst_node:a\n" + (view.contains("# Changes") ? "" : "# Changes\nslots_changed:\n");
+    }
+
+    /** Runs {@code clusterwire nodes check} on views as one run of the collect script, and fails if they are none. */
+    static String report(String views, String... options) {
+        String dump = collected(views);
+        assertThat(nodes(dump, "check", "--repair").out()).doesNotContain("Only one whole run");
+        return nodes(dump, Stream.concat(Stream.of("check"), Stream.of(options)).toArray(String[]::new))
+                .out();
     }
 
     /** Runs {@code clusterwire nodes} with this text on standard input. */

@@ -19,12 +19,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Two rules for every stored report, also if it is pasted twice. No text says that a slot is served unless the input
- * shows it. No text hides or contradicts a command of the JSON.
+ * shows it. Only the script has commands.
  */
 class TrueTextTest {
     private static final Pattern SERVED = Pattern.compile(
             "(?<!whether )all slots are served|[1-9]\\d* of 16384 slots served|the others are|Served only for reads");
-    private static final Pattern FAILOVER = Pattern.compile("-h (\\S+) -p (\\d+) CLUSTER FAILOVER (FORCE|TAKEOVER)");
+    private static final Pattern COMMAND = Pattern.compile("-cli (-\\S+ \\S+ )*CLUSTER [A-Z]");
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @TempDir
@@ -41,8 +41,10 @@ class TrueTextTest {
                 }
             }
         }
-        once.add(Named.of("new addresses", SixNodes.moved()));
-        once.add(Named.of("current replica", SixNodes.listing(5, 60, "fail", "2") + SixNodes.replication(5, 59)));
+        once.add(Named.of("new addresses", SixNodes.collected(SixNodes.moved())));
+        once.add(Named.of(
+                "current replica",
+                SixNodes.collected(SixNodes.listing(5, 60, "fail", "2") + SixNodes.replication(5, 59))));
         return once.stream()
                 .filter(each -> !nodes(each.getPayload(), "check").out().isEmpty())
                 .flatMap(each -> Stream.of(
@@ -81,56 +83,15 @@ class TrueTextTest {
 
     @ParameterizedTest
     @MethodSource("inputs")
-    void shouldPrintEachCommandOfTheJsonWithItsNote(String input) throws IOException {
+    void shouldLeadToTheScriptAndPrintNoneOfItsCommands(String input) throws IOException {
         String text = nodes(input, "check").out();
-        String page = page(input)
-                .replace("&quot;", "\"")
-                .replace("&#39;", "'")
-                .replace("&gt;", ">")
-                .replace("&amp;", "&");
-        int leftOut = Pattern.compile("Left out: (\\d+) ")
-                .matcher(text)
-                .results()
-                .mapToInt(found -> Integer.parseInt(found.group(1)))
-                .sum();
-        List<JsonNode> steps = json(input).findParents("command");
+        String page = page(input);
+        JsonNode report = json(input);
+        boolean hasRepairs = !report.findValues("risk").isEmpty();
 
-        assertThat(steps.stream()
-                        .map(step -> step.get("command").asText())
-                        .distinct()
-                        .filter(command -> !text.contains("\n    " + command + "\n")))
-                .as(text)
-                .hasSizeLessThanOrEqualTo(leftOut);
-        for (JsonNode step : steps) {
-            String command = step.get("command").asText();
-            if (text.contains("\n    " + command + "\n")) {
-                assertThat(withoutNames(text))
-                        .contains(withoutNames(step.get("note").asText()));
-            }
-            assertThat(page.isEmpty() || page.contains(command)).as(command).isTrue();
-        }
-        assertThat(text.contains("--repair")).as(text).isEqualTo(!steps.isEmpty());
-        assertThat(nodes(input, "check", "--repair").out().contains("\nstep ")).isEqualTo(!steps.isEmpty());
-    }
-
-    /** Notes that several repairs share have words in the place of ids and addresses. */
-    private static String withoutNames(String text) {
-        return text.replaceAll("<(id|node|peer)>|\\b[0-9a-f]{40}\\b|[\\w.:-]+:\\d+", "…");
-    }
-
-    @ParameterizedTest
-    @MethodSource("inputs")
-    void shouldNotAdviseAgainstAFailoverThatItPrints(String input) {
-        String text = nodes(input, "check").out();
-        boolean neverSynced = input.contains("master_link_down_since_seconds:-1");
-
-        List<String> warnedOf = FAILOVER.matcher(text)
-                .results()
-                .map(found -> found.group(1) + ":" + found.group(2))
-                .filter(replica ->
-                        !neverSynced && text.contains("Replica " + replica + " ") && text.contains("would lose keys"))
-                .toList();
-
-        assertThat(warnedOf).as(text).isEmpty();
+        assertThat(text + page + report).doesNotContainPattern(COMMAND).doesNotContain("\"command\":");
+        assertThat(text.contains("--repair")).as(text).isEqualTo(hasRepairs);
+        assertThat(page.contains("--repair")).isEqualTo(hasRepairs && !page.isEmpty());
+        assertThat(nodes(input, "check", "--repair").out().contains("\nstep ")).isEqualTo(hasRepairs);
     }
 }

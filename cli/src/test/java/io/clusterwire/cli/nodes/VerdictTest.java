@@ -99,7 +99,7 @@ class VerdictTest {
         String slots = "[[0,99,[\"192.0.2.1\",1,\"<a>\"],[\"192.0.2.3\",3,\"<c>\"]],"
                 + "[100,16383,[\"192.0.2.2\",2,\"<b>\"]]]\n";
 
-        assertThat(check(slots).out()).startsWith("degraded: all slots have an owner, but there are problems");
+        assertThat(check(slots).out()).startsWith("unknown: the input does not show whether");
         assertThat(check(MOVING + "Could not connect to Redis at 192.0.2.9:9: Connection refused\n")
                         .out())
                 .startsWith("degraded: there are problems, and the input does not show");
@@ -225,7 +225,7 @@ class VerdictTest {
         String text = NODES.replace("0-99", "0-99 [4-<-<b>] [5->-<d>] [6-<-<b>]")
                 + "<d> 192.0.2.4:4@14 slave <a> 0 0 1 connected\n";
 
-        assertThat(check(text, "--repair").out())
+        assertThat(check(SixNodes.collected(text), "--repair").out())
                 .containsPattern("none.*Clear the IMPORTING state of slots 4, ?6 ")
                 .containsPattern("outage.*Clear the MIGRATING state of slot 5 ");
     }
@@ -283,7 +283,7 @@ class VerdictTest {
                         .status())
                 .isPositive();
         assertThat(check(refused + info("ok", 0, 1)).status()).isZero();
-        assertThat(check("[WARNING] Node 192.0.2.3:3 has slots\n").status()).isZero();
+        assertThat(check("[WARNING] Node 192.0.2.3:3 has slots\n").status()).isEqualTo(3);
     }
 
     @Test

@@ -131,15 +131,15 @@ class RepliesDuringFailoverIT {
                         "SLOTS " + node,
                         ReplyReader.viewOfSlots(ReplyReader.SLOTS.read(node.call("CLUSTER", "SLOTS"))));
             }
-            all.forEach((name, view) -> assertOffersNoSlots(Map.of(name, view)));
-            assertOffersNoSlots(all);
+            all.forEach((name, view) -> assertFindsNoGap(Map.of(name, view)));
+            assertFindsNoGap(all);
         } while (!done);
     }
 
-    private static void assertOffersNoSlots(Map<String, ClusterView> views) {
-        assertThat(ClusterCheck.standard().check(views).findings().flatMap(finding -> finding.repair().stream()))
+    private static void assertFindsNoGap(Map<String, ClusterView> views) {
+        assertThat(ClusterCheck.standard().check(views).findings())
                 .as("%s", views)
-                .noneMatch(step -> step.command().contains("ADDSLOTS"));
+                .noneMatch(finding -> finding.code().equals(Finding.UNCOVERED_SLOTS));
     }
 
     private List<TestNode> running() {

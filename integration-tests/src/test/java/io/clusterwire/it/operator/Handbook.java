@@ -27,6 +27,11 @@ final class Handbook {
         String all() {
             return out + err;
         }
+
+        /** Whether a repair script has stopped. It also fails if it has no step, or has skipped all. */
+        boolean hasStopped() {
+            return status != 0 && !(err.isEmpty() && NOTHING_DONE.matcher(out).find());
+        }
     }
 
     private static final int MOST_ROUNDS = 8;
@@ -34,6 +39,7 @@ final class Handbook {
     private static final Pattern EDIT = Pattern.compile("sed -i.*? nodes.conf");
     private static final Pattern HEALTHY =
             Pattern.compile("(?s)(ok|degraded): (?!.*\n(error|warning) (?!no-replica\n)).*");
+    private static final Pattern NOTHING_DONE = Pattern.compile("(?m)^(No command to run|0 of \\d+ steps are done)");
     private static final Pattern KEEPING = Pattern.compile("To keep [^\n]*?(--merge \\S*[0-9])");
 
     /** All that the commands and scripts have printed, and no dump. */
@@ -159,7 +165,7 @@ final class Handbook {
                 arguments.addAll(List.of(offer.group(1).split(" ")));
                 result = repair(arguments.toArray(String[]::new));
             }
-            if (result.status() != 0) {
+            if (result.hasStopped()) {
                 follow(result);
             } else if (!result.out().contains("  done")
                     && nodes("check").out().contains("replica-not-synced")
@@ -178,7 +184,7 @@ final class Handbook {
         for (int round = 0; round < MOST_ROUNDS; round++) {
             String report = checkAgainstClients().out();
             Result result = repair("--allow", "data-loss");
-            if (result.status() != 0) {
+            if (result.hasStopped()) {
                 if (result.err().matches("(?s).*--(gone|merge|keep).*")) {
                     return false;
                 }

@@ -270,19 +270,4 @@ class MovePreflightIT {
         incidents.assertWhole(keys);
         assertThat(handbook.check().out()).doesNotContain("stranded-keys", "open-slot");
     }
-
-    @Test
-    @Tag("long")
-    @Tag("valkey-only")
-    void thePrintedCommandsLeaveAMoveAloneThatHasKeysInAnotherDatabase() throws Exception {
-        start(true);
-        assumeTrue(incidents.databases > 1, "the server has one database");
-        List<String> keys = incidents.write(1, 0, 30, 0);
-        incidents.interruptMove(0, 1, 0, keys.subList(0, 12), false);
-
-        Result run = handbook.run(printed(handbook.check().out(), ""));
-
-        assertThat(source.text("CLUSTER", "NODES")).as(run.all()).contains("[0->-");
-        assertThat(incidents.unreadable(keys)).isEmpty();
-    }
 }

@@ -230,6 +230,12 @@ final class Operator implements AutoCloseable {
         return said;
     }
 
+    /** Returns what a script says. It must fail before its first change. */
+    String refusal(String script, String... arguments) throws Exception {
+        Files.writeString(folder.resolve("refusing"), script);
+        return runWithoutChange("! sh refusing \"$@\" 2>&1", arguments);
+    }
+
     /** Runs a script, which must succeed, and returns its standard output. */
     String run(String script, String... arguments) throws Exception {
         Files.writeString(folder.resolve("script"), script);

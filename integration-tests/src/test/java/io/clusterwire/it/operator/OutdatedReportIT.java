@@ -1,6 +1,5 @@
 package io.clusterwire.it.operator;
 
-import static io.clusterwire.it.operator.PrintedSteps.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.examples.Await;
@@ -15,15 +14,15 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Follows a report and its script after the cluster has changed. Both must stop with all keys. In the state that the
- * report shows, the same steps must repair the cluster.
+ * Runs the script of a report after the cluster has changed. It must stop with all keys. In the state that the report
+ * shows, the same script must repair the cluster.
  */
 @Tag("long")
 class OutdatedReportIT {
+    private static final String DATA_LOSS = "--allow=data-loss";
+
     @TempDir
     private Path folder;
 
@@ -40,15 +39,12 @@ class OutdatedReportIT {
             primary.text("SAVE");
             primary.kill();
             operator.awaitFlag(id, "fail");
-            String report = operator.awaitReport("failed-primary.*FORCE");
+            operator.awaitReport("failed-primary.*FORCE");
             String script = operator.nodes("check --repair");
             primary.start();
             operator.assertWhole();
             operator.write(IntStream.range(0, 30).mapToObj(i -> "after the report " + i));
 
-            assertThat(follow(operator, report, "FAILOVER FORCE")).contains("has recovered");
-            String withoutFlags = report.substring(report.indexOf("    # Check: If master_link_status"));
-            assertThat(follow(operator, withoutFlags, "FAILOVER FORCE")).contains("the primary runs");
             assertThat(refusal(operator, script)).contains("replies");
             assertThat(primary.isPrimary()).isTrue();
 
@@ -58,8 +54,9 @@ class OutdatedReportIT {
                     Operator.LIMIT,
                     () -> replica.view().node(id).orElseThrow().hasFlag("fail"));
             assertThat(replica.info("master_link_status")).isEqualTo("up");
-            assertThat(follow(operator, report, "FAILOVER FORCE")).isEmpty();
-            Await.until("the failover", Operator.LIMIT, replica::isPrimary);
+            operator.awaitFlag(id, "fail");
+            operator.run("REPLY_SECONDS=3\n" + script, DATA_LOSS);
+            assertThat(replica.isPrimary()).isTrue();
             primary.resume();
             operator.assertWhole();
         }
@@ -76,23 +73,18 @@ class OutdatedReportIT {
                     primaries.stream().map(TestNode::replicas).toList();
             primaries.forEach(TestNode::kill);
             primaries.forEach(primary -> operator.awaitFlag(primary.id(), "fail"));
-            String report = operator.awaitReport("quorum-lost.*repeat the first check");
+            operator.awaitReport("quorum-lost.*TAKEOVER");
             String script = operator.nodes("check --repair");
 
-            assertThat(follow(operator, report, "FAILOVER TAKEOVER")).isEmpty();
-            TestNode other = shards.stream()
-                    .filter(replicas -> replicas.stream().noneMatch(TestNode::isPrimary))
-                    .flatMap(List::stream)
-                    .filter(replica -> !report.contains(replica.port() + " CLUSTER FAILOVER"))
+            shards.get(0).get(0).text("CLUSTER", "FAILOVER", "TAKEOVER");
+            TestNode other = shards.get(1).stream()
+                    .filter(replica -> !script.contains("Promote " + replica + ","))
                     .findFirst()
                     .orElseThrow();
             other.text("CONFIG", "SET", "cluster-replica-no-failover", "no");
             operator.assertWhole("failed-member");
 
-            String secondShard = report.replaceFirst("(?s)    # Promote .*?\n\n", "");
-            assertThat(secondShard).containsOnlyOnce("FAILOVER TAKEOVER\n");
-            assertThat(follow(operator, secondShard, "FAILOVER TAKEOVER")).contains("has recovered");
-            operator.runWithoutChange(script, "--allow=data-loss");
+            operator.runWithoutChange(script, DATA_LOSS);
             assertThat(other.isPrimary()).isTrue();
         }
     }
@@ -102,16 +94,15 @@ class OutdatedReportIT {
         try (Operator operator = new Operator(folder, Operator.servers(2, 0), false);
                 Operator other = new Operator(otherFolder, Operator.servers(1, 0), false)) {
             TestNode spare = operator.addSpare();
-            String report = operator.awaitReport("member-missing", spare);
+            operator.awaitReport("member-missing", spare);
             String script = operator.nodes("check --repair");
             join(spare, other.node(0));
 
-            assertThat(follow(operator, report, "CLUSTER MEET 1")).contains("another cluster");
             assertThat(refusal(operator, script)).contains("another cluster");
 
             other.node(0).text("CLUSTER", "FORGET", spare.id().toString());
             spare.text("CLUSTER", "RESET");
-            assertThat(follow(operator, report, "CLUSTER MEET 1")).isEmpty();
+            operator.run(script, DATA_LOSS);
             operator.assertWhole("no-replica");
             other.assertWhole("no-replica");
         }
@@ -131,21 +122,17 @@ class OutdatedReportIT {
             Files.copy(from.resolve("dump.rdb"), to.resolve("dump.rdb"));
             backup.start();
             operator.awaitFlag(owner.id(), "fail");
-            String report = operator.awaitReport("stray-node.*SET-CONFIG-EPOCH", backup);
+            operator.awaitReport("stray-node.*back as the owner", backup);
             String script = operator.nodes("check --repair");
             owner.start();
             operator.awaitReport("^degraded(?!.*(error|suspected))");
 
-            assertThat(follow(operator, report, "CLUSTER MEET 1")).contains("still owns");
             assertThat(refusal(operator, script)).contains("replies");
 
             owner.kill();
             operator.awaitFlag(owner.id(), "fail");
-            assertThat(follow(operator, report, "CLUSTER MEET 1")).isEmpty();
-            operator.awaitReport("^degraded.*failed-member");
-            operator.run(script, "--allow=data-loss"); // It continues the repair, and forgets the former id.
+            operator.run(script, DATA_LOSS);
             operator.assertWhole("no-replica");
-            assertThat(follow(operator, report, "CLUSTER MEET 1")).contains("lists other nodes");
         }
     }
 
@@ -157,14 +144,9 @@ class OutdatedReportIT {
             TestNode replica = operator.node(4);
             loseNodesConf(operator, primary);
             Await.until("the link", Operator.LIMIT, () -> "up".equals(replica.info("master_link_status")));
-            String report = operator.awaitReport("stray-node.*FORCE", primary);
+            operator.awaitReport("stray-node.*FORCE", primary);
 
-            assertThat(follow(operator, report, "FAILOVER FORCE")).isEmpty();
-            Await.until("the failover", Operator.LIMIT, replica::isPrimary);
-            assertThat(follow(operator, report, "FAILOVER FORCE")).contains("has recovered");
-
-            operator.awaitReport("^degraded.*stray-node", primary);
-            operator.run(operator.nodes("check --repair"), "--allow=data-loss");
+            operator.run(operator.nodes("check --repair"), DATA_LOSS);
             operator.assertWhole();
         }
     }
@@ -176,7 +158,7 @@ class OutdatedReportIT {
                 Operator other = new Operator(otherFolder, Operator.servers(1, 0), false)) {
             TestNode stray = operator.node(3);
             loseNodesConf(operator, stray);
-            operator.awaitReport("stray-node.*REPLICATE", stray);
+            operator.awaitReport("stray-node.*back as a replica", stray);
             String script = operator.nodes("check --repair");
             TestNode member = IntStream.range(0, 3)
                     .mapToObj(operator::node)
@@ -194,36 +176,29 @@ class OutdatedReportIT {
         }
     }
 
-    @ParameterizedTest(name = "{0} shards")
-    @ValueSource(ints = {1, 2})
+    @Test
     @Tag("release-only")
-    void aStrayNodeMeetsItsPrimaryOnlyInTheClusterOfTheReport(int shards) throws Exception {
-        try (Operator operator = new Operator(folder, Operator.withoutElections(shards), false);
+    void aStrayNodeMeetsItsPrimaryOnlyInTheClusterOfTheReport() throws Exception {
+        try (Operator operator = new Operator(folder, Operator.withoutElections(1), false);
                 Operator other = new Operator(otherFolder, Operator.servers(1, 0), false)) {
             TestNode primary = operator.node(0);
-            TestNode stray = operator.node(shards);
+            TestNode stray = operator.node(1);
             loseNodesConf(operator, stray);
-            String report = operator.awaitReport("stray-node.*REPLICATE", stray);
+            operator.awaitReport("stray-node.*back as a replica", stray);
             String script = operator.nodes("check --repair");
 
-            assertThat(follow(operator, report, "CLUSTER MEET 1")).isEmpty();
-            operator.run(script, "--allow=data-loss"); // It continues the repair, and forgets the former id.
+            operator.run(script, DATA_LOSS);
             operator.assertWhole();
 
             loseNodesConf(operator, stray);
-            String outdated = operator.awaitReport("stray-node.*REPLICATE", stray);
+            operator.awaitReport("stray-node.*back as a replica", stray);
             String outdatedScript = operator.nodes("check --repair");
             String keys = stray.text("DBSIZE");
             primary.text("FLUSHALL");
             primary.text("CLUSTER", "RESET");
             join(primary, other.node(0));
 
-            assertThat(follow(operator, outdated, "CLUSTER MEET 1"))
-                    .startsWith("Stop unless it ")
-                    .contains("another cluster");
-            if (shards == 1) { // Otherwise the script can ask a member that has not moved.
-                assertThat(refusal(operator, outdatedScript)).contains("no node of the dump owns a slot");
-            }
+            assertThat(refusal(operator, outdatedScript)).contains("no node of the dump owns a slot");
             assertThat(stray.view().nodes()).hasSize(1);
             assertThat(stray.text("DBSIZE")).isEqualTo(keys).isNotEqualTo("0");
         }
@@ -248,9 +223,7 @@ class OutdatedReportIT {
                         && owner.view().node(node.id()).isPresent());
     }
 
-    /** Returns what a script says. It must fail before its first change. */
-    private String refusal(Operator operator, String script) throws Exception {
-        Files.writeString(folder.resolve("outdated"), script);
-        return operator.runWithoutChange("! sh outdated --allow data-loss --gone 2>&1");
+    private static String refusal(Operator operator, String script) throws Exception {
+        return operator.refusal(script, DATA_LOSS, "--gone");
     }
 }

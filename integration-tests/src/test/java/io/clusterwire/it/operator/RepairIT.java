@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,7 +45,7 @@ class RepairIT {
             loseNodesConf(operator, operator.node(1));
             assertThat(operator.awaitReport("stray-node", operator.node(1)))
                     .startsWith("down: 5461 of")
-                    .doesNotContain("ADDSLOTS");
+                    .doesNotContain("Give slots");
             operator.repair(DATA_LOSS);
             operator.assertWhole();
 
@@ -96,7 +95,7 @@ class RepairIT {
             operator.repair(DATA_LOSS);
             operator.assertWhole("no-replica", "failed-member");
 
-            assertThat(operator.runWithoutChange(operator.nodes("check --repair"), DATA_LOSS))
+            assertThat(operator.refusal(operator.nodes("check --repair"), DATA_LOSS))
                     .contains("--gone");
             operator.repair(OUTAGE, "--gone");
             operator.assertWhole("no-replica");
@@ -112,7 +111,7 @@ class RepairIT {
             for (int i : new int[] {0, 2, 3, 5}) { // all but its replica
                 operator.node(i).text("CLUSTER", "FORGET", gone.toString());
             }
-            assertThat(operator.awaitReport("uncovered-slots")).doesNotContain("ADDSLOTS");
+            assertThat(operator.awaitReport("uncovered-slots")).doesNotContain("Give slots");
             operator.repair(DATA_LOSS);
             operator.assertWhole("no-replica", "failed-member", "member-missing");
         }
@@ -159,17 +158,12 @@ class RepairIT {
                     source.text("MIGRATE", target.host(), "" + target.port(), tag + i, "0", "5000");
                 }
             }
-            // The commands of the report cancel the first move and finish the last; they must not harm the second.
-            String report = operator.awaitReport("open-slot");
-            operator.run(report.lines()
-                    .filter(line -> line.startsWith("    sh "))
-                    .collect(Collectors.joining("\n", "", "\ntrue")));
             setSlot(source, 3, "MIGRATING", target);
             setSlot(target, 4, "IMPORTING", source);
-            operator.awaitReport("^(?!.*Slots? [02] ).*Slot 1 ");
+            operator.awaitReport("open-slot");
             operator.repair(OUTAGE);
             operator.assertWhole();
-            assertThat(target.slots().toString(",")).isEqualTo("1-4,8192-16383");
+            assertThat(target.slots().toString(",")).isEqualTo("0-4,8192-16383");
         }
     }
 
@@ -191,7 +185,7 @@ class RepairIT {
                                     .filter(node -> "127.0.0.1".equals(node.host()))
                                     .count()
                             == 2);
-            assertThat(operator.awaitReport("REPLICATE.*FAILOVER"))
+            assertThat(operator.awaitReport("a replica of.*the primary instead of"))
                     .contains("shard-on-one-host", "quorum-on-one-host", "no second copy");
             operator.repair(OUTAGE);
             operator.assertWhole();

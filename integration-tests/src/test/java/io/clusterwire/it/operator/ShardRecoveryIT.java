@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,7 +75,7 @@ class ShardRecoveryIT {
     @Test
     void anIntactPrimaryGetsItsSlotsBackFromAStaleReplica() throws Exception {
         List<String> keys = outdateTheReplica();
-        assertThat(handbook.check().out()).doesNotContain("FAILOVER");
+        assertThat(handbook.check().out()).doesNotContain("Promote");
 
         assertThat(handbook.repair().out())
                 .contains("discards: the 4 keys of " + replica + " are replaced by the 204 keys of " + primary);
@@ -94,10 +93,6 @@ class ShardRecoveryIT {
         List<String> keys = incidents.write(0, 0, 4, 0);
         incidents.breakReplication(0);
         keys.forEach(key -> incidents.census.write(primary, key, 3));
-        incidents.cluster.await("an old break", () -> {
-            String seconds = replica.info("master_link_down_since_seconds");
-            return !seconds.isEmpty() && Long.parseLong(seconds) > 7;
-        });
         incidents.loseNodesConf(primary);
         incidents.settle();
         handbook.check();
@@ -106,7 +101,7 @@ class ShardRecoveryIT {
 
         assertThat(stopped.status()).as(stopped.all()).isEqualTo(1);
         assertThat(stopped.err())
-                .contains("possibly newer copy, with 4 keys", "has 4 keys, and lost its link", "--keep " + primary);
+                .contains("possibly newer copy, with 4 keys", "cannot tell which copy is newer", "--keep " + primary);
         assertThat(replica.isPrimary()).isFalse();
         assertRepaired(keys, DATA_LOSS, "--keep", primary.toString());
         assertThat(keys).allMatch(key -> primary.text("GET", key).endsWith("..."));
@@ -116,9 +111,8 @@ class ShardRecoveryIT {
      * A node that no other has contacted does not know its own address, so the dump has only the name by which it was
      * reached.
      */
-    @ParameterizedTest(name = "with the script: {0}")
-    @ValueSource(booleans = {false, true})
-    void aNodeThatIsKnownOnlyByItsHostNameIsMet(boolean withScript) throws Exception {
+    @Test
+    void aNodeThatIsKnownOnlyByItsHostNameIsMet() throws Exception {
         Programs.cli();
         incidents = new Incidents(false, false);
         handbook = new Handbook(incidents, folder);
@@ -133,27 +127,13 @@ class ShardRecoveryIT {
         incidents.primary(2).text("CLUSTER", "FORGET", formerId.toString());
         Files.delete(incidents.folder(primary).resolve("nodes.conf"));
         incidents.start(primary);
-        String report = handbook.collect(member.toString(), "localhost:" + primary.port())
-                .out();
-        // macOS has no getent. The handbook and the note of the step say what to do then.
-        boolean hasGetent = handbook.run("command -v getent").status() == 0;
-
-        if (withScript) {
-            if (!hasGetent) {
-                incidents.permit("+client|info");
-            }
-            assertThat(handbook.repair().out()).contains("meet localhost:", "CLUSTER MEET 127.0.0.1 " + primary.port());
-            assertRepaired(keys, DATA_LOSS);
-        } else {
-            // Only the MEET is typed, so the slots without keys stay without an owner.
-            String meet = report.lines()
-                    .filter(line -> line.contains("CLUSTER MEET "))
-                    .findFirst()
-                    .orElseThrow();
-            assertThat(meet).contains("localhost");
-            String typed = hasGetent ? meet : meet.replaceFirst("\"[$][(]getent .*[)]\"", primary.host());
-            assertThat(handbook.run(typed).all()).isEqualTo("OK\n");
+        handbook.collect(member.toString(), "localhost:" + primary.port());
+        if (handbook.run("command -v getent").status() != 0) { // macOS has none.
+            incidents.permit("+client|info");
         }
+
+        assertThat(handbook.repair().out()).contains("meet localhost:", "CLUSTER MEET 127.0.0.1 " + primary.port());
+        assertRepaired(keys, DATA_LOSS);
 
         incidents.cluster.await(
                 "the meeting", () -> member.view().owner(0).map(ClusterNode::id).equals(Optional.of(primary.id())));
@@ -249,7 +229,7 @@ class ShardRecoveryIT {
 
         assertThat(handbook.check().out())
                 .contains("all keys are refused", "cluster-require-full-coverage")
-                .doesNotContain("promote", "REPLICATE", "uncovered-slots", "slot-owner-differs");
+                .doesNotContain("promote", "a replica of", "uncovered-slots", "slot-owner-differs");
         assertThat(handbook.repair(DATA_LOSS).out()).contains("add --gone").doesNotContain("  done");
         assertThat(handbook.repair("--gone").out()).contains("discards: all keys");
         assertRepaired(keys, DATA_LOSS, "--gone");
@@ -259,18 +239,15 @@ class ShardRecoveryIT {
 
     @Test
     @Tag("valkey-only")
-    void thePrintedCommandsDivideALostShardAndTheScriptReplacesALostMajority() throws Exception {
+    void aLostShardIsDividedAndThenALostMajorityIsReplaced() throws Exception {
         start(false);
         List<String> keys = incidents.fill(2, 2);
         incidents.kill(primary);
         incidents.cluster.await(
                 "the failure", () -> incidents.running().stream().noneMatch(TestNode::isServing));
 
-        handbook.run(handbook.check()
-                .out()
-                .lines()
-                .filter(line -> line.contains("ADDSLOTS"))
-                .collect(Collectors.joining("\n")));
+        handbook.check();
+        assertRepaired(keys, DATA_LOSS, "--gone");
 
         incidents.cluster.await("service", () -> incidents.running().stream().allMatch(TestNode::isServing));
         incidents.kill(incidents.primary(1));

@@ -67,7 +67,7 @@ call() {
             ;;
     esac
     case $reply in
-        NOAUTH*) reply="$reply (set REDISCLI_AUTH to the password)" ;;
+        NOAUTH*) reply="$reply (set REDISCLI_AUTH to the password$login_hint)" ;;
         *"$cr"*) reply=$(say "$reply" | tr -d '\r') ;;
     esac
     return "$1"

@@ -302,8 +302,6 @@ class ClusterCheckTest {
                 .filteredOn(each -> each.code().equals(Finding.OPEN_SLOT))
                 .extracting(Finding::message)
                 .containsExactly(own.message(), own.message());
-        assertThat(own.repair()).isNotEmpty();
-        assertThat(shown.repair()).as("SETSLOT is refused at a replica").isEmpty();
         assertThat(compare(views(primary, replica)))
                 .as("the target was not asked, so it cannot contradict")
                 .isEmpty();

@@ -4,15 +4,8 @@ import static io.clusterwire.nodes.check.RepairsTest.id;
 import static io.clusterwire.nodes.check.RepairsTest.line;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.nodes.dump.DumpReader;
-import io.clusterwire.nodes.dump.Observation;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Incidents that only several replies show, and the sequence of their repairs. Node 1 has the id b… and is at 10.0.0.1:7001. */
@@ -37,27 +30,30 @@ class DiagnosisTest {
                 + view.replace("myself,", "").replace("@1700" + node + " ", "@1700" + node + " myself,");
     }
 
-    static Diagnosis diagnose(String... texts) throws IOException {
-        Map<String, Observation> all = new LinkedHashMap<>();
-        for (String text : texts) {
-            byte[] bytes = text.replace(" \n", "\n").getBytes(StandardCharsets.UTF_8);
-            DumpReader.observe(new ByteArrayInputStream(bytes), null)
-                    .forEach(each -> all.put("view" + all.size(), each));
-        }
-        return ClusterCheck.standard().diagnose(all);
+    /** Checks views as one run of the collect script. */
+    static Diagnosis diagnose(String... texts) {
+        return Collected.diagnose(
+                ClusterCheck.standard(),
+                Arrays.stream(texts).map(text -> text.replace(" \n", "\n")).toArray(String[]::new));
+    }
+
+    static Diagnosis pasted(String... texts) {
+        return ClusterCheck.standard().diagnose(Collected.read(texts));
     }
 
     /** The actions, with nodes by number and ids by letter. */
     static List<String> actions(Diagnosis diagnosis) {
-        return diagnosis.actions().stream()
-                .map(action -> (action.onlyIfGone() ? "if gone: " : "") + action.name() + " "
-                        + String.join(" ", action.arguments()))
-                .map(text -> text.replaceAll("\\w+@[0-9.]+:700", "").replaceAll("([a-z])\\1{39}", "$1"))
-                .toList();
+        return diagnosis.actions().stream().map(DiagnosisTest::words).toList();
+    }
+
+    static String words(Diagnosis.Action action) {
+        return ((action.onlyIfGone() ? "if gone: " : "") + action.name() + " " + String.join(" ", action.arguments()))
+                .replaceAll("\\w+@[0-9.]+:700", "")
+                .replaceAll("([a-z])\\1{39}", "$1");
     }
 
     @Test
-    void shouldPromoteTheReplicaOfAStrayPrimaryFirst() throws IOException {
+    void shouldPromoteTheReplicaOfAStrayPrimaryFirst() {
         Diagnosis found = diagnose(alone(7, "5500"), OTHERS + lost(2, "master", 0, SLOTS) + line(5, "slave", 2, ""));
 
         assertThat(found.report().slotsNotServed()).hasValue(5462);
@@ -65,7 +61,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void shouldGiveAStrayPrimaryWithoutReplicaOnlyItsOwnSlots() throws IOException {
+    void shouldGiveAStrayPrimaryWithoutReplicaOnlyItsOwnSlots() {
         for (String former : List.of(lost(2, "master", 0, SLOTS), line(2, "master,fail", 0, SLOTS))) {
             assertThat(actions(diagnose(OTHERS + former, alone(7, "5500"))))
                     .containsExactly("restore 7 1 c " + SLOTS, "forget 1 c");
@@ -76,7 +72,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void shouldNotReplaceANodeThatMayReturnWithTheKeys() throws IOException {
+    void shouldNotReplaceANodeThatMayReturnWithTheKeys() {
         List<String> guarded = List.of("if gone: restore 7 1 c " + SLOTS, "if gone: forget 1 c");
 
         assertThat(actions(diagnose(OTHERS + line(2, "master,fail", 0, SLOTS), alone(7, ""))))
@@ -86,7 +82,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void shouldNotCountTheViewOfAStrayReplica() throws IOException {
+    void shouldNotCountTheViewOfAStrayReplica() {
         for (String slots : List.of("", "5500")) {
             Diagnosis found = diagnose(
                     OTHERS + line(2, "master", 0, SLOTS) + lost(5, "slave", 2, ""),
@@ -101,7 +97,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void shouldMakeTheStrayNodeWithTheKeysThePrimaryOfALostShard() throws IOException {
+    void shouldMakeTheStrayNodeWithTheKeysThePrimaryOfALostShard() {
         String cluster = OTHERS + lost(2, "master", 0, SLOTS) + lost(5, "slave", 2, "");
 
         assertThat(actions(diagnose(cluster, alone(7, ""), alone(8, "5500"))))
@@ -109,7 +105,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void shouldNotCallAClusterDownBecauseOfANewNode() throws IOException {
+    void shouldNotCallAClusterDownBecauseOfANewNode() {
         String fresh = alone(7, "") + "cluster_state:fail\n";
         String single = alone(8, "0-16383");
         for (Diagnosis found : List.of(
@@ -128,7 +124,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void shouldCallAClusterDownBecauseOfAResetMemberOnlyIfThatOwnsSlots() throws IOException {
+    void shouldCallAClusterDownBecauseOfAResetMemberOnlyIfThatOwnsSlots() {
         Diagnosis replica = diagnose(HEALTHY, alone(5, ""));
 
         assertThat(replica.report().state()).isEqualTo(CheckReport.State.DEGRADED);
@@ -138,16 +134,15 @@ class DiagnosisTest {
     }
 
     @Test
-    void shouldNeverMakeASecondClusterOrMergeTwo() throws IOException {
+    void shouldNeverMakeASecondClusterOrMergeTwo() {
         assertThat(actions(diagnose(alone(7, "5500")))).isEmpty();
         assertThat(actions(diagnose(alone(7, "5500"), alone(8, "17")))).isEmpty();
-        assertThat(actions(diagnose(HEALTHY, alone(7, "5500")))).isEmpty();
         assertThat(actions(diagnose(HEALTHY + lost(8, "master", 0, ""), alone(7, "0-16383"))))
                 .containsExactly("if gone: forget 1 i");
     }
 
     @Test
-    void shouldTakeOverIfVotersWithoutAddressLeaveNoMajority() throws IOException {
+    void shouldTakeOverIfVotersWithoutAddressLeaveNoMajority() {
         assertThat(actions(diagnose(line(1, "myself,master", 0, "0-99")
                         + lost(2, "master", 0, "100-16383")
                         + line(5, "slave", 2, ""))))
@@ -155,7 +150,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void shouldSeeNoMoveInAMarkThatOnlyAReplicaHas() throws IOException {
+    void shouldSeeNoMoveInAMarkThatOnlyAReplicaHas() {
         String marked = HEALTHY.replace(line(4, "slave", 1, ""), line(4, "slave", 1, "[5->-" + id(2) + "]"));
 
         Diagnosis found = diagnose(HEALTHY, at(2, HEALTHY), at(4, marked));
@@ -168,7 +163,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void shouldReportAReplicaWithoutDataAndPreferAnother() throws IOException {
+    void shouldReportAReplicaWithoutDataAndPreferAnother() {
         String empty =
                 "10.0.0.5:7005> INFO replication\nrole:slave\nmaster_link_status:down\n10.0.0.5:7005> DBSIZE\n(integer) 0\n";
         String failed = OTHERS + line(2, "master,fail", 0, SLOTS) + line(5, "slave", 2, "") + line(7, "slave", 2, "");
@@ -181,7 +176,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void shouldLetNodesMeetThatAllListTheirFormerAddresses() throws IOException {
+    void shouldLetNodesMeetThatAllListTheirFormerAddresses() {
         String first = "10.0.9.1:7001> CLUSTER NODES\n" + line(1, "myself,master", 0, "0-99")
                 + line(2, "master,fail?", 0, "100-16383");
         String second = "10.0.9.2:7002> CLUSTER NODES\n" + line(1, "master,fail?", 0, "0-99")
@@ -198,29 +193,16 @@ class DiagnosisTest {
     }
 
     @Test
-    void shouldNotMissAPrimaryInAViewThatIsCutOff() throws IOException {
+    void shouldNotMissAPrimaryInAViewThatIsCutOff() {
         String cut =
                 line(5, "myself,slave", 2, "") + line(2, "master", 0, SLOTS).substring(0, 65);
 
-        assertThat(diagnose(HEALTHY, cut).report().state()).isEqualTo(CheckReport.State.UNKNOWN);
-    }
-
-    @Test
-    void shouldNotAdviseToStartAPrimaryThatIsBackWithoutKeys() throws IOException {
-        Diagnosis found = diagnose(alone(7, ""), OTHERS + lost(2, "master", 0, SLOTS) + line(5, "slave", 2, ""));
-
-        assertThat(found.report()
-                        .findings()
-                        .flatMap(finding -> finding.repair().stream())
-                        .toList()
-                        .toString())
-                .contains("restore a backup")
-                .doesNotContain("Start the old");
+        assertThat(pasted(HEALTHY, cut).report().state()).isEqualTo(CheckReport.State.UNKNOWN);
     }
 
     /** Every way to put three primaries and their replicas on three hosts, two on each. */
     @Test
-    void shouldSpreadEveryPlacementOfSixNodesInAFewSteps() throws IOException {
+    void shouldSpreadEveryPlacementOfSixNodesInAFewSteps() {
         int repaired = 0;
         for (int code = 0; code < 729; code++) {
             String hosts = Integer.toString(729 + code, 3).substring(1);

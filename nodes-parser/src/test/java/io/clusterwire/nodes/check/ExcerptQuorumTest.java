@@ -1,7 +1,7 @@
 package io.clusterwire.nodes.check;
 
 import static io.clusterwire.nodes.check.SavedFormats.check;
-import static io.clusterwire.nodes.check.SavedFormats.commands;
+import static io.clusterwire.nodes.check.SavedFormats.repairs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.nodes.Cases;
@@ -22,7 +22,7 @@ class ExcerptQuorumTest {
 
             assertThat(report.state()).isEqualTo(State.DOWN);
             assertThat(report.checks()).extracting(Finding::code).contains(Finding.QUORUM_LOST);
-            assertThat(commands(report)).isEmpty();
+            assertThat(repairs(report)).isEmpty();
         }
     }
 

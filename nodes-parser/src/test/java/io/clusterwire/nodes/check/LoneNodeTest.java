@@ -1,7 +1,7 @@
 package io.clusterwire.nodes.check;
 
 import static io.clusterwire.nodes.check.SavedFormats.check;
-import static io.clusterwire.nodes.check.SavedFormats.commands;
+import static io.clusterwire.nodes.check.SavedFormats.repairs;
 import static io.clusterwire.nodes.check.SavedFormats.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,18 +27,6 @@ class LoneNodeTest {
             >>> Check slots coverage...
             [ERR] Not all 16384 slots are covered by nodes.
             """;
-    private static final String AFTER_LOST_NODES_CONF = """
-            127.0.0.1:26120 (4df474ed...) -> 8 keys | 8 slots | 0 slaves.
-            [OK] 8 keys in 1 masters.
-            0.00 keys per slot on average.
-            >>> Performing Cluster Check (using node 127.0.0.1:26120)
-            M: 4df474ed62900ecdf984e1c1c2beba5246ea85bc 127.0.0.1:26120
-               slots:[325],[449],[2863],[2987],[3677],[3801],[4452],[4576] (8 slots) master
-            [OK] All nodes agree about slots configuration.
-            >>> Check for open slots...
-            >>> Check slots coverage...
-            [ERR] Not all 16384 slots are covered by nodes.
-            """;
     private static final String EMPTY_NODE = """
             6d324b7e8f76275025f9f5fb730e2f13977d4de4 127.0.0.1:26115@26615 myself,master - 0 0 0 connected
             """;
@@ -48,15 +36,8 @@ class LoneNodeTest {
     void shouldNotMeetTheReplicaOfAnotherClusterOrHideItsOutage(String format) {
         CheckReport report = check(text(REDIS, "first", format), REPLICA_OF_DEAD_PRIMARY);
 
-        assertThat(commands(report)).isEmpty();
+        assertThat(repairs(report)).isEmpty();
         assertThat(report.state()).isEqualTo(State.DOWN);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"nodes", "slots-raw", "shards-raw"})
-    void shouldNotGiveTheSlotsOfLivePrimariesToANodeThatLostItsNodesConf(String format) {
-        assertThat(commands(check(AFTER_LOST_NODES_CONF, text(REDIS, "first", format))))
-                .isEmpty();
     }
 
     @Test

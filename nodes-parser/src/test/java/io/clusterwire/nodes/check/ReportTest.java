@@ -24,7 +24,7 @@ class ReportTest {
         assertThat(report(text)).isEqualTo(expected);
     }
 
-    /** State, slots not served and views; then each finding with its nodes, slots and details, and its repair. */
+    /** State, slots not served and views; each finding with its nodes, slots and details; then the repairs. */
     static String report(String text) {
         CheckReport report = PastedCheckTest.check(text);
         List<String> lines = new ArrayList<>();
@@ -36,8 +36,14 @@ class ReportTest {
         report.findings().forEach(finding -> {
             lines.add(finding.toString());
             lines.add("  " + finding.nodes() + " [" + finding.slots() + "] " + sorted(finding.details()));
-            finding.repair().forEach(step -> lines.add("  " + step.risk() + ": " + step.command()));
+            assertThat(finding.repair()).isEmpty();
         });
+        if (text.contains("myself,")) {
+            ClusterCheck.standard()
+                    .diagnose(Collected.read(Collected.dump(text)))
+                    .actions()
+                    .forEach(action -> lines.add("if collected, " + action.risk() + ": " + action.summary()));
+        }
         return Cases.written(String.join("\n", lines));
     }
 

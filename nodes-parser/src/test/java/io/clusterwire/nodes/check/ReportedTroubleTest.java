@@ -35,8 +35,7 @@ class ReportedTroubleTest {
     private static List<String> moves(String warnings) {
         return findings(CHECK + warnings, Finding.OPEN_SLOT).stream()
                 .map(finding ->
-                        finding.slots() + " " + Cases.written(finding.nodes().toString())
-                                + (finding.repair().isEmpty() ? "" : " repaired"))
+                        finding.slots() + " " + Cases.written(finding.nodes().toString()))
                 .toList();
     }
 
@@ -71,18 +70,13 @@ class ReportedTroubleTest {
     void shouldPairTheEndsOfEachMove() {
         assertThat(moves(
                         open(1, "migrating state 5,6,7") + open(2, "importing state 5") + open(3, "importing state 6")))
-                .containsExactly(
-                        "5 [<a>, <b>] repaired",
-                        "5 [<b>, <a>] repaired",
-                        "6 [<a>, <c>] repaired",
-                        "6 [<c>, <a>] repaired",
-                        "7 [<a>]");
+                .containsExactly("5 [<a>, <b>]", "5 [<b>, <a>]", "6 [<a>, <c>]", "6 [<c>, <a>]", "7 [<a>]");
     }
 
     @Test
     void shouldTakeTheOwnerAsTheSourceOfAnImport() {
         assertThat(moves(open(2, "importing state 5,150,300")))
-                .containsExactly("5 [<b>, <a>] repaired", "150 [<b>] repaired", "300 [<b>, <c>] repaired");
+                .containsExactly("5 [<b>, <a>]", "150 [<b>]", "300 [<b>, <c>]");
     }
 
     @Test

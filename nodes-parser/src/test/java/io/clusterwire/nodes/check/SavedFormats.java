@@ -78,11 +78,8 @@ final class SavedFormats {
         return ClusterCheck.standard().diagnose(all).report();
     }
 
-    static List<String> commands(CheckReport report) {
-        return report.findings()
-                .flatMap(finding -> finding.repair().stream())
-                .map(Finding.RepairStep::command)
-                .toList();
+    static List<Finding.RepairStep> repairs(CheckReport report) {
+        return report.findings().flatMap(finding -> finding.repair().stream()).toList();
     }
 
     private static List<Observation> observe(String text) {

@@ -68,7 +68,10 @@ class ShellFilterTest {
             String text = paste(command);
 
             assertThat(truth.state()).isEqualTo(last == ALL ? State.OK : State.DOWN);
-            assertThat(Verdict.of(text).state()).as(text).isEqualTo(truth.state());
+            // A nodes.conf can show an outage, but not health.
+            assertThat(Verdict.of(text).state())
+                    .as(text)
+                    .isEqualTo(last == ALL && text.contains("vars currentEpoch") ? State.UNKNOWN : truth.state());
         }
     }
 

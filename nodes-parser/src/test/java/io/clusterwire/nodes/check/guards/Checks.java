@@ -1,41 +1,31 @@
 package io.clusterwire.nodes.check.guards;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.nodes.check.CheckReport;
 import io.clusterwire.nodes.check.ClusterCheck;
+import io.clusterwire.nodes.check.Collected;
 import io.clusterwire.nodes.check.Diagnosis;
 import io.clusterwire.nodes.check.Finding;
-import io.clusterwire.nodes.dump.DumpReader;
-import io.clusterwire.nodes.dump.Observation;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Checks texts, each as one file. Results have "2" for the address of node 2, and "id2" for its id. */
 final class Checks {
     private Checks() {}
 
+    /** Checks views as one run of the collect script. */
     static Diagnosis diagnose(String... texts) {
-        Map<String, Observation> all = new LinkedHashMap<>();
-        for (String text : texts) {
-            try {
-                DumpReader.observe(new ByteArrayInputStream(text.getBytes(UTF_8)), null)
-                        .forEach(each -> all.put("view" + all.size(), each));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-        return ClusterCheck.standard().diagnose(all);
+        return Collected.diagnose(ClusterCheck.standard(), texts);
+    }
+
+    /** Checks texts as they are. */
+    static Diagnosis pasted(String... texts) {
+        return ClusterCheck.standard().diagnose(Collected.read(texts));
     }
 
     /** The codes of the findings. */
     static List<String> codes(String... texts) {
-        return diagnose(texts).report().findings().map(Finding::code).toList();
+        return pasted(texts).report().findings().map(Finding::code).toList();
     }
 
     /** What the repair script does, in its order. */
@@ -47,22 +37,19 @@ final class Checks {
                 .toList();
     }
 
-    /** The commands that a person gets for the findings of a code. Fails if there is no such finding. */
-    static List<String> commands(String code, String... texts) {
-        return commands(code, diagnose(texts).report());
-    }
-
-    static List<String> commands(String code, CheckReport report) {
+    /** The notes of the repairs that the findings of a code get. Fails if there is no such finding. */
+    static List<String> repairs(String code, String... texts) {
+        CheckReport report = diagnose(texts).report();
         assertThat(report.findings()).extracting(Finding::code).contains(code);
         return report.findings()
                 .filter(finding -> finding.code().equals(code))
                 .flatMap(finding -> finding.repair().stream())
-                .map(step -> shorten(step.command()) + " # " + step.risk())
+                .map(Finding.RepairStep::note)
+                .distinct()
                 .toList();
     }
 
     private static String shorten(String text) {
-        return text.replaceAll("(\\w{40}@[0-9.]+:|redis-cli -h \\S+ -p )70+", "")
-                .replaceAll("(d0*(\\d+))\\1{9}", "id$2");
+        return text.replaceAll("\\w{40}@[0-9.]+:70+", "").replaceAll("(d0*(\\d+))\\1{9}", "id$2");
     }
 }

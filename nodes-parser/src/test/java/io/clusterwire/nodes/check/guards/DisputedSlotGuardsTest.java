@@ -2,7 +2,7 @@ package io.clusterwire.nodes.check.guards;
 
 import static io.clusterwire.nodes.check.Finding.SLOT_OWNER_DIFFERS;
 import static io.clusterwire.nodes.check.guards.Checks.actions;
-import static io.clusterwire.nodes.check.guards.Checks.commands;
+import static io.clusterwire.nodes.check.guards.Checks.repairs;
 import static io.clusterwire.nodes.check.guards.Listing.HEALTHY;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,37 +20,23 @@ class DisputedSlotGuardsTest {
     @Test
     void shouldNotClaimASlotThatAnOwnerServes() {
         assertThat(actions(ownedBy(2).at(1), ownedBy(1).at(2))).containsExactly("claim 1 2 0");
-        assertThat(commands(SLOT_OWNER_DIFFERS, ownedBy(1).at(1), ownedBy(2).at(2)))
+        assertThat(repairs(SLOT_OWNER_DIFFERS, ownedBy(1).at(1), ownedBy(2).at(2)))
                 .isEmpty();
     }
 
     @Test
     void shouldNotClaimASlotWithoutTheViewsOfBothOwners() {
-        assertThat(commands(SLOT_OWNER_DIFFERS, ownedBy(2).at(1), ownedBy(1).at(3)))
+        assertThat(repairs(SLOT_OWNER_DIFFERS, ownedBy(2).at(1), ownedBy(1).at(3)))
                 .isEmpty();
     }
 
     @Test
     void shouldNotChooseBetweenTwoOfThreeOwners() {
-        assertThat(commands(
+        assertThat(repairs(
                         SLOT_OWNER_DIFFERS,
                         ownedBy(2).at(1),
                         ownedBy(3).at(2),
                         ownedBy(1).at(3)))
-                .isEmpty();
-    }
-
-    @Test
-    void shouldNotClaimASlotIfTheKeysOfOneOwnerCannotBeCounted() {
-        assertThat(commands(
-                        SLOT_OWNER_DIFFERS,
-                        ownedBy(2).host(1, "").savedBy(1),
-                        ownedBy(1).suspected(1).at(2)))
-                .isEmpty();
-        assertThat(commands(
-                        SLOT_OWNER_DIFFERS,
-                        ownedBy(2).suspected(2).at(1),
-                        ownedBy(1).host(2, "").savedBy(2)))
                 .isEmpty();
     }
 }

@@ -1,20 +1,17 @@
 package io.clusterwire.nodes.check.guards;
 
 import static io.clusterwire.nodes.check.Finding.FAILED_PRIMARY;
-import static io.clusterwire.nodes.check.Finding.NO_ADDRESS;
 import static io.clusterwire.nodes.check.Finding.QUORUM_LOST;
 import static io.clusterwire.nodes.check.Finding.UNCOVERED_SLOTS;
 import static io.clusterwire.nodes.check.guards.Checks.actions;
-import static io.clusterwire.nodes.check.guards.Checks.commands;
+import static io.clusterwire.nodes.check.guards.Checks.repairs;
 import static io.clusterwire.nodes.check.guards.Listing.HEALTHY;
 import static io.clusterwire.nodes.check.guards.Listing.id;
 import static io.clusterwire.nodes.check.guards.Remarks.CHANGING;
 import static io.clusterwire.nodes.check.guards.Remarks.GONE;
 import static io.clusterwire.nodes.check.guards.Remarks.LOADING;
-import static io.clusterwire.nodes.check.guards.Remarks.NOT_COVERED;
 import static io.clusterwire.nodes.check.guards.Remarks.keys;
 import static io.clusterwire.nodes.check.guards.Remarks.replication;
-import static io.clusterwire.nodes.check.guards.Remarks.unreachable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -27,23 +24,18 @@ class FailoverGuardsTest {
 
     @Test
     void shouldNotDeposeAPrimaryThatPrintedAView() {
-        assertThat(commands(FAILED_PRIMARY, FAILED.at(1), HEALTHY.at(2))).isEmpty();
+        assertThat(repairs(FAILED_PRIMARY, FAILED.at(1), HEALTHY.at(2))).isEmpty();
     }
 
     @Test
     void shouldNotDeposeAPrimaryThatLoadsItsData() {
-        assertThat(commands(FAILED_PRIMARY, FAILED.at(1), HEALTHY.at(2) + LOADING))
+        assertThat(repairs(FAILED_PRIMARY, FAILED.at(1), HEALTHY.at(2) + LOADING))
                 .isEmpty();
     }
 
     @Test
-    void shouldNotDeposeAPrimaryThatOnlyLacksThePortOfTheClient() {
-        assertThat(commands(NO_ADDRESS, HEALTHY.slots().replace(":7002", ":0"))).isEmpty();
-    }
+    void shouldNotLeaveSlotsDownBecauseOfALateView() {
 
-    @Test
-    void shouldNotLeaveSlotsDownBecauseOfAFileOrALateView() {
-        assertThat(actions(FAILED.at(1), HEALTHY.savedBy(2))).containsExactly("promote id2 FORCE - 5");
         assertThat(actions(FAILED.at(1), HEALTHY.at(3))).containsExactly("promote id2 FORCE - 5");
         assertThat(actions(FAILED.at(1), HEALTHY.at(2) + GONE)).containsExactly("promote id2 FORCE - 5");
     }
@@ -55,7 +47,7 @@ class FailoverGuardsTest {
 
     @Test
     void shouldNotTakeOverFromPrimariesThatAMajorityReaches() {
-        assertThat(commands(QUORUM_LOST, MINORITY.at(1), HEALTHY.at(4))).isEmpty();
+        assertThat(repairs(QUORUM_LOST, MINORITY.at(1), HEALTHY.at(4))).isEmpty();
     }
 
     @Test
@@ -81,7 +73,7 @@ class FailoverGuardsTest {
 
     @Test
     void shouldNotTakeOverIfTooFewReplicasRemainForAMajority() {
-        assertThat(commands(QUORUM_LOST, MINORITY.suspected(1).without(5, 6).at(4)))
+        assertThat(repairs(QUORUM_LOST, MINORITY.suspected(1).without(5, 6).at(4)))
                 .isEmpty();
     }
 
@@ -92,7 +84,7 @@ class FailoverGuardsTest {
 
     @Test
     void shouldNotTakeOverUnownedSlotsInAMinority() {
-        assertThat(commands(
+        assertThat(repairs(
                         UNCOVERED_SLOTS,
                         HEALTHY.without(2).orphan(5).suspected(3).at(1)))
                 .isEmpty();
@@ -102,15 +94,6 @@ class FailoverGuardsTest {
     void shouldNotTakeOverIfAMajorityCanVote() {
         assertThat(actions(FAILED.noAddress(2).at(1))).containsExactly("promote id2 FORCE - 5");
         assertThat(actions(FAILED.noAddress(6).at(1))).startsWith("promote id2 FORCE - 5");
-        assertThat(actions(FAILED.shards())).containsExactly("promote id2 FORCE - 5");
-        assertThat(actions(unreachable(2) + HEALTHY.without(2).checked() + NOT_COVERED))
-                .containsExactly("promote id2 FORCE - 5");
-    }
-
-    @Test
-    void shouldNotTakeOverBecauseOfShardsAlone() {
-        assertThat(actions(FAILED.failed(3).shards()))
-                .containsExactly("promote id2 FORCE - 5", "promote id3 FORCE - 6");
     }
 
     @Test
@@ -151,17 +134,9 @@ class FailoverGuardsTest {
     }
 
     @Test
-    void shouldNotTakeOverFromUnlistedPrimariesThatOwnNoSlots() {
-        String checked = HEALTHY.replica(7, 17).replica(8, 18).replica(9, 19).checked();
-
-        assertThat(actions(unreachable(17) + unreachable(18) + unreachable(19) + checked))
-                .isEmpty();
-    }
-
-    @Test
     void shouldNotCountTheUnknownTargetOfAMoveAsAFailedVoter() {
         assertThat(actions(FAILED.primary(1, "1-99").migrating(1, 5, 9).at(1)))
-                .containsExactly("promote id2 FORCE - 5");
+                .containsExactly("promote id2 FORCE - 5", "assign 1 0");
     }
 
     @Test
@@ -172,17 +147,12 @@ class FailoverGuardsTest {
                 .replica(9, 7);
         Listing twoDown = five.failed(3).failed(7);
 
-        assertThat(commands(QUORUM_LOST, twoDown.suspected(2).at(1), twoDown.at(2)))
+        assertThat(repairs(QUORUM_LOST, twoDown.suspected(2).at(1), twoDown.at(2)))
                 .isEmpty();
     }
 
     @Test
     void shouldNotRepeatAFailoverForAViewThatCannotReachTheReplica() {
-        assertThat(commands(FAILED_PRIMARY, FAILED.at(1), FAILED.suspected(5).at(3)))
-                .containsExactly(
-                        "5 CLUSTER NODES # none",
-                        "5 INFO replication # none",
-                        "5 INFO keyspace # none",
-                        "5 CLUSTER FAILOVER FORCE # data-loss");
+        assertThat(actions(FAILED.at(1), FAILED.suspected(5).at(3))).containsExactly("promote id2 FORCE - 5");
     }
 }

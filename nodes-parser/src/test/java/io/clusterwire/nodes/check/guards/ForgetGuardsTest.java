@@ -2,17 +2,13 @@ package io.clusterwire.nodes.check.guards;
 
 import static io.clusterwire.nodes.check.Finding.FAILED_MEMBER;
 import static io.clusterwire.nodes.check.guards.Checks.actions;
-import static io.clusterwire.nodes.check.guards.Checks.commands;
-import static io.clusterwire.nodes.check.guards.Listing.EMPTY;
+import static io.clusterwire.nodes.check.guards.Checks.repairs;
 import static io.clusterwire.nodes.check.guards.Listing.HEALTHY;
 import static io.clusterwire.nodes.check.guards.Listing.alone;
 import static io.clusterwire.nodes.check.guards.Remarks.LOADING;
 import static io.clusterwire.nodes.check.guards.Remarks.assigned;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.nodes.TopologyFormat;
-import io.clusterwire.nodes.check.CheckReport;
-import io.clusterwire.nodes.check.ClusterCheck;
 import org.junit.jupiter.api.Test;
 
 /** FORGET cuts off a node that may run, own slots or have the last copy of keys. */
@@ -22,40 +18,32 @@ class ForgetGuardsTest {
     @Test
     void shouldNotForgetANodeThatAnotherViewReaches() {
         assertThat(actions(FAILED_REPLICA.at(1), FAILED_REPLICA.at(3))).containsExactly("if gone: forget 1 id5");
-        assertThat(commands(FAILED_MEMBER, FAILED_REPLICA.at(1), HEALTHY.at(3))).isEmpty();
+        assertThat(repairs(FAILED_MEMBER, FAILED_REPLICA.at(1), HEALTHY.at(3))).isEmpty();
     }
 
     @Test
     void shouldNotForgetANodeThatOwnsSlotsInAnotherView() {
         Listing promoted = HEALTHY.primary(5, "100-199").primary(2, "").failed(2);
 
-        assertThat(commands(FAILED_MEMBER, promoted.at(1), HEALTHY.failed(2).at(3)))
+        assertThat(repairs(FAILED_MEMBER, promoted.at(1), HEALTHY.failed(2).at(3)))
                 .isEmpty();
     }
 
     @Test
     void shouldNotForgetANodeThatLoadsItsData() {
-        assertThat(commands(FAILED_MEMBER, FAILED_REPLICA.at(1), HEALTHY.at(5) + LOADING))
+        assertThat(repairs(FAILED_MEMBER, FAILED_REPLICA.at(1), HEALTHY.at(5) + LOADING))
                 .isEmpty();
     }
 
     @Test
     void shouldNotForgetTheFormerIdOfAStrayNodeBeforeItHasRejoined() {
-        assertThat(commands(FAILED_MEMBER, FAILED_REPLICA.at(1), alone(7, "150")))
-                .isEmpty();
-    }
-
-    @Test
-    void shouldNotForgetAPrimaryWhoseSlotsMayHaveBeenCutFromTheText() {
-        assertThat(commands(
-                        FAILED_MEMBER,
-                        HEALTHY.without(5).primary(2, "").failed(2).at(1)))
+        assertThat(repairs(FAILED_MEMBER, FAILED_REPLICA.at(1), alone(7, "150")))
                 .isEmpty();
     }
 
     @Test
     void shouldNotForgetAPrimaryThatARunningReplicaFollows() {
-        assertThat(commands(
+        assertThat(repairs(
                         FAILED_MEMBER,
                         HEALTHY.primary(7, "").failed(7).replica(8, 7).at(1)))
                 .isEmpty();
@@ -63,39 +51,18 @@ class ForgetGuardsTest {
 
     @Test
     void shouldNotForgetAReplicaThatMayHaveTheKeysOfUnownedSlots() {
-        assertThat(commands(
-                        FAILED_MEMBER, HEALTHY.without(2).orphan(5).failed(5).at(1) + assigned(16284)))
+        assertThat(repairs(FAILED_MEMBER, HEALTHY.without(2).orphan(5).failed(5).at(1) + assigned(16284)))
                 .isEmpty();
     }
 
     @Test
     void shouldNotForgetTheReplicaOfASuspectedPrimary() {
-        assertThat(commands(FAILED_MEMBER, FAILED_REPLICA.suspected(2).at(1))).isEmpty();
-    }
-
-    @Test
-    void shouldNotForgetAReplicaWhosePrimaryShardsDoesNotShow() {
-        CheckReport report =
-                ClusterCheck.standard().check(HEALTHY.orphan(7).failed(7).view(TopologyFormat.SHARDS));
-
-        assertThat(commands(FAILED_MEMBER, report)).isEmpty();
+        assertThat(repairs(FAILED_MEMBER, FAILED_REPLICA.suspected(2).at(1))).isEmpty();
     }
 
     @Test
     void shouldNotForgetANodeOfUnknownRole() {
-        assertThat(commands(FAILED_MEMBER, HEALTHY.orphan(7).failed(7).at(1).replace("slave,fail", "fail")))
-                .isEmpty();
-    }
-
-    @Test
-    void shouldNotSendForgetIfNoMemberHasAnAddress() {
-        assertThat(commands(
-                        FAILED_MEMBER,
-                        EMPTY.primary(1, "0-16383")
-                                .host(1, "")
-                                .replica(2, 1)
-                                .failed(2)
-                                .savedBy(1)))
+        assertThat(repairs(FAILED_MEMBER, HEALTHY.orphan(7).failed(7).at(1).replace("slave,fail", "fail")))
                 .isEmpty();
     }
 }

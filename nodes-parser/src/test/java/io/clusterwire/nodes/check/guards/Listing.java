@@ -178,11 +178,6 @@ final class Listing {
         return raw(shards());
     }
 
-    /** CLUSTER SLOTS in the same form. */
-    String rawSlots() {
-        return raw(slots());
-    }
-
     private static String raw(String resp) {
         return resp.replace("\r", "").replace("*0\n", "\n").replaceAll("(?m)^([*$]\\d+\n|:)", "");
     }

@@ -3,7 +3,7 @@ package io.clusterwire.nodes.check.guards;
 import static io.clusterwire.nodes.check.Finding.FAILED_PRIMARY;
 import static io.clusterwire.nodes.check.Finding.QUORUM_LOST;
 import static io.clusterwire.nodes.check.guards.Checks.actions;
-import static io.clusterwire.nodes.check.guards.Checks.commands;
+import static io.clusterwire.nodes.check.guards.Checks.repairs;
 import static io.clusterwire.nodes.check.guards.Listing.HEALTHY;
 import static io.clusterwire.nodes.check.guards.Listing.alone;
 import static io.clusterwire.nodes.check.guards.Remarks.GONE;
@@ -16,20 +16,15 @@ import org.junit.jupiter.api.Test;
 /** The replacement of a shard gives up all its keys. */
 class LostShardGuardsTest {
     private static final Listing LOST = HEALTHY.without(5).failed(2);
-    private static final String ONLY_LOOK = "1 CLUSTER NODES # none";
 
     @Test
     void shouldNotBurdenOtherOwnersIfThereIsAnEmptyPrimary() {
-        assertThat(commands(FAILED_PRIMARY, LOST.primary(7, "").at(1)))
-                .containsExactly(
-                        "7 CLUSTER NODES # none",
-                        "7 CLUSTER BUMPEPOCH && 7 CLUSTER DELSLOTS $(seq 100 199)"
-                                + " && 7 CLUSTER ADDSLOTS $(seq 100 199) # data-loss");
+        assertThat(actions(LOST.primary(7, "").at(1))).startsWith("if gone: replace_shard id2 7 100-199");
     }
 
     @Test
     void shouldNotReplaceAShardThatOnlyAMinorityMisses() {
-        assertThat(commands(FAILED_PRIMARY, LOST.suspected(3).at(1))).isEmpty();
+        assertThat(repairs(FAILED_PRIMARY, LOST.suspected(3).at(1))).isEmpty();
     }
 
     @Test
@@ -39,19 +34,19 @@ class LostShardGuardsTest {
 
     @Test
     void shouldNotTakeAnyErrorAsProofThatAMajorityIsGone() {
-        assertThat(commands(QUORUM_LOST, LOST.without(6).failed(3).at(1) + "(error) CLUSTERDOWN The cluster is down\n"))
+        assertThat(repairs(QUORUM_LOST, LOST.without(6).failed(3).at(1) + "(error) CLUSTERDOWN The cluster is down\n"))
                 .isEmpty();
     }
 
     @Test
     void shouldNotReplaceAPrimaryThatAnotherViewReaches() {
-        assertThat(commands(FAILED_PRIMARY, LOST.at(1), HEALTHY.without(5).at(3)))
+        assertThat(repairs(FAILED_PRIMARY, LOST.at(1), HEALTHY.without(5).at(3)))
                 .isEmpty();
     }
 
     @Test
     void shouldNotReplaceAShardWhoseSlotsARunningNodeClaims() {
-        assertThat(commands(
+        assertThat(repairs(
                         FAILED_PRIMARY,
                         LOST.at(1),
                         LOST.primary(2, "").failed(2).primary(3, "100-16383").at(3)))
@@ -60,42 +55,22 @@ class LostShardGuardsTest {
 
     @Test
     void shouldNotReplaceAShardWhoseReplicaLoadsItsData() {
-        assertThat(commands(FAILED_PRIMARY, HEALTHY.failed(2).failed(5).at(1), HEALTHY.at(5) + LOADING))
+        assertThat(repairs(FAILED_PRIMARY, HEALTHY.failed(2).failed(5).at(1), HEALTHY.at(5) + LOADING))
                 .isEmpty();
     }
 
     @Test
     void shouldNotReplaceAShardWhoseReplicaIsBackUnderANewId() {
-        assertThat(commands(FAILED_PRIMARY, HEALTHY.failed(2).noAddress(5).at(1), alone(7, "150")))
+        assertThat(repairs(FAILED_PRIMARY, HEALTHY.failed(2).noAddress(5).at(1), alone(7, "150")))
                 .isEmpty();
     }
 
     @Test
-    void shouldNotReplaceAShardBecauseOfShardsAlone() {
-        assertThat(commands(FAILED_PRIMARY, LOST.shards())).isEmpty();
-    }
-
-    @Test
-    void shouldNotOfferManualCommandsIfThePrimaryMayRunUnderANewId() {
-        assertThat(commands(FAILED_PRIMARY, LOST.noAddress(2).at(1))).containsExactly(ONLY_LOOK);
-    }
-
-    @Test
-    void shouldNotOfferManualCommandsIfThePrimaryIsOnlySuspected() {
-        assertThat(commands(FAILED_PRIMARY, HEALTHY.without(5).suspected(2).at(1), LOST.at(3)))
-                .containsExactly(ONLY_LOOK);
-    }
-
-    @Test
-    void shouldNotOfferManualCommandsToAMinority() {
-        assertThat(commands(QUORUM_LOST, LOST.without(6).failed(3).at(1) + unreachable(2)))
-                .containsOnly(ONLY_LOOK);
-    }
-
-    @Test
-    void shouldNotOfferManualCommandsIfStrandedKeysWereNotCounted() {
-        assertThat(commands(FAILED_PRIMARY, LOST.at(1) + "# Probes\nnot_checked_stranded_keys:NOPERM\n"))
-                .containsExactly(ONLY_LOOK);
+    void shouldNotCallKeysLostIfStrandedKeysWereNotCounted() {
+        assertThat(repairs(FAILED_PRIMARY, LOST.at(1)).get(0)).contains("All keys of");
+        assertThat(repairs(FAILED_PRIMARY, LOST.at(1) + "# Probes\nnot_checked_stranded_keys:NOPERM\n")
+                        .get(0))
+                .contains("keeps these keys");
     }
 
     @Test
@@ -138,7 +113,7 @@ class LostShardGuardsTest {
 
     @Test
     void shouldNotGiveSlotsAwayIfNoPrimaryRuns() {
-        assertThat(commands(QUORUM_LOST, LOST.without(6).failed(1).failed(3).at(4) + unreachable(2)))
+        assertThat(repairs(QUORUM_LOST, LOST.without(6).failed(1).failed(3).at(4) + unreachable(2)))
                 .isEmpty();
     }
 

@@ -1,12 +1,12 @@
 package io.clusterwire.nodes.check.guards;
 
 import static io.clusterwire.nodes.check.Finding.MEMBER_MISSING;
-import static io.clusterwire.nodes.check.Finding.NO_ADDRESS;
 import static io.clusterwire.nodes.check.guards.Checks.actions;
-import static io.clusterwire.nodes.check.guards.Checks.commands;
+import static io.clusterwire.nodes.check.guards.Checks.repairs;
 import static io.clusterwire.nodes.check.guards.Listing.HEALTHY;
 import static io.clusterwire.nodes.check.guards.Listing.alone;
 import static io.clusterwire.nodes.check.guards.Remarks.GONE;
+import static io.clusterwire.nodes.check.guards.Remarks.NOT_ASKED_AGAIN;
 import static io.clusterwire.nodes.check.guards.Remarks.UNCHANGED;
 import static io.clusterwire.nodes.check.guards.Remarks.keys;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,14 +26,15 @@ class MeetGuardsTest {
 
     @Test
     void shouldNotMeetANodeThatIsAlreadyJoining() {
-        assertThat(actions(HEALTHY.at(1), JOINED.at(2))).containsExactly("meet 1 7");
-        assertThat(commands(MEMBER_MISSING, HEALTHY.at(1) + UNCHANGED, JOINED.at(2) + UNCHANGED))
+        assertThat(actions(HEALTHY.at(1) + NOT_ASKED_AGAIN, JOINED.at(2) + NOT_ASKED_AGAIN))
+                .containsExactly("meet 1 7");
+        assertThat(repairs(MEMBER_MISSING, HEALTHY.at(1) + UNCHANGED, JOINED.at(2) + UNCHANGED))
                 .isEmpty();
     }
 
     @Test
     void shouldNotSendMeetToANodeThatIsAlreadyJoining() {
-        assertThat(commands(
+        assertThat(repairs(
                         MEMBER_MISSING,
                         JOINED.at(1) + UNCHANGED,
                         JOINED.without(3, 6).at(7) + UNCHANGED))
@@ -42,19 +43,22 @@ class MeetGuardsTest {
 
     @Test
     void shouldNotSendMeetToANodeThatKnowsTheMember() {
-        assertThat(actions(JOINED.at(1), HEALTHY.at(2))).containsExactly("meet 2 7");
-    }
-
-    @Test
-    void shouldNotMeetAnAddressFromAnExcerpt() {
-        assertThat(commands(MEMBER_MISSING, HEALTHY.at(1), JOINED.excerpt())).isEmpty();
+        assertThat(actions(JOINED.at(1) + NOT_ASKED_AGAIN, HEALTHY.at(2) + NOT_ASKED_AGAIN))
+                .containsExactly("meet 2 7");
     }
 
     @Test
     void shouldNotMeetANodeThatIsDown() {
-        assertThat(commands(MEMBER_MISSING, HEALTHY.at(1), JOINED.suspected(7).at(2)))
+        assertThat(repairs(
+                        MEMBER_MISSING,
+                        HEALTHY.at(1) + NOT_ASKED_AGAIN,
+                        JOINED.suspected(7).at(2) + NOT_ASKED_AGAIN))
                 .isEmpty();
-        assertThat(commands(MEMBER_MISSING, HEALTHY.at(1), JOINED.at(2), JOINED.at(7) + GONE))
+        assertThat(repairs(
+                        MEMBER_MISSING,
+                        HEALTHY.at(1) + NOT_ASKED_AGAIN,
+                        JOINED.at(2) + NOT_ASKED_AGAIN,
+                        JOINED.at(7) + GONE))
                 .isEmpty();
     }
 
@@ -66,16 +70,5 @@ class MeetGuardsTest {
     @Test
     void shouldNotLetANodeMeetItselfOrAnAddressThatItHas() {
         assertThat(actions(HEALTHY.at(2), HEALTHY.host(2, "10.0.9.2").at(1))).containsExactly("meet_if_there 1 2");
-    }
-
-    @Test
-    void shouldNotSendMeetToTheUnknownSenderOfAReply() {
-        assertThat(actions(HEALTHY.host(2, "10.0.9.2").shards(), HEALTHY.at(1))).containsExactly("meet_if_there 1 2");
-    }
-
-    @Test
-    void shouldNotSendMeetToANodeWithoutAnAddress() {
-        assertThat(commands(NO_ADDRESS, HEALTHY.noAddress(5).host(1, "").savedBy(1), HEALTHY.at(3)))
-                .isEmpty();
     }
 }

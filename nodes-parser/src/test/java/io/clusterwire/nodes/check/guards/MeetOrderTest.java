@@ -1,13 +1,11 @@
 package io.clusterwire.nodes.check.guards;
 
 import static io.clusterwire.nodes.check.guards.Checks.actions;
-import static io.clusterwire.nodes.check.guards.Checks.diagnose;
 import static io.clusterwire.nodes.check.guards.Listing.EMPTY;
 import static io.clusterwire.nodes.check.guards.Listing.HEALTHY;
+import static io.clusterwire.nodes.check.guards.Remarks.NOT_ASKED_AGAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.nodes.check.Finding.RepairStep;
-import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +24,7 @@ class MeetOrderTest {
         for (int other = 1; other <= 6; other++) {
             listing = other == node ? listing.host(node, "10.0.9." + node) : listing.suspected(other);
         }
-        return listing.at(node).replace("10.0.0." + node + ":", "10.0.9." + node + ":");
+        return listing.at(node).replace("10.0.0." + node + ":", "10.0.9." + node + ":") + NOT_ASKED_AGAIN;
     }
 
     private static String[] allMoved() {
@@ -45,21 +43,6 @@ class MeetOrderTest {
                         "meet_if_there 4 1",
                         "meet_if_there 4 2",
                         "meet_if_there 4 3");
-    }
-
-    @Test
-    void shouldSayToWaitOnlyBeforeTheMeetOfAReplica() {
-        List<RepairStep> meets = diagnose(allMoved())
-                .report()
-                .findings()
-                .flatMap(finding -> finding.repair().stream())
-                .filter(step -> step.command().contains("CLUSTER MEET"))
-                .toList();
-
-        assertThat(meets)
-                .hasSize(6)
-                .allSatisfy(step -> assertThat(step.note().contains("until they list each other"))
-                        .isEqualTo(step.command().matches(".* 700[123]")));
     }
 
     @Test
@@ -86,7 +69,11 @@ class MeetOrderTest {
     void shouldIntroduceAMissingMemberToAPrimary() {
         Listing joined = HEALTHY.primary(7, "");
 
-        assertThat(actions(HEALTHY.at(4), HEALTHY.at(2), joined.at(1))).containsExactly("meet 2 7");
+        assertThat(actions(
+                        HEALTHY.at(4) + NOT_ASKED_AGAIN,
+                        HEALTHY.at(2) + NOT_ASKED_AGAIN,
+                        joined.at(1) + NOT_ASKED_AGAIN))
+                .containsExactly("meet 2 7");
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.clusterwire.nodes.check.guards;
 
 import static io.clusterwire.nodes.check.Finding.ADDRESS_DIFFERS;
 import static io.clusterwire.nodes.check.Finding.EPOCH_DIFFERS;
-import static io.clusterwire.nodes.check.Finding.FAILED_MEMBER;
 import static io.clusterwire.nodes.check.Finding.FAILED_PRIMARY;
 import static io.clusterwire.nodes.check.Finding.PRIVATE_ADDRESS;
 import static io.clusterwire.nodes.check.Finding.QUORUM_LOST;
@@ -10,6 +9,7 @@ import static io.clusterwire.nodes.check.Finding.STRAY_NODE;
 import static io.clusterwire.nodes.check.guards.Checks.actions;
 import static io.clusterwire.nodes.check.guards.Checks.codes;
 import static io.clusterwire.nodes.check.guards.Checks.diagnose;
+import static io.clusterwire.nodes.check.guards.Checks.repairs;
 import static io.clusterwire.nodes.check.guards.Listing.EMPTY;
 import static io.clusterwire.nodes.check.guards.Listing.HEALTHY;
 import static io.clusterwire.nodes.check.guards.Listing.address;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A node that has restarted at a new address lists its former one for itself. Node 1 was at 10.0.9.1. */
 class MovedNodeGuardsTest {
     private static final Listing THREE = HEALTHY.without(4, 5, 6);
-    private static final String MEET_2 = "-h 10.0.0.1 -p 7001 CLUSTER MEET 10.0.0.2 7002";
+    private static final String MEET_2 = "Let 10.0.0.1:7001 meet 10.0.0.2:7002.";
 
     /** The view of a node whose new address all members know. */
     private static String restarted(Listing listing, int node) {
@@ -55,6 +55,10 @@ class MovedNodeGuardsTest {
         return view.replace(address(node) + "> ", address + "> ");
     }
 
+    private static String promote(String address, String how) {
+        return "Promote " + address + " with CLUSTER FAILOVER " + how + "; writes that it has not received are lost.";
+    }
+
     private static String probe(String result) {
         return "# Probes\nqueried_address:" + result + "\n";
     }
@@ -69,21 +73,11 @@ class MovedNodeGuardsTest {
         return found;
     }
 
-    /** The commands that change something, with their hosts. */
-    private static List<String> changes(String code, String... texts) {
-        return findings(code, texts).stream()
-                .flatMap(finding -> finding.repair().stream())
-                .filter(step -> step.risk() != Finding.RepairStep.Risk.NONE)
-                .map(step -> step.command().replace("redis-cli ", ""))
-                .distinct()
-                .toList();
-    }
-
     @Test
     void shouldMeetARestartedNodeWhereTheMembersReachIt() {
         String[] views = {THREE.at(1), restarted(THREE, 2)};
 
-        assertThat(changes(ADDRESS_DIFFERS, views)).containsExactly(MEET_2);
+        assertThat(repairs(ADDRESS_DIFFERS, views)).containsExactly(MEET_2);
         assertThat(findings(ADDRESS_DIFFERS, views).get(0).message()).contains("10.0.9.2:7002 in its own view");
         assertThat(codes(THREE.at(1), THREE.at(2))).doesNotContain(ADDRESS_DIFFERS);
     }
@@ -92,7 +86,7 @@ class MovedNodeGuardsTest {
     void shouldPromoteAtTheNewAddressBeforeTheNodesMeet() {
         String[] views = allRestarted(HEALTHY.failed(1), 4, 2, 3);
 
-        assertThat(changes(FAILED_PRIMARY, views)).containsExactly("-h 10.0.0.4 -p 7004 CLUSTER FAILOVER FORCE");
+        assertThat(repairs(FAILED_PRIMARY, views)).containsExactly(promote("10.0.0.4:7004", "FORCE"));
         assertThat(actions(views))
                 .containsExactly(
                         "promote id1 FORCE - 4", "meet_if_there 3 2", "meet_if_there 2 3", "meet_if_there 2 4");
@@ -100,10 +94,8 @@ class MovedNodeGuardsTest {
 
     @Test
     void shouldTakeOverAtTheNewAddress() {
-        assertThat(changes(QUORUM_LOST, allRestarted(HEALTHY.suspected(1).suspected(2), 4, 5, 3)))
-                .containsExactly(
-                        "-h 10.0.0.4 -p 7004 CLUSTER FAILOVER TAKEOVER",
-                        "-h 10.0.0.5 -p 7005 CLUSTER FAILOVER TAKEOVER");
+        assertThat(repairs(QUORUM_LOST, allRestarted(HEALTHY.suspected(1).suspected(2), 4, 5, 3)))
+                .containsExactly(promote("10.0.0.4:7004", "TAKEOVER"), promote("10.0.0.5:7005", "TAKEOVER"));
     }
 
     @Test
@@ -111,9 +103,10 @@ class MovedNodeGuardsTest {
         Listing failed = THREE.replica(4, 1).failed(4);
         String[] moving = {restarted(THREE.migrating(1, 5, 2), 1), restarted(THREE.importing(2, 5, 1), 2)};
 
-        assertThat(changes(FAILED_MEMBER, allRestarted(failed, 1, 2, 3)))
-                .hasSize(3)
-                .allMatch(command -> command.matches("-h 10.0.0.* CLUSTER FORGET .*"));
+        assertThat(diagnose(allRestarted(failed, 1, 2, 3)).actions())
+                .filteredOn(action -> action.name().equals("forget"))
+                .singleElement()
+                .satisfies(action -> assertThat(action.arguments().get(0)).endsWith("@10.0.0.1:7001"));
         assertThat(diagnose(moving).actions())
                 .anyMatch(action -> action.name().equals("finish_move"))
                 .noneMatch(action -> action.arguments().toString().contains("10.0.9."));
@@ -126,10 +119,10 @@ class MovedNodeGuardsTest {
         String view = queriedAt(address, 2, restarted(THREE, 2));
         String alone = queriedAt(address, 2, isolated(2)) + probe("other");
 
-        assertThat(changes(ADDRESS_DIFFERS, view, THREE.at(1))).containsExactly(MEET_2);
+        assertThat(repairs(ADDRESS_DIFFERS, view, THREE.at(1))).containsExactly(MEET_2);
         assertThat(codes(queriedAt(address, 2, THREE.at(2)), THREE.at(1))).doesNotContain(ADDRESS_DIFFERS);
-        assertThat(changes(ADDRESS_DIFFERS, isolated(1), alone, isolated(3)))
-                .noneMatch(command -> command.contains(address.split(":", -1)[0]));
+        assertThat(repairs(ADDRESS_DIFFERS, isolated(1), alone, isolated(3)))
+                .noneMatch(note -> note.contains(address.split(":", -1)[0]));
     }
 
     @Test
@@ -137,10 +130,10 @@ class MovedNodeGuardsTest {
         String balanced = isolated(2) + "# Changes\nnot_checked_changes:another_node_has_answered\n";
 
         for (String probe : List.of("", probe("own"), probe("unknown"))) {
-            assertThat(changes(ADDRESS_DIFFERS, isolated(1), isolated(2) + probe))
+            assertThat(repairs(ADDRESS_DIFFERS, isolated(1), isolated(2) + probe))
                     .contains(MEET_2);
         }
-        assertThat(changes(ADDRESS_DIFFERS, isolated(1), balanced)).doesNotContain(MEET_2);
+        assertThat(repairs(ADDRESS_DIFFERS, isolated(1), balanced)).doesNotContain(MEET_2);
     }
 
     @ParameterizedTest
@@ -149,9 +142,8 @@ class MovedNodeGuardsTest {
         String cluster = THREE.without(2).at(1) + assigned(16284);
         String stray = EMPTY.primary(7, "150").epoch(7, 0).host(7, "").at(7);
 
-        assertThat(changes(STRAY_NODE, cluster, stray))
-                .containsExactly("-h 10.0.0.1 -p 7001 CLUSTER MEET 10.0.0.7 7007");
-        assertThat(changes(STRAY_NODE, cluster, queriedAt(address, 7, stray))).isEmpty();
+        assertThat(repairs(STRAY_NODE, cluster, stray)).containsExactly("Let 10.0.0.1:7001 meet 10.0.0.7:7007.");
+        assertThat(repairs(STRAY_NODE, cluster, queriedAt(address, 7, stray))).isEmpty();
     }
 
     @Test
@@ -161,18 +153,18 @@ class MovedNodeGuardsTest {
         String pending = THREE.at(1).replace("17002 master - 0", "17002 master - 7");
 
         for (String member : List.of(pending, THREE.disconnected(2).at(1))) {
-            assertThat(changes(ADDRESS_DIFFERS, member, direct)).containsExactly(MEET_2);
-            assertThat(changes(ADDRESS_DIFFERS, member, forwarded)).doesNotContain(MEET_2);
+            assertThat(repairs(ADDRESS_DIFFERS, member, direct)).containsExactly(MEET_2);
+            assertThat(repairs(ADDRESS_DIFFERS, member, forwarded)).doesNotContain(MEET_2);
         }
     }
 
     @Test
     void shouldNotTrustAMemberThatTheCollectorOrAnotherMemberContradicts() {
         String view = queriedAt("127.0.0.1:9000", 2, restarted(THREE, 2));
-        String listed = "-h 10.0.0.1 -p 7001 CLUSTER MEET 10.0.9.2 7002";
+        String listed = "Let 10.0.0.1:7001 meet 10.0.9.2:7002.";
 
-        assertThat(changes(ADDRESS_DIFFERS, THREE.at(1) + unreachable(2), view)).containsExactly(listed);
-        assertThat(changes(
+        assertThat(repairs(ADDRESS_DIFFERS, THREE.at(1) + unreachable(2), view)).containsExactly(listed);
+        assertThat(repairs(
                         ADDRESS_DIFFERS,
                         THREE.at(1),
                         view,
@@ -184,9 +176,8 @@ class MovedNodeGuardsTest {
     void shouldPromoteTheLastNodeAtTheQueriedAddressOnlyIfThatIsItsOwn() {
         String view = restarted(EMPTY.primary(1, "0-16383").replica(4, 1).suspected(1), 4) + unreachable(1);
 
-        assertThat(changes(QUORUM_LOST, view + probe("own")))
-                .containsExactly("-h 10.0.0.4 -p 7004 CLUSTER FAILOVER TAKEOVER");
-        assertThat(changes(QUORUM_LOST, view + probe("other"))).noneMatch(command -> command.contains("10.0.0.4"));
+        assertThat(repairs(QUORUM_LOST, view + probe("own"))).containsExactly(promote("10.0.0.4:7004", "TAKEOVER"));
+        assertThat(repairs(QUORUM_LOST, view + probe("other"))).noneMatch(note -> note.contains("10.0.0.4"));
     }
 
     @Test
@@ -204,8 +195,8 @@ class MovedNodeGuardsTest {
     void shouldNotMeetALoopbackAddressThatIsForwardedToAPod() {
         String forwarded = queriedAt("127.1.27.2:7002", 2, isolated(2)) + probe("unknown");
 
-        assertThat(changes(ADDRESS_DIFFERS, isolated(1), forwarded, isolated(3)))
-                .noneMatch(command -> command.contains("127.1.27.2"));
+        assertThat(repairs(ADDRESS_DIFFERS, isolated(1), forwarded, isolated(3)))
+                .noneMatch(note -> note.contains("127.1.27.2"));
     }
 
     @Test

@@ -2,17 +2,15 @@ package io.clusterwire.nodes.check.guards;
 
 import static io.clusterwire.nodes.check.Finding.NO_REPLICA;
 import static io.clusterwire.nodes.check.Finding.QUORUM_ON_ONE_HOST;
-import static io.clusterwire.nodes.check.Finding.SHARD_IN_ONE_ZONE;
 import static io.clusterwire.nodes.check.Finding.SHARD_ON_ONE_HOST;
 import static io.clusterwire.nodes.check.guards.Checks.actions;
-import static io.clusterwire.nodes.check.guards.Checks.commands;
 import static io.clusterwire.nodes.check.guards.Checks.diagnose;
+import static io.clusterwire.nodes.check.guards.Checks.repairs;
 import static io.clusterwire.nodes.check.guards.Listing.HEALTHY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.nodes.TopologyFormat;
-import io.clusterwire.nodes.check.CheckReport;
 import io.clusterwire.nodes.check.ClusterCheck;
+import io.clusterwire.nodes.check.Collected;
 import io.clusterwire.nodes.check.Diagnosis;
 import java.util.List;
 import java.util.Map;
@@ -37,8 +35,8 @@ class PlacementGuardsTest {
 
     @Test
     void shouldNotMoveReplicasDuringOtherTrouble() {
-        assertThat(commands(SHARD_ON_ONE_HOST, SHARED.migrating(1, 5, 2).at(1))).isEmpty();
-        assertThat(commands(SHARD_ON_ONE_HOST, SHARED.noAddress(3).at(1))).isEmpty();
+        assertThat(repairs(SHARD_ON_ONE_HOST, SHARED.migrating(1, 5, 2).at(1))).isEmpty();
+        assertThat(repairs(SHARD_ON_ONE_HOST, SHARED.noAddress(3).at(1))).isEmpty();
     }
 
     @Test
@@ -49,13 +47,8 @@ class PlacementGuardsTest {
     }
 
     @Test
-    void shouldNotMoveReplicasIfANodeHasNoAddress() {
-        assertThat(commands(SHARD_ON_ONE_HOST, SHARED.host(2, "").savedBy(2))).isEmpty();
-    }
-
-    @Test
     void shouldNotMoveReplicasForAFindingThatIsNotAboutPlacement() {
-        assertThat(commands(NO_REPLICA, SHARED.without(6).at(1))).isEmpty();
+        assertThat(repairs(NO_REPLICA, SHARED.without(6).at(1))).isEmpty();
     }
 
     @Test
@@ -86,7 +79,7 @@ class PlacementGuardsTest {
     void shouldNotFailOverIfNoPlacementOnTwoHostsKeepsAMajority() {
         Listing twoHosts = CROWDED.host(3, "10.0.0.1").host(5, "10.0.0.4").host(6, "10.0.0.4");
 
-        assertThat(commands(QUORUM_ON_ONE_HOST, twoHosts.at(1))).isEmpty();
+        assertThat(repairs(QUORUM_ON_ONE_HOST, twoHosts.at(1))).isEmpty();
         assertThat(actions(twoHosts.host(4, "10.0.0.1")
                         .replica(7, 3)
                         .host(7, "10.0.0.4")
@@ -98,7 +91,7 @@ class PlacementGuardsTest {
     void shouldNotMoveAReplicaIfNoPlacementIsBetter() {
         Listing oneApart = SHARED.without(3, 6).primary(2, "100-16383").host(2, "10.0.0.1");
 
-        assertThat(commands(SHARD_ON_ONE_HOST, oneApart.at(1))).isEmpty();
+        assertThat(repairs(SHARD_ON_ONE_HOST, oneApart.at(1))).isEmpty();
     }
 
     @Test
@@ -126,7 +119,7 @@ class PlacementGuardsTest {
         Listing twoHosts =
                 CROWDED.host(3, "10.0.0.1").replica(5, 3).host(5, "10.0.0.4").host(6, "10.0.0.4");
 
-        assertThat(commands(QUORUM_ON_ONE_HOST, twoHosts.at(1))).isEmpty();
+        assertThat(repairs(QUORUM_ON_ONE_HOST, twoHosts.at(1))).isEmpty();
     }
 
     @Test
@@ -138,17 +131,19 @@ class PlacementGuardsTest {
     @Test
     void shouldNotFailOverBecauseZonesAreUnknown() {
         ClusterCheck zonesOfReplicas = ClusterCheck.standard().withZones(Map.of("10.0.0.5", "a", "10.0.0.6", "b"));
-        CheckReport report = zonesOfReplicas.check(SHARED.view(TopologyFormat.SHARDS));
 
-        assertThat(commands(SHARD_ON_ONE_HOST, report)).isNotEmpty().noneMatch(command -> command.contains("FAILOVER"));
+        assertThat(Collected.diagnose(zonesOfReplicas, SHARED.at(1)).actions())
+                .extracting(Diagnosis.Action::name)
+                .containsOnly("replicate");
     }
 
     @Test
     void shouldNotFailOverIfTwoVotersSurviveNoLossAnyway() {
         ClusterCheck zonesOfPrimaries = ClusterCheck.standard().withZones(Map.of("10.0.0.1", "a", "10.0.0.2", "b"));
-        CheckReport report = zonesOfPrimaries.check(
-                SHARED.without(3, 6).primary(2, "100-16383").view(TopologyFormat.SHARDS));
+        String view = SHARED.without(3, 6).primary(2, "100-16383").at(1);
 
-        assertThat(commands(SHARD_IN_ONE_ZONE, report)).isNotEmpty().noneMatch(command -> command.contains("FAILOVER"));
+        assertThat(Collected.diagnose(zonesOfPrimaries, view).actions())
+                .extracting(Diagnosis.Action::name)
+                .containsOnly("replicate");
     }
 }

@@ -6,6 +6,8 @@ import static io.clusterwire.nodes.check.guards.Listing.address;
 final class Remarks {
     /** The node gave the same listing when the collect script asked again. */
     static final String UNCHANGED = "# Changes\nslots_changed:\n";
+    /** The collect script could not ask the node again, so it shows no member as new. */
+    static final String NOT_ASKED_AGAIN = "# Changes\nnot_checked_changes:NOPERM\n";
     /** A slot had changed its owner when the collect script asked again. */
     static final String CHANGING = "# Changes\nslots_changed:5\n";
     /** The node did not reply when the collect script asked again. */
@@ -13,18 +15,11 @@ final class Remarks {
     /** The node was reading its data files. */
     static final String LOADING = GONE + "not_checked_changes:LOADING\n";
 
-    static final String NOT_COVERED = "[ERR] Not all 16384 slots are covered by nodes.\n";
-
     private Remarks() {}
 
     /** A part of CLUSTER INFO. It proves that the listing lacks no owner. */
     static String assigned(int slots) {
         return "cluster_state:fail\ncluster_slots_assigned:" + slots + "\n";
-    }
-
-    /** The view is from the run of the collect script that began at this node. */
-    static String collectedFrom(int node) {
-        return "# Probes\nfirst_node:" + Listing.id(node) + "\n";
     }
 
     static String unreachable(int node) {

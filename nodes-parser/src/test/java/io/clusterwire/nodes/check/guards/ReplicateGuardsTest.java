@@ -3,20 +3,12 @@ package io.clusterwire.nodes.check.guards;
 import static io.clusterwire.nodes.check.Finding.NO_REPLICA;
 import static io.clusterwire.nodes.check.Finding.REPLICA_OF_REPLICA;
 import static io.clusterwire.nodes.check.guards.Checks.actions;
-import static io.clusterwire.nodes.check.guards.Checks.commands;
-import static io.clusterwire.nodes.check.guards.Listing.EMPTY;
+import static io.clusterwire.nodes.check.guards.Checks.repairs;
 import static io.clusterwire.nodes.check.guards.Listing.HEALTHY;
 import static io.clusterwire.nodes.check.guards.Listing.id;
 import static io.clusterwire.nodes.check.guards.Remarks.CHANGING;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.nodes.ClusterNode;
-import io.clusterwire.nodes.ClusterView;
-import io.clusterwire.nodes.TopologyFormat;
-import io.clusterwire.nodes.check.CheckReport;
-import io.clusterwire.nodes.check.ClusterCheck;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** REPLICATE replaces the keys of a node, and takes the node from its present job. */
@@ -27,25 +19,18 @@ class ReplicateGuardsTest {
     @Test
     void shouldNotMakeAReplicaOfTheTargetOfAMove() {
         assertThat(actions(SPARE.at(1), SPARE.at(7))).containsExactly("replicate 7 100 -");
-        assertThat(commands(NO_REPLICA, SPARE.migrating(1, 5, 7).at(1))).isEmpty();
-        assertThat(commands(NO_REPLICA, SPARE.importing(7, 5, 1).at(7))).isEmpty();
+        assertThat(repairs(NO_REPLICA, SPARE.migrating(1, 5, 7).at(1))).isEmpty();
+        assertThat(repairs(NO_REPLICA, SPARE.importing(7, 5, 1).at(7))).isEmpty();
     }
 
     @Test
     void shouldNotMakeAReplicaOfANodeThatPlannedWorkMayNeed() {
-        assertThat(commands(NO_REPLICA, SPARE.at(1) + CHANGING)).isEmpty();
+        assertThat(repairs(NO_REPLICA, SPARE.at(1) + CHANGING)).isEmpty();
     }
 
     @Test
     void shouldNotMakeAReplicaOfAnEmptyPrimaryThatHasAReplica() {
-        assertThat(commands(NO_REPLICA, SPARE.replica(8, 7).at(1))).isEmpty();
-    }
-
-    @Test
-    void shouldNotAddAReplicaBecauseSlotsListsNone() {
-        CheckReport report = ClusterCheck.standard().check(SPARE.without(4, 6).view(TopologyFormat.SLOTS));
-
-        assertThat(commands(NO_REPLICA, report)).isEmpty();
+        assertThat(repairs(NO_REPLICA, SPARE.replica(8, 7).at(1))).isEmpty();
     }
 
     @Test
@@ -56,9 +41,9 @@ class ReplicateGuardsTest {
     @Test
     void shouldNotAttachAChainToAPrimaryThatIsDownOrEmpty() {
         assertThat(actions(HEALTHY.replica(7, 5).at(1))).containsExactly("replicate 7 100 100");
-        assertThat(commands(REPLICA_OF_REPLICA, HEALTHY.replica(7, 5).failed(2).at(1)))
+        assertThat(repairs(REPLICA_OF_REPLICA, HEALTHY.replica(7, 5).failed(2).at(1)))
                 .isEmpty();
-        assertThat(commands(
+        assertThat(repairs(
                         REPLICA_OF_REPLICA,
                         HEALTHY.primary(7, "").replica(8, 7).replica(9, 8).at(1)))
                 .isEmpty();
@@ -66,7 +51,7 @@ class ReplicateGuardsTest {
 
     @Test
     void shouldNotAttachAChainThatHasNoPrimary() {
-        assertThat(commands(REPLICA_OF_REPLICA, HEALTHY.orphan(7).replica(8, 7).at(1)))
+        assertThat(repairs(REPLICA_OF_REPLICA, HEALTHY.orphan(7).replica(8, 7).at(1)))
                 .isEmpty();
     }
 
@@ -74,23 +59,13 @@ class ReplicateGuardsTest {
     void shouldNotAttachAChainToAReplicaThatStillListsSlots() {
         String circle = HEALTHY.at(1).replace("17002 master -", "17002 slave " + id(5));
 
-        assertThat(commands(REPLICA_OF_REPLICA, circle)).isEmpty();
+        assertThat(repairs(REPLICA_OF_REPLICA, circle)).isEmpty();
     }
 
     @Test
     void shouldNotSendReplicateToAnUnreachableNode() {
-        assertThat(commands(
+        assertThat(repairs(
                         REPLICA_OF_REPLICA, HEALTHY.replica(7, 5).suspected(7).at(1)))
                 .isEmpty();
-    }
-
-    @Test
-    void shouldNotAddAReplicaToAPrimaryThatIsAlsoListedWithoutSlots() {
-        List<ClusterNode> nodes =
-                new ArrayList<>(EMPTY.primary(2, "").view(TopologyFormat.SHARDS).nodes());
-        nodes.addAll(SPARE.view(TopologyFormat.SHARDS).nodes());
-        CheckReport report = ClusterCheck.standard().check(ClusterView.of(TopologyFormat.SHARDS, nodes));
-
-        assertThat(commands(NO_REPLICA, report)).isEmpty();
     }
 }

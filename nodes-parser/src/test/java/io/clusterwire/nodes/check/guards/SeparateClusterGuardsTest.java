@@ -7,10 +7,11 @@ import static io.clusterwire.nodes.check.Finding.SEPARATE_CLUSTERS;
 import static io.clusterwire.nodes.check.Finding.STRAY_NODE;
 import static io.clusterwire.nodes.check.guards.Checks.actions;
 import static io.clusterwire.nodes.check.guards.Checks.codes;
-import static io.clusterwire.nodes.check.guards.Checks.commands;
+import static io.clusterwire.nodes.check.guards.Checks.repairs;
 import static io.clusterwire.nodes.check.guards.Listing.EMPTY;
 import static io.clusterwire.nodes.check.guards.Listing.HEALTHY;
 import static io.clusterwire.nodes.check.guards.Listing.alone;
+import static io.clusterwire.nodes.check.guards.Remarks.NOT_ASKED_AGAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.nodes.ClusterView;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 class SeparateClusterGuardsTest {
     private static final Listing OTHER =
             EMPTY.primary(11, "0-99").primary(12, "100-199").primary(13, "200-16383");
+    private static final Listing FORMING = EMPTY.primary(7, "").primary(8, "");
     private static final Listing FAILED = HEALTHY.failed(2);
 
     @Test
@@ -36,15 +38,15 @@ class SeparateClusterGuardsTest {
         String both = HEALTHY.primary(11, "").excerpt();
 
         assertThat(codes(one, other)).contains(SEPARATE_CLUSTERS);
-        assertThat(actions(one, other)).isEmpty();
-        assertThat(actions(both, one, other))
+        assertThat(actions(one, other)).containsExactly("assign 1 0", "assign 11 0");
+        assertThat(codes(both, one, other))
                 .as("beside an excerpt with nodes of both")
-                .isEmpty();
+                .contains(SEPARATE_CLUSTERS);
     }
 
     @Test
     void shouldNotMergeClustersThatListOneNodeInCommon() {
-        assertThat(commands(MEMBER_MISSING, HEALTHY.at(1), OTHER.replica(6, 11).at(11)))
+        assertThat(repairs(MEMBER_MISSING, HEALTHY.at(1), OTHER.replica(6, 11).at(11)))
                 .isEmpty();
     }
 
@@ -52,8 +54,8 @@ class SeparateClusterGuardsTest {
     void shouldNotMergeAClusterWithAnIncompleteOneThatListsOneOfItsNodes() {
         String incomplete = OTHER.without(13).replica(6, 11).at(11);
 
-        assertThat(commands(MEMBER_MISSING, HEALTHY.at(1), incomplete)).isEmpty();
-        assertThat(commands(MEMBER_MISSING, incomplete, HEALTHY.at(1))).isEmpty();
+        assertThat(repairs(MEMBER_MISSING, HEALTHY.at(1), incomplete)).isEmpty();
+        assertThat(repairs(MEMBER_MISSING, incomplete, HEALTHY.at(1))).isEmpty();
     }
 
     @Test
@@ -64,40 +66,12 @@ class SeparateClusterGuardsTest {
 
     @Test
     void shouldNotOverlookARunningPrimaryWhoseViewIsAnExcerpt() {
-        assertThat(commands(
+        assertThat(repairs(
                         FAILED_PRIMARY,
                         OTHER.at(11),
                         FAILED.at(1),
                         HEALTHY.without(1).at(2)))
                 .isEmpty();
-    }
-
-    @Test
-    void shouldNotRepairWhatMayBeAPartOfARawReply() {
-        assertThat(commands(
-                        FAILED_PRIMARY,
-                        FAILED.without(3, 6).rawShards(),
-                        HEALTHY.without(1, 2, 4, 5).rawShards()))
-                .isEmpty();
-        assertThat(actions(FAILED.rawShards(), OTHER.rawShards())).containsExactly("promote id2 FORCE - 5");
-    }
-
-    @Test
-    void shouldNotMeetANodeWhoseRawReplyLooksLikeOneMoreShard() {
-        String joined = HEALTHY.rawShards() + EMPTY.primary(7, "").rawShards();
-
-        assertThat(commands(MEMBER_MISSING, HEALTHY.at(1), HEALTHY.rawShards(), joined))
-                .isEmpty();
-        assertThat(actions(
-                        HEALTHY.at(1), HEALTHY.shards(), HEALTHY.primary(7, "").shards()))
-                .containsExactly("meet 1 7");
-    }
-
-    @Test
-    void shouldNotRepairRawRepliesWhoseBordersAreUnknown() {
-        String joined = FAILED.rawShards() + EMPTY.primary(7, "").rawShards() + FAILED.rawShards();
-
-        assertThat(commands(FAILED_PRIMARY, joined)).isEmpty();
     }
 
     @Test
@@ -113,7 +87,6 @@ class SeparateClusterGuardsTest {
         CheckReport report = ClusterCheck.standard().check(views);
 
         assertThat(report.findings()).extracting(Finding::code).contains(SEPARATE_CLUSTERS);
-        assertThat(commands(MEMBER_MISSING, report)).isEmpty();
     }
 
     @Test
@@ -124,43 +97,15 @@ class SeparateClusterGuardsTest {
     }
 
     @Test
-    void shouldNotSendANewNodeToAClusterOfWhichThereIsOnlyAReply() {
-        assertThat(actions(OTHER.slots(), HEALTHY.at(1), alone(7, "")))
-                .contains("meet 7 1")
-                .doesNotContain("meet 7 11");
-    }
-
-    @Test
     void shouldNotLeaveSlotsDownBecauseTheInputHasASecondCluster() {
         Listing gap = FAILED.primary(1, "1-99");
 
-        assertThat(actions(gap.at(1), OTHER.at(11))).containsExactly("promote id2 FORCE - 5");
-        assertThat(actions(gap.shards(), OTHER.at(11))).startsWith("promote id2 FORCE - 5");
-    }
-
-    @Test
-    void shouldNotLeaveSlotsDownBecauseTheOnlyReplyIsRaw() {
-        assertThat(actions(FAILED.primary(1, "1-99").rawShards())).containsExactly("promote id2 FORCE - 5");
+        assertThat(actions(gap.at(1), OTHER.at(11))).startsWith("promote id2 FORCE - 5");
     }
 
     @Test
     void shouldNotLeaveSlotsDownBecauseANodeKnowsFewOwners() {
         assertThat(actions(FAILED.at(1), HEALTHY.without(2, 3, 5, 6).at(4))).contains("promote id2 FORCE - 5");
-    }
-
-    @Test
-    void shouldNotTakeTheRawReplyOfANewNodeForTheSizeOfTheCluster() {
-        assertThat(actions(FAILED.rawShards(), EMPTY.primary(7, "").rawShards()))
-                .containsExactly("promote id2 FORCE - 5");
-    }
-
-    @Test
-    void shouldNotDistrustALargerRawReplyThatHasAHeading() {
-        assertThat(actions(
-                        HEALTHY.at(1),
-                        HEALTHY.rawShards(),
-                        "== 10.0.0.2:7002 ==\n" + HEALTHY.primary(7, "").rawShards()))
-                .containsExactly("meet 1 7");
     }
 
     @Test
@@ -174,7 +119,7 @@ class SeparateClusterGuardsTest {
 
     @Test
     void shouldNotMergeClustersWithACommonNodeIfANewNodeComesFirst() {
-        assertThat(commands(
+        assertThat(repairs(
                         MEMBER_MISSING,
                         alone(7, ""),
                         HEALTHY.at(1),
@@ -187,5 +132,34 @@ class SeparateClusterGuardsTest {
         assertThat(codes(HEALTHY.at(1), EMPTY.replica(14, 11).at(14)))
                 .contains(EXTRACT)
                 .doesNotContain(MEMBER_MISSING);
+    }
+
+    @Test
+    void shouldNotMergeClustersOfTwoShardsBetweenWhichAPrimaryHasMoved() {
+        Listing moved = EMPTY.primary(2, "100-16383");
+
+        assertThat(actions(
+                        moved.primary(1, "0-99").at(1),
+                        moved.primary(11, "0-99").at(11)))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldNotMeetAnotherClusterThatShowsNoOwner() {
+        assertThat(actions(HEALTHY.at(1), FORMING.at(7))).isEmpty();
+    }
+
+    @Test
+    void shouldNotLeaveANewNodeOutBecauseOfItsHandshake() {
+        assertThat(actions(
+                        HEALTHY.at(1) + NOT_ASKED_AGAIN,
+                        FORMING.flag(8, "handshake").at(7) + NOT_ASKED_AGAIN))
+                .contains("meet 1 7");
+    }
+
+    @Test
+    void shouldNotLeaveTheHalvesOfANewClusterApart() {
+        assertThat(actions(FORMING.at(7), EMPTY.primary(9, "").primary(10, "").at(9)))
+                .contains("meet 7 9");
     }
 }

@@ -6,6 +6,8 @@ public final class Details {
     public static final String REPLIED = "replied";
     /** Of such nodes: the number of those that replied at no address that a repair can use. */
     public static final String ADDRESS_UNKNOWN = "addressUnknown";
+    /** Of the first of several unreachable nodes, if they are all the nodes of one host: that host. */
+    public static final String LOST_HOST = "lostHost";
     /** Of a failed primary that has been replaced in another view: the id of the new owner. */
     public static final String SUCCESSOR = "successor";
     /** Of slots whose owner CLUSTER SHARDS does not show: the number of ambiguous shards. */
@@ -16,7 +18,7 @@ public final class Details {
     public static final String AT_REPLICA = "replicaOf";
     /** Of a failure in a pasted CLUSTER INFO that a healthy one follows: the name of its view. */
     public static final String HEALTHY_LATER = "healthyLater";
-    /** Of a replica without a link whose primary is empty: the number of its keys. */
+    /** Of a replica without a link whose primary has no keys or older ones: the number of its keys. */
     public static final String ONLY_COPY = "onlyCopy";
     /** Of a finding whose usual remedy can lose keys while there is such a replica: the id of one. */
     public static final String WITHHELD_FOR = "withheldFor";

@@ -53,7 +53,7 @@ public final class ViewTimes {
      * Whether a listing has no replica, and lacks one that an earlier view of its node has. The output of
      * {@code grep master} looks whole, unless CLUSTER INFO counts the members.
      */
-    static boolean mayHideReplicas(Dump dump, ClusterView earlier) {
+    private static boolean mayHideReplicas(Dump dump, ClusterView earlier) {
         ClusterView view = dump.view().orElseThrow();
         ClusterInfo info = dump.context().info();
         return (info == null || info.number("cluster_known_nodes").isEmpty())

@@ -12,6 +12,7 @@ import io.clusterwire.nodes.TopologyFormat;
 import io.clusterwire.nodes.check.Finding;
 import io.clusterwire.nodes.check.Finding.Severity;
 import io.clusterwire.nodes.internal.check.facts.Details;
+import io.clusterwire.nodes.internal.check.facts.FindingCopy;
 import io.clusterwire.nodes.internal.check.facts.Findings;
 import io.clusterwire.nodes.internal.check.facts.Quorum;
 import io.clusterwire.nodes.internal.check.facts.ViewFacts;
@@ -25,6 +26,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -32,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds members that are down, suspected or out of reach, and what the loss of more members would cause. */
 public final class HealthCheck {
+    private static final Set<String> OF_FLAGS =
+            Set.of(Finding.FAILED_PRIMARY, Finding.FAILED_MEMBER, Finding.SUSPECTED);
+
     private final ViewFacts facts;
     private final Findings findings;
     private final boolean showsAllReplicas;
@@ -105,6 +110,14 @@ public final class HealthCheck {
             if (node.role() == NodeRole.PRIMARY) {
                 checkReplicas(node);
             }
+        }
+        if (ofLostHost != null) {
+            List<NodeId> first = List.of(ofLostHost.id());
+            String host = Objects.requireNonNull(ofLostHost.host());
+            findings.replaceAll(finding ->
+                    OF_FLAGS.contains(finding.code()) && finding.nodes().equals(first)
+                            ? FindingCopy.withDetail(finding, Details.LOST_HOST, host)
+                            : finding);
         }
     }
 

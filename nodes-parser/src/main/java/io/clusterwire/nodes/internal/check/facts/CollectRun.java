@@ -1,0 +1,55 @@
+package io.clusterwire.nodes.internal.check.facts;
+
+import io.clusterwire.nodes.ClusterNode;
+import io.clusterwire.nodes.dump.Dump;
+import io.clusterwire.nodes.dump.Observation;
+import io.clusterwire.slot.NodeId;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Recognises the views of one run of the collect script. */
+public final class CollectRun {
+    /** The field that names the run, from dump format 6 on. */
+    private static final String FIRST_NODE = "first_node";
+
+    private CollectRun() {}
+
+    /** Whether the views are one run that has reached its end, and nothing else. */
+    public static boolean isWhole(List<ViewFacts> views) {
+        Set<String> runs = new HashSet<>();
+        Set<NodeId> nodes = new HashSet<>();
+        for (ViewFacts facts : views) {
+            if (facts.dump.content() instanceof Dump.Empty) {
+                continue; // It has only the nodes that did not answer.
+            }
+            ClusterNode node = facts.view.myself().orElse(null);
+            if (node == null || !nodes.add(node.id()) || !isCollected(facts) || wasEndedEarly(facts)) {
+                return false;
+            }
+            runs.add(facts.observation.usage().getOrDefault(FIRST_NODE, ""));
+        }
+        return runs.size() == 1;
+    }
+
+    /** Whether the script has not come back to the node of a view. It may not have visited the other nodes either. */
+    public static boolean wasEndedEarly(ViewFacts facts) {
+        Map<String, String> fields = facts.observation.usage();
+        return fields.containsKey(FIRST_NODE)
+                && !facts.secondLook.answered()
+                && !facts.secondLook.isGone()
+                && !fields.containsKey("not_checked_changes");
+    }
+
+    /** The first formats have no field of their own, only these replies of each node. */
+    private static boolean isCollected(ViewFacts facts) {
+        Observation node = facts.observation;
+        return facts.secondLook.answered()
+                || facts.secondLook.isGone()
+                || node.usage().keySet().stream().anyMatch(name -> name.startsWith("not_checked_"))
+                || (facts.info() != null
+                        && !node.replication().isEmpty()
+                        && node.keys().isPresent());
+    }
+}
