@@ -2,10 +2,10 @@ package io.clusterwire.client.internal.reply;
 
 import io.clusterwire.client.ClientOptions;
 import io.clusterwire.client.ErrorDecision;
-import io.clusterwire.client.internal.link.Faults;
 import io.clusterwire.client.internal.state.Circuit.Speed;
 import io.clusterwire.client.internal.state.CircuitBreaker;
 import io.clusterwire.client.internal.state.CoreCall;
+import io.clusterwire.client.internal.state.Faults;
 import io.clusterwire.client.internal.state.Node;
 import io.clusterwire.client.internal.state.NodeHealth;
 import io.clusterwire.client.internal.state.Purpose;
