@@ -277,6 +277,41 @@ class FormerAddressTest {
                 .hasSizeBetween(1, 20);
     }
 
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void waitsForASlowNodeAtAnAddressThatIsListedTwice(int seed) {
+        primary("10.0.0.9", "10.0.0.1");
+        primary("10.0.0.1", "10.0.0.2");
+        primary("10.0.0.3", "10.0.0.3");
+        connect("10.0.0.9", seed);
+        List.of("10.0.0.1", "10.0.0.3").forEach(host -> client.delayReplies(host, 600));
+        assertThat(count(10_000)).containsExactly("DBSIZE = :111");
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void countsNothingIfAnAddressThatIsListedTwiceGivesNoTopology(int seed) {
+        primary("10.0.0.9", "10.0.0.1");
+        primary("10.0.0.1", "10.0.0.2");
+        connect("10.0.0.9", seed);
+        client.nodes.see("10.0.0.1", "-BUSY Redis is busy running a script.");
+        assertThat(count(1_000)).containsExactly("DBSIZE failed: CONNECTION_LOST");
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void waitsForEachPrimaryWithoutAnAddress(int seed) {
+        Primary first = primary("10.0.0.1", "10.0.0.1");
+        primary("10.0.0.2", "10.0.0.2");
+        primary("10.0.0.3", "10.0.0.3");
+        connect("10.0.0.1", seed);
+        client.nodes.see(first.host, viewOf(first).replaceAll("10\\.0\\.0\\.[23]\\|:1", "|:0"));
+        assertThat(count(2_000)).isEmpty();
+        assertThat(hostsOfPrimaries()).containsExactly("10.0.0.1", "?" + "2".repeat(40), "?" + "3".repeat(40));
+        publish();
+        assertThat(client.after(10_000).takeDecisions()).contains("DBSIZE = :111");
+    }
+
     // What an operator changes on purpose is followed.
 
     @ParameterizedTest
