@@ -50,7 +50,7 @@ final class FakeNode implements AutoCloseable {
 
     volatile String reportedHost = "127.0.0.1";
     volatile SslContext tls;
-    /** Replies by the name of the command, in place of the usual ones. */
+    /** Replies by the whole command or by its name, in place of the usual ones. */
     final Map<String, String> replies = new ConcurrentHashMap<>();
 
     private final EventLoopGroup group = new NioEventLoopGroup(1);
@@ -159,7 +159,7 @@ final class FakeNode implements AutoCloseable {
                 Request request = new Request(context.channel(), words);
                 out.add(request);
                 String reply = replies.getOrDefault(
-                        words.get(0),
+                        replies.containsKey(String.join(" ", words)) ? String.join(" ", words) : words.get(0),
                         switch (words.get(0)) {
                             case "HELLO" -> words.contains("expired") ? "-WRONGPASS invalid password\r\n" : "%0\r\n";
                             case "CLUSTER" ->
