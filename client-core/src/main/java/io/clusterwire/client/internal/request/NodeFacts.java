@@ -2,6 +2,7 @@ package io.clusterwire.client.internal.request;
 
 import io.clusterwire.client.internal.state.Cluster;
 import io.clusterwire.client.internal.state.Node;
+import io.clusterwire.client.internal.wire.Greeting;
 import io.clusterwire.client.internal.wire.ReplyFrame;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
@@ -18,8 +19,6 @@ import io.clusterwire.slot.SlotSet;
 import io.clusterwire.slot.SlotTable;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,14 +29,12 @@ import org.jspecify.annotations.Nullable;
  *     its epoch
  */
 record NodeFacts(SlotSet slots, int stamp) {
-    private static final Pattern RUN_ID = Pattern.compile("run_id:(\\w+)");
     private static final Set<String> HARMLESS =
             Set.of(Problem.BAD_NODE_ID, Problem.BAD_PRIMARY_ID, Problem.UNKNOWN_FLAG, Problem.UNKNOWN_AUX);
 
     /** {@return what identifies the process} Without the right to run INFO, each lost connection may be a restart. */
     static String run(RespValue info, Node node) {
-        Matcher id = RUN_ID.matcher(info.bare() instanceof RespText text ? text.text() : "");
-        return id.find() ? id.group(1) : String.valueOf(node.losses());
+        return Objects.requireNonNullElse(Greeting.runIdOf(info), String.valueOf(node.losses()));
     }
 
     /** {@return the facts in a reply to CLUSTER NODES; null if it has none} */
