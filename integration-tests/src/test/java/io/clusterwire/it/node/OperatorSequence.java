@@ -461,13 +461,16 @@ final class OperatorSequence {
         }
     }
 
-    /** A successor may not know of the move. Like a server, it would drop the imported keys at a restart. */
+    /** A successor may not know of the move. A server would drop the imported keys at a restart. */
     private void replaced(Node primary, Node successor) throws Exception {
         announce(primary);
         source = source == primary ? successor : source;
         target = target == primary ? successor : target;
         cluster.settle();
         if (slot >= 0 && hasMovedKeys) {
+            if (target == successor && target.kind == Kind.STORE) {
+                target.ask("CLUSTER KEPTKEYS ACCEPT " + slot);
+            }
             open();
         }
     }

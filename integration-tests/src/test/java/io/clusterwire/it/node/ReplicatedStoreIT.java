@@ -195,6 +195,7 @@ class ReplicatedStoreIT {
 
         assertThat(first.view().myself().orElseThrow().primaryId()).isNull();
         server.text("CLUSTER", "SETSLOT", "" + SLOT, "NODE", first.id().toString());
+        ask(first, "CLUSTER KEPTKEYS ACCEPT");
         ask(first, "CLUSTER SETSLOT " + SLOT + " IMPORTING " + server.id());
         ask(first, "CLUSTER SETSLOT " + SLOT + " NODE " + first.id());
         cluster.await("the key", () -> ask(first, "GET {b}moved").equals("from the server"));

@@ -59,8 +59,8 @@ public interface Store extends SlotKeys {
 
     /**
      * {@return whether the store is loading its data in the background; false by default} Commands without the flag {@code loading} then get the error
-     * {@code LOADING}, and so do the subcommands of CLUSTER that servers refuse while they load. The node does not
-     * {@link #drop} the slots that it loses until the load has ended, and as a replica it starts no election. Called
+     * {@code LOADING}, and so do the subcommands of CLUSTER that servers refuse while they load. The node calls
+     * {@link #drop} only after the load has ended, and as a replica it starts no election. Called
      * for each request, and at least every 100 milliseconds.
      *
      * <p>Resharding stops with an error while the store loads.
@@ -97,9 +97,10 @@ public interface Store extends SlotKeys {
     }
 
     /**
-     * Loads the data. The folder is locked, and no connection has been accepted yet. Afterwards the node drops the keys of slots that other nodes own, and a
-     * primary takes the slots without an owner that have keys. If the cluster that it joins owns such a slot, the keys are
-     * {@link io.clusterwire.node.NodeState#keptSlots kept}, not dropped.
+     * Loads the data. The folder is locked, and no connection has been accepted yet. Afterwards a primary drops the
+     * keys of slots that its {@code nodes.conf} gives to other nodes, unless they are
+     * {@link io.clusterwire.node.NodeState#keptSlots kept}. It takes the slots without an owner that have keys. If the
+     * cluster that it joins owns such a slot, the keys are kept.
      *
      * @param node the node of this store
      * @throws IOException if the data cannot be loaded; the node does not start, and {@link #stop} is not called

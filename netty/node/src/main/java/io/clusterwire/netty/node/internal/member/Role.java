@@ -26,6 +26,11 @@ final class Role {
         return core.state().primary() == null;
     }
 
+    /** Whether the node has become a primary, and the store has not been told yet. */
+    boolean isPromoted() {
+        return isPrimary() && told.startsWith("a replica");
+    }
+
     boolean hasCopy() {
         return hasCopy;
     }
