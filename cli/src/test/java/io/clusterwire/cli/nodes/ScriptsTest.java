@@ -228,7 +228,7 @@ class ScriptsTest extends MockedScripts {
                 .contains("# Can send: CLUSTER FORGET")
                 .anyMatch(line -> line.startsWith("step outage "));
         assertThat(script).contains("forget() {").doesNotContain("move_keys", "inspect", "redis.call");
-        assertThat(repair(OPEN)).contains("# Can send: CLUSTER SETSLOT, DEL, MIGRATE\n");
+        assertThat(repair(OPEN)).contains("# Can send: CLUSTER KEPTKEYS, CLUSTER SETSLOT, DEL, MIGRATE\n");
     }
 
     @Test

@@ -90,6 +90,44 @@ class StoreToolsIT {
         assertWhole();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"valkey-9.1.0", "8.8.0"})
+    void repairsAMoveWhoseTargetHasCrashedAndAcceptsNoOtherKeys(String release) throws Exception {
+        cli = Programs.cli().toString();
+        start(NodeOptions.of(ServerVersion.parse(release)).pingInterval(500));
+        NettyNode source = nodes.get(0);
+        NettyNode target = nodes.get(1);
+        NettyNode successor = nodes.get(4);
+        for (int i = 0; i < 3; i++) {
+            ask(nodes.get(i + 3), "CLUSTER REPLICATE " + nodes.get(i).id());
+        }
+        ask(target, "SET c stale");
+        ask(nodes.get(2), "CLUSTER SETSLOT 7365 IMPORTING " + target.id());
+        ask(nodes.get(2), "CLUSTER SETSLOT 7365 NODE " + nodes.get(2).id());
+        ask(target, "CLUSTER SETSLOT 0 IMPORTING " + source.id());
+        ask(source, "CLUSTER SETSLOT 0 MIGRATING " + target.id());
+        ask(source, "MIGRATE 127.0.0.1 " + target.address().getPort() + " " + key(0) + " 0 60000");
+        PlainClient.await(() -> ask(successor, "DBSIZE").equals(":2")
+                && ask(successor, "GET c").endsWith(":" + nodes.get(2).address().getPort()));
+        nodes.remove(target);
+        target.kill();
+        for (NettyNode node : nodes) {
+            ask(node, "CONFIG SET cluster-node-timeout 4000");
+        }
+        PlainClient.await(successor::isServing);
+        PlainClient.await(() -> successor.call(core -> core.state().staleSlots().size()) == 2);
+
+        awaitReport("open-slot");
+        repair();
+
+        NettyNode owner = node(source.call(core -> core.state().owner(0)));
+        for (int i = 0; i < KEYS; i++) {
+            assertThat(ask(owner, "GET " + key(i))).isEqualTo("value");
+        }
+        assertThat(successor.<String>call(core -> core.state().staleSlots().toString()))
+                .isEqualTo("7365");
+    }
+
     /** The checks of {@code EndState}, for stores. They are no nodes of the test kit, and have no replication ids. */
     private void assertWhole() throws Exception {
         for (NettyNode node : nodes) {

@@ -138,6 +138,15 @@ settle() {
     done
 }
 
+# accept_moved NODE SLOTS: for slots whose move is open. A Clusterwire node that has replaced their target cannot tell
+# the moved keys from stale ones, and would refuse these slots.
+accept_moved() {
+    [ -n "$2" ] || return 0
+    ask "$1" INFO server
+    # shellcheck disable=SC2046 # a word for each slot
+    [ -z "$(value clusterwire_like)" ] || offer "$1" CLUSTER KEPTKEYS ACCEPT $(each_slot "$2")
+}
+
 # finish_move SOURCE TARGET SLOTS: finishes the move of those slots that one of the nodes has marked.
 finish_move() {
     find_open "$@"
@@ -147,6 +156,7 @@ finish_move() {
         require_room "$1" "$2" "$leaving"
         require_no_stranded_keys "$1" "$leaving"
     fi
+    accept_moved "$2" "$open"
     for group in $(groups_of "$group_slots" "$released"); do
         hand_over "$1" "$2" "$group"
     done
