@@ -1,6 +1,7 @@
 package io.clusterwire.netty.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.testing.PlainClient;
@@ -113,6 +114,39 @@ class DrainTest extends ShardFixture {
         data.offset = writes ? 2 : 1;
         node.close();
         assertThat(waits).hasValue(expected);
+    }
+
+    private static CompletableFuture<Void> closeOnLoop(NettyNode node) {
+        return CompletableFuture.runAsync(node::close, node.eventLoop());
+    }
+
+    private void assertCloseOnLoopIsRefused() {
+        assertThatThrownBy(closeOnLoop(source)::join)
+                .hasCauseInstanceOf(IllegalStateException.class)
+                .hasMessageContaining("Call drain");
+        assertThat(source.isRunning()).isTrue();
+    }
+
+    @Test
+    void closeOnTheLoopNeedsADrainOfAllWrites() {
+        assertCloseOnLoopIsRefused();
+        source.drain(CompletableFuture.completedFuture(true)).join();
+        from.offset = 2;
+        assertCloseOnLoopIsRefused();
+        CompletableFuture<Void> closed = source.drain(source.ended()).thenRun(source::close);
+        assertCloseOnLoopIsRefused();
+
+        copy.offset = 2;
+
+        closed.join();
+        assertThat(source.isRunning()).isFalse();
+    }
+
+    @Test
+    void closeOnTheLoopNeedsNoDrainWithoutReplicas() {
+        closeOnLoop(replica).join();
+        closeOnLoop(target).join();
+        assertThat(replica.isRunning() || target.isRunning()).isFalse();
     }
 
     @Test
