@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.node.TestCluster.Host;
 import io.clusterwire.nodes.ServerVersion;
+import io.clusterwire.slot.SlotSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code joinCluster}. Hosts 0 to 2 are a cluster, of a release that repeats no MEET by itself. */
 class SeedsTest {
@@ -56,6 +60,60 @@ class SeedsTest {
                 .singleElement()
                 .asString()
                 .contains(foreign.id().toString(), "CLUSTER MEET 127.0.0.1 7003 17003");
+    }
+
+    private void give(Host node, SlotSet slots, long epoch) {
+        node.command(commands -> commands.setConfigEpoch(epoch, cluster.now));
+        assertThat(node.slotCommand(commands -> commands.add(slots, cluster.now)))
+                .isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "0, 16383"})
+    void shouldRefuseASeedThatHasItsSlots(int first, int last) {
+        give(foreign, SlotSet.ofRange(first, last), 100);
+        join(foreign, member);
+        cluster.run(20_000);
+        assertThat(member.member(foreign)).isNull();
+        assertThat(foreign.core.state().slots()).isEqualTo(SlotSet.ofRange(first, last));
+        assertThat(notices(foreign)).singleElement().asString().contains("has slots of this node", "CLUSTER MEET");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "100, false", "0, true", "100, true"})
+    void shouldTakeNoSlotFromAnotherShardOfTheSeed(long epoch, boolean isOwnerDown) {
+        Host owner = cluster.host(2);
+        SlotSet owned = owner.core.state().slots();
+        give(foreign, SlotSet.of(16_383), epoch);
+        foreign.core.filled(16_383, true);
+        if (isOwnerDown) {
+            owner.stop();
+        }
+        join(foreign, member);
+        join(foreign, cluster.host(1));
+        cluster.run(60_000);
+        if (isOwnerDown) {
+            owner.resume();
+        }
+        cluster.await("all agree", () -> cluster.areJoined() && cluster.agrees());
+        assertThat(owner.core.state().slots()).isEqualTo(owned);
+        assertThat(foreign.core.state().keptSlots()).isEqualTo(SlotSet.of(16_383));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 100})
+    void shouldBringSlotsThatHaveNoOwner(long epoch) {
+        Host other = cluster.add();
+        give(foreign, SlotSet.ofRange(0, 99), 0);
+        give(other, SlotSet.ofRange(100, 16_383), epoch);
+        join(other, foreign);
+        cluster.await(
+                "both serve",
+                () -> foreign.core.state().isServing() && other.core.state().isServing());
+        cluster.await(
+                "two epochs",
+                () -> foreign.core.state().configEpoch() != other.core.state().configEpoch());
+        assertThat(foreign.core.state().owner(100)).isEqualTo(other.id());
     }
 
     @Test
