@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.examples.node.NodeHost;
 import io.clusterwire.examples.store.DiskStore;
+import io.clusterwire.examples.store.MapStore;
 import io.clusterwire.netty.node.NettyNode;
 import io.clusterwire.slot.HashTag;
 import io.clusterwire.testing.PlainClient;
@@ -117,6 +118,25 @@ class ManualCommandsIT {
         assertThat(run("rm -r disk7006 disk7006.old")).isZero();
         assertThat(restore("")).as("after the loss of the folder").isZero();
         assertStartsWith(saved);
+    }
+
+    @Test
+    void shouldRestoreKeptKeys() throws Exception {
+        try (NettyNode owner = NettyNode.builder(new MapStore()).start()) {
+            PlainClient.ask(owner.address(), "CLUSTER SET-CONFIG-EPOCH 1");
+            PlainClient.ask(owner.address(), "CLUSTER ADDSLOTS 15495");
+            try (NettyNode node = startWithKey()) {
+                node.meet("127.0.0.1", owner.address().getPort());
+                PlainClient.await(
+                        () -> node.call(core -> core.state().keptSlots().contains(15_495)));
+                assertThat(backUp("")).as(output).isZero();
+            }
+            assertThat(restore("")).as(output).isZero();
+            try (NettyNode node = start()) {
+                assertThat(PlainClient.ask(node.address(), "CLUSTER GETKEYSINSLOT 15495 9"))
+                        .isEqualTo("[a]");
+            }
+        }
     }
 
     @ParameterizedTest
