@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterwire.client.ClientOptions;
-import io.clusterwire.examples.Await;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.netty.client.ClientBuilder;
 import io.clusterwire.netty.client.ClusterClient;
 import io.clusterwire.netty.client.Credentials;
+import io.clusterwire.testing.Await;
 import io.clusterwire.testkit.TestCluster;
 import io.clusterwire.testkit.TestNode;
 import io.netty.handler.ssl.SslContext;

@@ -3,12 +3,12 @@ package io.clusterwire.it.compatibility;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.examples.Address;
-import io.clusterwire.examples.Await;
 import io.clusterwire.examples.Connection;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
+import io.clusterwire.testing.Await;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.client.CallOptions;
 import io.clusterwire.client.ClientOptions;
-import io.clusterwire.examples.Await;
 import io.clusterwire.it.compatibility.OtherCluster.Node;
 import io.clusterwire.it.operator.HandbookShell;
 import io.clusterwire.netty.client.ClientBuilder;
@@ -14,6 +13,7 @@ import io.clusterwire.nodes.reply.ReplyReader;
 import io.clusterwire.nodes.text.NodesTextReader;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.slot.HashTag;
+import io.clusterwire.testing.Await;
 import io.clusterwire.testing.Programs;
 import java.io.IOException;
 import java.net.InetSocketAddress;

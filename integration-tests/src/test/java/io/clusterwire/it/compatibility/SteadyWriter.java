@@ -3,10 +3,10 @@ package io.clusterwire.it.compatibility;
 import static io.clusterwire.resp.ReplyDecoder.STRING;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.examples.Await;
 import io.clusterwire.netty.client.ClusterClient;
 import io.clusterwire.slot.HashTag;
 import io.clusterwire.slot.SlotHash;
+import io.clusterwire.testing.Await;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.cli.console.Terminal;
 import io.clusterwire.cli.nodes.NodesCommand;
-import io.clusterwire.examples.Await;
 import io.clusterwire.examples.store.ReplicatedStore;
 import io.clusterwire.netty.node.NettyNode;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.slot.HashTag;
 import io.clusterwire.slot.NodeId;
+import io.clusterwire.testing.Await;
 import io.clusterwire.testing.PlainClient;
 import io.clusterwire.testing.Programs;
 import java.io.ByteArrayInputStream;

@@ -2,9 +2,9 @@ package io.clusterwire.it.operator;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.clusterwire.examples.Await;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.slot.HashTag;
+import io.clusterwire.testing.Await;
 import io.clusterwire.testing.PlainClient;
 import io.clusterwire.testkit.TestNode;
 import java.io.EOFException;

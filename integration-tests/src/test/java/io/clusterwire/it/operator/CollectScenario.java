@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.cli.console.Terminal;
 import io.clusterwire.cli.nodes.NodesCommand;
-import io.clusterwire.examples.Await;
 import io.clusterwire.it.operator.SmallCluster.Member;
+import io.clusterwire.testing.Await;
 import io.clusterwire.testing.Programs;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

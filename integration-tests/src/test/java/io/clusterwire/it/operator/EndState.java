@@ -2,10 +2,10 @@ package io.clusterwire.it.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.examples.Await;
 import io.clusterwire.nodes.ClusterNode.OpenSlot;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
+import io.clusterwire.testing.Await;
 import io.clusterwire.testkit.TestNode;
 import java.io.IOException;
 import java.util.Collection;

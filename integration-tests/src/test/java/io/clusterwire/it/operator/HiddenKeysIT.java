@@ -3,7 +3,7 @@ package io.clusterwire.it.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterwire.examples.Await;
+import io.clusterwire.testing.Await;
 import io.clusterwire.testkit.TestNode;
 import java.nio.file.Path;
 import java.util.stream.Stream;

@@ -2,10 +2,10 @@ package io.clusterwire.it.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.examples.Await;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.slot.NodeId;
+import io.clusterwire.testing.Await;
 import io.clusterwire.testing.Programs;
 import io.clusterwire.testkit.ClusterBuilder;
 import io.clusterwire.testkit.TestCluster;

@@ -2,9 +2,9 @@ package io.clusterwire.it.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.examples.Await;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.slot.NodeId;
+import io.clusterwire.testing.Await;
 import io.clusterwire.testkit.ClusterBuilder;
 import io.clusterwire.testkit.TestNode;
 import java.nio.file.Files;

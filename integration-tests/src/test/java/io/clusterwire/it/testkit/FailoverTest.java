@@ -2,8 +2,8 @@ package io.clusterwire.it.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.examples.Await;
 import io.clusterwire.examples.node.LocalCluster;
+import io.clusterwire.testing.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package io.clusterwire.examples;
+package io.clusterwire.testing;
 
 import java.time.Duration;
 import java.util.concurrent.Callable;
