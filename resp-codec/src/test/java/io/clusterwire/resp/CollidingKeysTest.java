@@ -87,6 +87,15 @@ class CollidingKeysTest {
         assertThat(mapOf(STRING.map(List::of), LONG).decode(scalars)).hasSize(2000);
     }
 
+    @ParameterizedTest
+    @CsvSource({"%, ''", "*, *2"})
+    void functionsOfScalarKeysHaveNoLimit(String type, String pair) {
+        String reply = reply(type, pair, 2000, i -> "+" + i);
+        ReplyDecoder<? extends Map<?, ?>> decoder = mapOf(VALUE.map(List::of), LONG);
+        assertThat(decoder.decode(bytes(reply)).size()).isEqualTo(2000);
+        new EntryPoints(reply, RespLimits.DEFAULT, 3).assertSameOutcome(decoder, BufferShape.OPAQUE, new Random(1));
+    }
+
     private static String reply(String type, String pair, int size, IntFunction<String> key) {
         return IntStream.range(0, size)
                 .mapToObj(i -> (pair.isEmpty() ? "" : pair + "\r\n") + key.apply(i) + "\r\n:1\r\n")
