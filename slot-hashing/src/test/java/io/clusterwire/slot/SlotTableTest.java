@@ -4,13 +4,40 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class SlotTableTest {
     private final SlotTable<String> table = new SlotTable<>();
+
+    @Test
+    void shouldCompareTheOwnerOfARangeOnce() {
+        List<Object> compared = new ArrayList<>();
+        class Owner {
+            @Override
+            public boolean equals(Object other) {
+                compared.add(other);
+                return other instanceof Owner;
+            }
+
+            @Override
+            public int hashCode() {
+                return 0;
+            }
+        }
+        SlotTable<Owner> owners = new SlotTable<>();
+        owners.draft()
+                .assign(0, 99, new Owner())
+                .assign(200, 16383, new Owner())
+                .publish();
+
+        assertThat(owners.snapshot().slotsOf(new Owner())).isEqualTo(SlotSet.parse("0-99 200-16383"));
+        assertThat(compared).hasSizeLessThanOrEqualTo(3);
+    }
 
     @Test
     void shouldStartWithoutOwners() {
