@@ -204,7 +204,8 @@ public final class PingExtension {
     }
 
     private int require(Form expected, int bytes) {
-        Form form = ExtensionType.formOf(type(), frame.family());
+        // The families differ in one type only, and it takes a pass over all extensions to tell them apart.
+        Form form = ExtensionType.formOf(type(), type == ExtensionType.INTERNAL_SECRET ? frame.family() : null);
         boolean hasId = form == Form.SECRET || form == Form.FORGOTTEN_NODE;
         if (form != expected && form != Form.UNKNOWN && !(expected == Form.ID && hasId)) {
             throw new IllegalStateException("extension " + name() + ": form " + form + " (expected: " + expected + ")");
