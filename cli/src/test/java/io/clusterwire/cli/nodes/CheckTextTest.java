@@ -5,6 +5,7 @@ import static io.clusterwire.cli.nodes.SixNodes.listing;
 import static io.clusterwire.cli.nodes.SixNodes.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.cli.CliRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,6 +72,18 @@ class CheckTextTest {
                     .endsWith("\nexit 1\n");
         }
         assertThat(nodes(listing(1, 60, "", ""), "check").out()).doesNotContain("Next:");
+    }
+
+    @Test
+    void shouldSayOnStandardErrorWhyARunThatWasEndedEarlyGetsNoScript() {
+        String healthy = listing(1, 60, "", "");
+
+        CliRun ended = nodes(healthy + "# Run\nfirst_node:a\n", "check", "--repair");
+
+        assertThat(ended.status()).isEqualTo(3);
+        assertThat(ended.err()).contains("no repairs", "clusterwire nodes collect");
+        assertThat(nodes(SixNodes.collected(FAILED), "check", "--repair").err()).isEmpty();
+        assertThat(nodes(healthy, "check", "--repair").err()).isEmpty();
     }
 
     @Test
