@@ -305,4 +305,19 @@ class RespCommandTest {
                 .contains("hunter2")
                 .doesNotContain("(masked)");
     }
+
+    @ParameterizedTest
+    @CsvSource({"notation", "tree", "json"})
+    void shouldMaskCommandsButNoOtherArraysInAStreamThatIsReadAsReplies(String format) {
+        byte[] stream = ("*2\r\n$4\r\nAUTH\r\n$7\r\nhunter2\r\n"
+                        + "*4\r\n$4\r\nname\r\n$3\r\nann\r\n$8\r\npassword\r\n$7\r\nvisible\r\n*0\r\n*-1\r\n")
+                .getBytes(US_ASCII);
+
+        assertThat(CliRun.with(stream, "resp", "--format", format).out())
+                .contains("AUTH", "visible")
+                .doesNotContain("hunter2");
+        assertThat(CliRun.with(stream, "resp", "--format", format, "--show-secrets")
+                        .out())
+                .contains("hunter2");
+    }
 }
