@@ -40,7 +40,7 @@ public final class ReplicationCheck {
     private final Map<String, NodeId> writers = new HashMap<>();
 
     private final Set<NodeId> unsynced = new HashSet<>();
-    /** The replicas without a link that have keys, although their primaries have none or older ones. */
+    /** The replicas without a link that have keys, although their primaries have none, or lack some of their writes. */
     private final Set<NodeId> onlyCopies = new TreeSet<>();
     /** One of these replicas for each primary. */
     private final Map<NodeId, NodeId> onlyCopyByPrimary = new HashMap<>();
@@ -190,8 +190,8 @@ public final class ReplicationCheck {
         Map<String, @Nullable Object> details = new HashMap<>();
         if (replica != null && onlyCopies.contains(replica.id())) {
             long count = keys.getOrDefault(replica.id(), 0L);
-            state = "has " + count + (count == 1 ? " key" : " keys") + ", but its primary has "
-                    + (isEmpty(Objects.requireNonNull(replica.primaryId())) ? "none" : "older data");
+            state = "has " + count + (count == 1 ? " key" : " keys") + ", but its primary "
+                    + (isEmpty(Objects.requireNonNull(replica.primaryId())) ? "has none" : "lacks some of its writes");
             details.put(Details.ONLY_COPY, count);
         } else {
             onlyCopy().ifPresent(id -> details.put(Details.WITHHELD_FOR, id));
