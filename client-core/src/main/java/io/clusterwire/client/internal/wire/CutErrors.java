@@ -16,10 +16,17 @@ public final class CutErrors {
     /** So many bytes are awaited for the end of a line. */
     private static final int LONGEST_WAIT = 64 << 10;
 
+    /** So many bytes are searched for {@link #OTHER_REPLY}. */
+    private static final int SAMPLE = 4 << 10;
+
     private static final int LONGEST_PLACE = 512;
-    private static final Pattern PLACE = Pattern.compile(" script: \\S+, on @user_\\w+:\\d+\\.$");
+    /** Valkey 9.1 leaves out the name of the script, and replaces line breaks. */
+    private static final Pattern PLACE = Pattern.compile(" script: (\\S+, )?on @user_\\w+:\\d+\\.$");
+
     private static final Pattern WHOLE_ERROR = Pattern.compile("-[A-Za-z]");
     private static final Pattern RAISED = Pattern.compile("ERR user_(script|function):\\d");
+    /** A line that shows further replies, and not more text: the length of a string, or another error of Lua. */
+    private static final Pattern OTHER_REPLY = Pattern.compile("(?m)^(\\$\\d+$|-" + RAISED + ")");
 
     private static final ByteBuf MARKER = Unpooled.copiedBuffer(", on @user_", ISO_8859_1);
     private static final ByteBuf INNER_ERROR = Unpooled.copiedBuffer("\n-", ISO_8859_1);
@@ -74,9 +81,14 @@ public final class CutErrors {
         if (searched <= in.readerIndex()) {
             searched = find(in, in.readerIndex());
         }
-        return searched < in.writerIndex()
-                ? endsCutError(in, searched)
-                : isRaised && in.readableBytes() >= LONGEST_WAIT;
+        if (searched < in.writerIndex()) {
+            return endsCutError(in, searched);
+        }
+        return isRaised
+                && in.readableBytes() >= LONGEST_WAIT
+                && !OTHER_REPLY
+                        .matcher(in.toString(in.readerIndex(), SAMPLE, ISO_8859_1))
+                        .find();
     }
 
     private static int find(ByteBuf in, int from) {
@@ -88,11 +100,17 @@ public final class CutErrors {
         int start = Math.max(in.readerIndex(), in.indexOf(at, in.readerIndex(), (byte) '\n') + 1);
         int end = in.indexOf(at, Math.min(in.writerIndex(), at + LONGEST_PLACE), (byte) '\r');
         int from = Math.max(start, at - LONGEST_PLACE);
-        return end > 0
-                && PLACE.matcher(in.toString(from, end - from, ISO_8859_1)).find()
-                && (isRaised
-                        || !WHOLE_ERROR
-                                .matcher(in.toString(start, 2, ISO_8859_1))
-                                .matches());
+        if (end < 0 || !PLACE.matcher(in.toString(from, end - from, ISO_8859_1)).find() || isString(in, start, end)) {
+            return false;
+        }
+        String line = in.toString(start, Math.min(end - start, LONGEST_PLACE), ISO_8859_1);
+        return !(isRaised ? OTHER_REPLY : WHOLE_ERROR).matcher(line).lookingAt();
+    }
+
+    /** Applications store the texts of errors, and read them back. */
+    private static boolean isString(ByteBuf in, int start, int end) {
+        String header = "$" + (end - start) + "\r\n";
+        int at = start - header.length();
+        return at >= in.readerIndex() && header.equals(in.toString(at, header.length(), ISO_8859_1));
     }
 }
