@@ -1,0 +1,28 @@
+package io.clusterwire.examples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.examples.node.LocalCluster;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LoadCommandTest {
+    @Test
+    void shouldReadTheSeedFromAFile(@TempDir Path folder) throws IOException {
+        try (LocalCluster cluster = LocalCluster.start(1, 0)) {
+            int port = cluster.addresses().get(0).getPort();
+            Path seed = Files.writeString(folder.resolve("seed.txt"), "redis://127.0.0.1:" + port + "\n");
+            Path commands = Files.writeString(folder.resolve("commands.txt"), "SET k v\n");
+            StringWriter text = new StringWriter();
+            PrintWriter out = new PrintWriter(text);
+            assertThat(Main.run(out, out, "load", "@" + seed, commands.toString()))
+                    .isZero();
+            assertThat(text.toString()).contains("errors: 0, replies: 1");
+        }
+    }
+}
