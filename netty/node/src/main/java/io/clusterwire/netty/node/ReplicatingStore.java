@@ -43,13 +43,15 @@ public interface ReplicatingStore extends Store {
 
     /**
      * Starts to copy the data of a primary, or stops. Called after {@link #start}, and whenever the primary or its address changes.
-     * Two rules protect the copy when nodes restart:
+     * Three rules protect the copy when nodes restart:
      *
      * <ul>
      *   <li><b>Check the primary's id on each connection</b>, for example with CLUSTER MYID, before you change any
      *       data. Another node can have the address, such as an empty one that has replaced the primary.
      *   <li><b>Keep the copy valid if the id is that of the last call.</b> Only the address has changed or is lost. Go
      *       on reporting the same {@link #progress}, or this replica cannot be elected.
+     *   <li><b>Refuse a copy with a smaller offset</b> from the same primary, if your store can lose data at a restart.
+     *       Force a failover instead.
      * </ul>
      *
      * @param primary its id, host and client port, which is 0 while its address is unknown; null if this node is a primary
