@@ -100,6 +100,24 @@ class SeedsTest {
         assertThat(foreign.core.state().keptSlots()).isEqualTo(SlotSet.of(16_383));
     }
 
+    /** The epochs of a node with peers cannot be taken back, and its peers have slots too. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldRefuseASeedThatHasSlotsOfItsPeers(boolean hasSlots) {
+        Host peer = cluster.add();
+        give(peer, SlotSet.ofRange(0, 99), 100);
+        if (hasSlots) {
+            give(foreign, SlotSet.of(16_383), 101);
+        }
+        join(peer, foreign);
+        cluster.await(
+                "the two meet", () -> peer.id().equals(foreign.core.state().owner(0)));
+        join(foreign, member);
+        cluster.run(20_000);
+        assertThat(member.member(foreign)).isNull();
+        assertThat(notices(foreign)).anyMatch(notice -> notice.contains("CLUSTER MEET"));
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {0, 100})
     void shouldBringSlotsThatHaveNoOwner(long epoch) {
