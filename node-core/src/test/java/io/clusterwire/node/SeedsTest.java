@@ -102,20 +102,32 @@ class SeedsTest {
 
     /** The epochs of a node with peers cannot be taken back, and its peers have slots too. */
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void shouldRefuseASeedThatHasSlotsOfItsPeers(boolean hasSlots) {
+    @CsvSource({"0, false", "0, true", "16000, false", "16000, true"})
+    void shouldRefuseASeedWhoseClusterHasSlotsOfItsPeers(int slot, boolean hasSlots) {
         Host peer = cluster.add();
-        give(peer, SlotSet.ofRange(0, 99), 100);
+        give(peer, SlotSet.of(slot), 100);
         if (hasSlots) {
             give(foreign, SlotSet.of(16_383), 101);
         }
         join(peer, foreign);
         cluster.await(
-                "the two meet", () -> peer.id().equals(foreign.core.state().owner(0)));
+                "the two meet", () -> peer.id().equals(foreign.core.state().owner(slot)));
         join(foreign, member);
         cluster.run(20_000);
         assertThat(member.member(foreign)).isNull();
         assertThat(notices(foreign)).anyMatch(notice -> notice.contains("CLUSTER MEET"));
+    }
+
+    @Test
+    void shouldRefuseASeedThatServesOnceAPeerKnowsItsEpoch() {
+        Host peer = cluster.add();
+        give(foreign, SlotSet.of(16_383), 100);
+        join(peer, foreign);
+        cluster.await(
+                "the two meet", () -> foreign.id().equals(peer.core.state().owner(16_383)));
+        join(foreign, member);
+        cluster.run(20_000);
+        assertThat(member.core.state().owner(16_383)).isEqualTo(cluster.host(2).id());
     }
 
     @ParameterizedTest
