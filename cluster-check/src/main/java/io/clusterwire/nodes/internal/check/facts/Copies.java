@@ -3,6 +3,8 @@ package io.clusterwire.nodes.internal.check.facts;
 import io.clusterwire.nodes.dump.Observation;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Compares two copies of a shard, as far as the text shows them. The repair script compares them again at the nodes. */
 public final class Copies {
@@ -10,6 +12,8 @@ public final class Copies {
     private static final int PING = 14;
 
     private static final int MOST_PINGS = 20;
+
+    private static final Pattern DATABASE = Pattern.compile("keys=([0-9]{1,12}),expires=([0-9]{1,12})\\b.*");
 
     private Copies() {}
 
@@ -26,6 +30,24 @@ public final class Copies {
                     long lead = point.getValue() - theirs.getOrDefault(point.getKey(), point.getValue());
                     return lead > 0 && (lead % PING != 0 || lead > PING * MOST_PINGS);
                 });
+    }
+
+    /**
+     * Whether a primary has had no replica since it started, and has fewer keys without a time to live than its
+     * replica. An append-only file has no offset, so only the counts can show that the file was outdated.
+     */
+    public static boolean hasLoadedFewerKeys(Observation primary, Observation replica) {
+        return "0".equals(primary.replication().get("repl_backlog_active"))
+                && isLarger(replica, primary)
+                && persistentKeys(replica) > persistentKeys(primary);
+    }
+
+    private static long persistentKeys(Observation node) {
+        return node.usage().values().stream()
+                .map(DATABASE::matcher)
+                .filter(Matcher::matches)
+                .mapToLong(counts -> Long.parseLong(counts.group(1)) - Long.parseLong(counts.group(2)))
+                .sum();
     }
 
     /** Whether a copy is the one to keep: newer, or larger and not older. */

@@ -88,7 +88,9 @@ public final class ReplicationCheck {
 
     private boolean hasLostKeysOf(NodeId primary, ClusterNode replica, ViewFacts facts) {
         Observation loaded = observations.get(primary);
-        return (isEmpty(primary) || (loaded != null && Copies.isNewer(facts.observation, loaded)))
+        boolean outdated = loaded != null
+                && (Copies.isNewer(facts.observation, loaded) || Copies.hasLoadedFewerKeys(loaded, facts.observation));
+        return (isEmpty(primary) || outdated)
                 && keys.getOrDefault(replica.id(), 0L) > 0
                 && !hasRunningSource(replica, primary, facts)
                 && !hasLoadedAllWrites(primary, replica.id());
@@ -190,8 +192,7 @@ public final class ReplicationCheck {
         Map<String, @Nullable Object> details = new HashMap<>();
         if (replica != null && onlyCopies.contains(replica.id())) {
             long count = keys.getOrDefault(replica.id(), 0L);
-            state = "has " + count + (count == 1 ? " key" : " keys") + ", but its primary "
-                    + (isEmpty(Objects.requireNonNull(replica.primaryId())) ? "has none" : "lacks some of its writes");
+            state = "has " + count + (count == 1 ? " key" : " keys") + ", but its primary " + lossOfPrimary(replica);
             details.put(Details.ONLY_COPY, count);
         } else {
             onlyCopy().ifPresent(id -> details.put(Details.WITHHELD_FOR, id));
@@ -204,6 +205,17 @@ public final class ReplicationCheck {
                 (replica == null ? "A replica" : "Replica " + Findings.name(replica)) + " " + state + ": " + reason
                         + ".",
                 details);
+    }
+
+    private String lossOfPrimary(ClusterNode replica) {
+        NodeId primary = Objects.requireNonNull(replica.primaryId());
+        if (isEmpty(primary)) {
+            return "has none";
+        }
+        Observation copy = Objects.requireNonNull(observations.get(replica.id()));
+        return Copies.isNewer(copy, Objects.requireNonNull(observations.get(primary)))
+                ? "lacks some of its writes"
+                : "has only " + keys.get(primary) + ", and no offset shows which copy is newer";
     }
 
     /** A replica that would lose keys if it reached its primary. */
