@@ -28,8 +28,9 @@ public final class CutErrors {
     /** A line that shows further replies, and not more text: the length of a string, or another error of Lua. */
     private static final Pattern OTHER_REPLY = Pattern.compile("(?m)^(\\$\\d+$|-" + RAISED + ")");
 
-    private static final ByteBuf MARKER = Unpooled.copiedBuffer(", on @user_", ISO_8859_1);
-    private static final ByteBuf INNER_ERROR = Unpooled.copiedBuffer("\n-", ISO_8859_1);
+    // copiedBuffer would leave an encoder in the caller's thread, which keeps the class loader in memory.
+    private static final ByteBuf MARKER = Unpooled.wrappedBuffer(", on @user_".getBytes(ISO_8859_1));
+    private static final ByteBuf INNER_ERROR = Unpooled.wrappedBuffer("\n-".getBytes(ISO_8859_1));
 
     /** The reply before the next one may be the first line of an error. */
     private boolean isSuspect;
