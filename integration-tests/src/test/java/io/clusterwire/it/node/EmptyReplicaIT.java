@@ -70,6 +70,7 @@ class EmptyReplicaIT {
             replica.text("CLUSTER", "FAILOVER", "TAKEOVER");
             cluster.await("the takeover", () -> client.call("GET b").startsWith("-MOVED"));
             assertThat(node.view().myself().orElseThrow().primaryId()).isNull();
+            assertThat(client.call("CLUSTER KEPTKEYS ACCEPT")).isEqualTo("+OK");
             take(client, replica, node);
             cluster.await("the key", () -> client.call("GET b").equals("kept"));
         }

@@ -82,14 +82,14 @@ class BackupIT {
         incidents.settle();
         long start = System.currentTimeMillis();
         Result merged = handbook.repair(DATA_LOSS, "--merge", spare.toString());
+        assertThat(merged.status()).as("%s", handbook.transcript).isEqualTo(isFlagged ? 0 : 1);
         if (!isFlagged) {
-            assertThat(merged.status()).as(merged.all()).isOne();
             assertThat(merged.out()).containsSubsequence("copied ", "Make " + old + " a replica");
             handbook.check();
-            merged = handbook.repair(DATA_LOSS, "--merge", spare.toString());
+            Result repeated = handbook.repair(DATA_LOSS, "--merge", spare.toString());
+            assertThat(repeated.out()).contains("skipped: start the missing node", "0 of 1 steps are done");
         }
 
-        assertThat(merged.status()).as("%s", handbook.transcript).isZero();
         assertThat(values(successor)).isEqualTo(values);
         long delay = System.currentTimeMillis() - start; // The script copies the remaining time to live.
         expiries(successor).forEach((key, expiry) -> {
