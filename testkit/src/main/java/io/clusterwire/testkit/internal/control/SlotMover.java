@@ -5,8 +5,10 @@ import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
 import io.clusterwire.testkit.internal.backend.Node;
+import io.clusterwire.testkit.internal.backend.ServerProcess;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Moves slots to one primary, key by key, as {@code redis-cli --cluster reshard} does. Every step can be repeated. */
@@ -72,7 +74,24 @@ public final class SlotMover {
             open(source, batch);
             keys.drain(source, batch);
             commands.set(target, batch, "NODE", target);
+            if (from + BATCH >= all.size()) {
+                awaitClaim(source, slots);
+            }
             release(source, batch);
+        }
+    }
+
+    /**
+     * Lets the source learn of the move on the bus, so that no older message of the target is under way. If the slots
+     * moved back, Valkey would take such a message for the end of that import, and delete the keys that have not moved.
+     */
+    private void awaitClaim(Node source, SlotSet slots) throws IOException {
+        if (source instanceof ServerProcess && control.status(source).version().isValkey(8, 0)) {
+            control.awaitGossip(
+                    "the claim of " + target,
+                    () -> control.status(source).self().slots().intersects(slots)
+                            ? Optional.of(source + " still owns slots of the move")
+                            : Optional.empty());
         }
     }
 
