@@ -23,6 +23,10 @@ import java.util.stream.Stream;
 record DumpOutputs(String state, Handbook.Result check, String json, String table, String map) {
     private static final Pattern STATE = Pattern.compile("(?m)(?:^|>|\"state\":\")(ok|degraded|down|unknown)[:\"]");
 
+    /** A step that lets a node join. It has the risk of the script's MEET, whatever the node holds. */
+    private static final Pattern JOIN =
+            Pattern.compile("\"data-loss\",\"note\":\"(Let \\S+ meet|Bring \\S+ back as a replica) ");
+
     /** Reads a dump in every way. The map is written to {@code page}. */
     static DumpOutputs of(String dump, Path page) throws IOException {
         Map<String, Observation> views = new LinkedHashMap<>();
@@ -38,7 +42,7 @@ record DumpOutputs(String state, Handbook.Result check, String json, String tabl
     }
 
     /** How the outputs contradict each other or the ground truth; empty if they do not. */
-    String fault(Outcome truth) {
+    String fault(Outcome truth, boolean changesMembers) {
         if (!check.err().isEmpty()) {
             return "the dump is damaged: " + check.err();
         }
@@ -56,7 +60,8 @@ record DumpOutputs(String state, Handbook.Result check, String json, String tabl
             if (check.status() != 0 || state.equals("down") || marksSlots()) {
                 return "a false alarm";
             }
-            return json.contains("\"data-loss\"") ? "a step can lose data" : "";
+            String steps = changesMembers ? JOIN.matcher(json).replaceAll("") : json;
+            return steps.contains("\"data-loss\"") ? "a step can lose data" : "";
         }
         boolean served = (check.out() + table + map).contains("all slots are served")
                 || table.contains("16384 of 16384 slots served");

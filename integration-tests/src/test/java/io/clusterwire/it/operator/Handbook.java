@@ -131,7 +131,7 @@ final class Handbook {
     Result collect(String... addresses) throws Exception {
         dump = run(nodes("collect" + collectOptions).out(), addresses).out();
         Result report = noted("check", nodes("check"));
-        assertThat(report.err()).as(dump).isEmpty();
+        assertThat(report.err().lines()).as(dump).allMatch(line -> line.contains("--cli: the password is not printed"));
         return report;
     }
 

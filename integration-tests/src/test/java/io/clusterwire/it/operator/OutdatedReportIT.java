@@ -52,9 +52,10 @@ class OutdatedReportIT {
             Await.until(
                     "the failure",
                     Operator.LIMIT,
-                    () -> replica.view().node(id).orElseThrow().hasFlag("fail"));
+                    () -> IntStream.of(0, 2, 3, 4, 5)
+                            .mapToObj(operator::node)
+                            .allMatch(node -> node.view().node(id).orElseThrow().hasFlag("fail")));
             assertThat(replica.info("master_link_status")).isEqualTo("up");
-            operator.awaitFlag(id, "fail");
             operator.run("REPLY_SECONDS=3\n" + script, DATA_LOSS);
             assertThat(replica.isPrimary()).isTrue();
             primary.resume();
