@@ -77,11 +77,6 @@ public final class Backend implements AutoCloseable {
         return tls;
     }
 
-    /** {@return a folder that is removed with the cluster} */
-    public Path folder() throws IOException {
-        return workspace().folder;
-    }
-
     synchronized Workspace workspace() throws IOException {
         requireOpen();
         if (workspace == null) {
