@@ -1,5 +1,5 @@
 /**
- * Programs built on the libraries: clients, resharding, a proxy, a cluster node, and real servers to run them against.
+ * Programs built on the libraries: clients, a loader, a proxy, cluster nodes, and a tour.
  *
  * <p>Written to be read and copied. Not published.
  */
