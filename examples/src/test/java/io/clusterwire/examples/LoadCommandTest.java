@@ -2,7 +2,7 @@ package io.clusterwire.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.examples.node.LocalCluster;
+import io.clusterwire.examples.node.OneNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -14,8 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 class LoadCommandTest {
     @Test
     void shouldReadTheSeedFromAFile(@TempDir Path folder) throws IOException {
-        try (LocalCluster cluster = LocalCluster.start(1, 0)) {
-            int port = cluster.addresses().get(0).getPort();
+        try (OneNode cluster = new OneNode()) {
+            int port = cluster.address().getPort();
             Path seed = Files.writeString(folder.resolve("seed.txt"), "redis://127.0.0.1:" + port + "\n");
             Path commands = Files.writeString(folder.resolve("commands.txt"), "SET k v\n");
             StringWriter text = new StringWriter();

@@ -2,7 +2,7 @@ package io.clusterwire.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.examples.node.LocalCluster;
+import io.clusterwire.examples.node.ClusterCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -17,8 +17,7 @@ class NodeCommandTest {
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text);
         assertThat(Main.run(out, out, "node", "--help")).isZero();
-        assertThat(text.toString())
-                .containsIgnoringWhitespaces("its own seed follows " + LocalCluster.DEFAULTS.version());
+        assertThat(text.toString()).containsIgnoringWhitespaces("its own seed follows " + ClusterCommand.VERSION);
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.clusterwire.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.examples.node.NodeHost;
+import io.clusterwire.examples.node.Ports;
 import io.clusterwire.testing.PlainClient;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -59,7 +59,7 @@ class PasswordOptionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"node", "cluster --primaries=1 --replicas=0"})
     void shouldTakeThePasswordFromAFile(String command) throws Exception {
-        InetSocketAddress address = NodeHost.freeAddress();
+        InetSocketAddress address = Ports.freeAddress();
         String file = file("\uFEFFsecret\r\nrest");
         String[] arguments = (command + " --port=" + address.getPort() + " FILE").split(" ", -1);
         arguments[arguments.length - 1] = file;

@@ -8,7 +8,7 @@ import java.net.Socket;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** The two ports of a node: for clients, and 10000 above it for the cluster bus. */
-final class Ports {
+public final class Ports {
     private static final int BUS_PORT_INCREMENT = 10_000;
     /** Client and bus ports are outside of the range from which Linux takes the ports of outgoing connections. */
     private static final int LOWEST = 10_500;
@@ -23,8 +23,14 @@ final class Ports {
         return port + BUS_PORT_INCREMENT;
     }
 
+    /** {@return an address of this machine at which a node can be started} */
+    public static InetSocketAddress freeAddress() throws IOException {
+        InetAddress host = InetAddress.getLoopbackAddress();
+        return new InetSocketAddress(host, free(host, 1));
+    }
+
     /** {@return the first of some consecutive ports that are free, with their bus ports} */
-    static int free(InetAddress host, int count) throws IOException {
+    public static int free(InetAddress host, int count) throws IOException {
         for (int i = 0; i < TRIES; i++) {
             int first = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST - count);
             boolean isFree = true;

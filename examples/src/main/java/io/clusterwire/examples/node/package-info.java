@@ -1,4 +1,4 @@
-/** A node that stores string keys and is a full member of clusters of real servers. Start with {@link io.clusterwire.examples.node.NodeHost}. */
+/** A node that stores string keys and is a full member of clusters of real servers. Start with {@link io.clusterwire.examples.node.NodeCommand}. */
 @NullMarked
 package io.clusterwire.examples.node;
 

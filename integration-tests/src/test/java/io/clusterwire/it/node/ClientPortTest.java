@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterwire.examples.Address;
 import io.clusterwire.examples.Connection;
-import io.clusterwire.examples.node.LocalCluster;
-import io.clusterwire.examples.node.NodeHost;
+import io.clusterwire.it.support.LocalCluster;
 import io.clusterwire.it.support.NodeAddresses;
+import io.clusterwire.it.support.NodeHost;
 import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespScalar;
 import io.clusterwire.resp.RespText;

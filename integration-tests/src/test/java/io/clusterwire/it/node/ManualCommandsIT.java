@@ -3,9 +3,9 @@ package io.clusterwire.it.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.examples.node.NodeHost;
 import io.clusterwire.examples.store.DiskStore;
 import io.clusterwire.examples.store.MapStore;
+import io.clusterwire.it.support.NodeHost;
 import io.clusterwire.netty.node.NettyNode;
 import io.clusterwire.slot.HashTag;
 import io.clusterwire.testing.PlainClient;

@@ -1,11 +1,10 @@
 package io.clusterwire.it.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import io.clusterwire.examples.node.NodeHost;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.it.support.NodeAddresses;
+import io.clusterwire.it.support.NodeHost;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
@@ -13,7 +12,6 @@ import io.clusterwire.slot.NodeId;
 import io.clusterwire.testkit.ClusterBuilder;
 import io.clusterwire.testkit.TestCluster;
 import io.clusterwire.testkit.TestNode;
-import io.clusterwire.testkit.internal.node.JavaNode;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Path;
@@ -23,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Java nodes among real servers. */
 final class Members {
@@ -88,15 +85,8 @@ final class Members {
             });
         } catch (IllegalStateException e) {
             throw new IllegalStateException(
-                    "log of the node: " + inside(node).log().lines(), e);
+                    "log of the node: " + node.javaNode().log().lines(), e);
         }
-    }
-
-    /** The log and the replication offset of a node are not part of the example's public methods. */
-    static JavaNode inside(NodeHost node) {
-        return (JavaNode) assertDoesNotThrow(
-                () -> ReflectionSupport.tryToReadFieldValue(NodeHost.class.getDeclaredField("node"), node)
-                        .get());
     }
 
     /** What all members must report alike: who there is, in which role, with which slots and epoch, and who has failed. */

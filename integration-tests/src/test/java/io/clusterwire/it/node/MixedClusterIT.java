@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.examples.Address;
 import io.clusterwire.examples.Connection;
-import io.clusterwire.examples.node.NodeHost;
 import io.clusterwire.it.support.LiveServers;
+import io.clusterwire.it.support.NodeHost;
 import io.clusterwire.slot.HashTag;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.testkit.TestCluster;

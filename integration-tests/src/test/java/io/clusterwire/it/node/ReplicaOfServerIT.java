@@ -4,7 +4,7 @@ import static io.clusterwire.testing.PlainClient.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.clusterwire.examples.node.NodeHost;
+import io.clusterwire.it.support.NodeHost;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.testing.PlainClient;
@@ -57,7 +57,7 @@ class ReplicaOfServerIT {
 
     private void catchUp() throws Exception {
         long offset = Long.parseLong(cluster.node(0).info("master_repl_offset"));
-        await(() -> Members.inside(node).replicationOffset() >= offset);
+        await(() -> node.javaNode().replicationOffset() >= offset);
     }
 
     @Test
@@ -107,8 +107,7 @@ class ReplicaOfServerIT {
         assertThat(cluster.node(0).info("sync_full")).isEqualTo("1");
 
         primary.call("HSET {b}hash f v");
-        await(() ->
-                Members.inside(node).log().lines().toString().contains("hash (expected: string); next attempt in 4 s"));
+        await(() -> node.javaNode().log().lines().toString().contains("hash (expected: string); next attempt in 4 s"));
         assertThat(replica.call("GET b")).startsWith("-MOVED");
         primary.call("DEL {b}hash");
         catchUp();
@@ -128,7 +127,7 @@ class ReplicaOfServerIT {
         }
         other.call("CONFIG SET rdb-key-save-delay 100000");
         move(15495, 1, 0);
-        await(() -> Members.inside(node).replicationOffset() > 0
+        await(() -> node.javaNode().replicationOffset() > 0
                 && !replica.call("DBSIZE").equals(":0"));
         assertThat(
                         version.isValkey(9, 0)

@@ -2,7 +2,7 @@ package io.clusterwire.it.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.examples.node.NodeHost;
+import io.clusterwire.it.support.NodeHost;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.testing.PlainClient;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.examples.Address;
 import io.clusterwire.examples.Connection;
-import io.clusterwire.examples.node.LocalCluster;
 import io.clusterwire.it.support.Live;
 import io.clusterwire.it.support.LiveServers;
+import io.clusterwire.it.support.LocalCluster;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;

@@ -3,8 +3,8 @@ package io.clusterwire.it.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.clusterwire.examples.node.LocalCluster;
-import io.clusterwire.examples.node.NodeHost;
+import io.clusterwire.it.support.LocalCluster;
+import io.clusterwire.it.support.NodeHost;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.testing.PlainClient;
 import io.clusterwire.testkit.TestCluster;

@@ -1,6 +1,6 @@
 package io.clusterwire.it.support;
 
-import io.clusterwire.examples.node.NodeHost;
+import io.clusterwire.examples.node.Ports;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.DatagramSocket;
@@ -25,7 +25,7 @@ public final class NodeAddresses {
      */
     public static synchronized InetSocketAddress reserve() throws IOException {
         while (true) {
-            InetSocketAddress address = NodeHost.freeAddress();
+            InetSocketAddress address = Ports.freeAddress();
             if (address.getPort() >= LOWEST && address.getPort() <= HIGHEST) {
                 try {
                     RESERVATIONS.add(new DatagramSocket(address));

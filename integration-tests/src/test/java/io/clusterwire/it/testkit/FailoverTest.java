@@ -2,7 +2,7 @@ package io.clusterwire.it.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.examples.node.LocalCluster;
+import io.clusterwire.it.support.LocalCluster;
 import io.clusterwire.testing.Await;
 import java.io.IOException;
 import java.time.Duration;

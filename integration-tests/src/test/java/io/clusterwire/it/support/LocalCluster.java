@@ -1,5 +1,6 @@
-package io.clusterwire.examples.node;
+package io.clusterwire.it.support;
 
+import io.clusterwire.examples.node.Ports;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.testkit.internal.node.JavaCluster;
@@ -51,34 +52,13 @@ public final class LocalCluster implements AutoCloseable {
      */
     public static LocalCluster start(int primaries, int replicas, NodeOptions options) throws IOException {
         InetAddress host = InetAddress.getLoopbackAddress();
-        int port = Ports.free(host, primaries * (1 + replicas));
-        return start(primaries, replicas, new InetSocketAddress(host, port), options, "");
-    }
-
-    /**
-     * Starts a cluster on consecutive ports.
-     *
-     * @param primaries number of primaries, which share the slots evenly; their nodes come first
-     * @param replicas number of replicas of each primary
-     * @param first the address of the first node
-     * @param options settings of all nodes
-     * @param password of all nodes; empty to admit every client
-     * @return the cluster, which serves all slots
-     * @throws IOException if a port cannot be opened
-     */
-    public static LocalCluster start(
-            int primaries, int replicas, InetSocketAddress first, NodeOptions options, String password)
-            throws IOException {
+        int first = Ports.free(host, primaries * (1 + replicas));
         LocalCluster cluster = new LocalCluster();
         try {
             for (int i = 0; i < primaries * (1 + replicas); i++) {
-                int port = first.getPort() + i;
+                int port = first + i;
                 cluster.nodes.add(new NodeHost(JavaNode.bind(
-                        null,
-                        builder -> builder.host(first.getAddress())
-                                .port(port)
-                                .options(options)
-                                .password(password))));
+                        null, builder -> builder.host(host).port(port).options(options))));
             }
             JavaCluster.form(cluster.javaNodes(), primaries);
         } catch (IOException | RuntimeException e) {
@@ -89,7 +69,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     private List<JavaNode> javaNodes() {
-        return nodes.stream().map(host -> host.node).toList();
+        return nodes.stream().map(NodeHost::javaNode).toList();
     }
 
     /** {@return the nodes, primaries of the start first} */

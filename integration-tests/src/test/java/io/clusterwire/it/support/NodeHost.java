@@ -1,4 +1,4 @@
-package io.clusterwire.examples.node;
+package io.clusterwire.it.support;
 
 import io.clusterwire.node.NodeCore;
 import io.clusterwire.node.NodeOptions;
@@ -7,10 +7,8 @@ import io.clusterwire.slot.NodeId;
 import io.clusterwire.testkit.internal.node.JavaNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A node that stores string keys, in a cluster of Java nodes, of real servers, or of both. It has a thread of its own. Thread-safe.
  */
 public final class NodeHost implements AutoCloseable {
-    final JavaNode node;
+    private final JavaNode node;
 
     NodeHost(JavaNode node) {
         this.node = node;
@@ -45,14 +43,9 @@ public final class NodeHost implements AutoCloseable {
                 .start(cluster));
     }
 
-    /**
-     * {@return an address of this machine at which a node can be started}
-     *
-     * @throws IOException if no port is free
-     */
-    public static InetSocketAddress freeAddress() throws IOException {
-        InetAddress host = InetAddress.getLoopbackAddress();
-        return new InetSocketAddress(host, Ports.free(host, 1));
+    /** {@return the node, with its log and its replication offset} */
+    public JavaNode javaNode() {
+        return node;
     }
 
     /** {@return the id of the node; it changes with CLUSTER RESET HARD} */
@@ -113,15 +106,6 @@ public final class NodeHost implements AutoCloseable {
     /** {@return false after {@link #kill}, {@link #close} or the command SHUTDOWN} */
     public boolean isRunning() {
         return node.host().isRunning();
-    }
-
-    /** Waits until the node has ended, after {@link #close} or the command SHUTDOWN. Throws {@link IllegalStateException} if a file could not be written. */
-    public void awaitEnd() throws InterruptedException {
-        try {
-            node.host().ended().get();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(e.getMessage(), e.getCause());
-        }
     }
 
     /** Ends the node at once, as a crash does: the data are not saved. */
