@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterwire.examples.Address;
-import io.clusterwire.examples.Connection;
 import io.clusterwire.examples.proxy.ClusterProxy;
+import io.clusterwire.it.support.Connection;
 import io.clusterwire.it.support.Live;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.resp.RespText;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.client.CommandRouting;
 import io.clusterwire.client.ResendRule;
-import io.clusterwire.examples.Connection;
+import io.clusterwire.it.support.Connection;
 import io.clusterwire.it.support.Live;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.resp.RespAggregate;

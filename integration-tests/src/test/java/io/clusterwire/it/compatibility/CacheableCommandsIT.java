@@ -3,7 +3,7 @@ package io.clusterwire.it.compatibility;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.examples.Connection;
+import io.clusterwire.it.support.Connection;
 import io.clusterwire.it.support.Live;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.resp.RespAggregate;

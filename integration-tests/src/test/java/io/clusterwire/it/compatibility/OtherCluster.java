@@ -3,7 +3,7 @@ package io.clusterwire.it.compatibility;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.examples.Address;
-import io.clusterwire.examples.Connection;
+import io.clusterwire.it.support.Connection;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.slot.SlotHash;

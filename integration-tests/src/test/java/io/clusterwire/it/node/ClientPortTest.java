@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterwire.examples.Address;
-import io.clusterwire.examples.Connection;
+import io.clusterwire.it.support.Connection;
 import io.clusterwire.it.support.LocalCluster;
 import io.clusterwire.it.support.NodeAddresses;
 import io.clusterwire.it.support.NodeHost;

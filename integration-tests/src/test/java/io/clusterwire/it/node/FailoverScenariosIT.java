@@ -6,7 +6,7 @@ import static io.clusterwire.it.node.Scenarios.awaitReplica;
 import static io.clusterwire.it.node.Scenarios.awaitState;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.examples.Connection;
+import io.clusterwire.it.support.Connection;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.testkit.TestCluster;

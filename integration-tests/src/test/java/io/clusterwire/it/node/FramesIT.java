@@ -6,7 +6,7 @@ import io.clusterwire.bus.BusMessageType;
 import io.clusterwire.bus.ExtensionType;
 import io.clusterwire.bus.NodeFlags;
 import io.clusterwire.examples.Address;
-import io.clusterwire.examples.Connection;
+import io.clusterwire.it.support.Connection;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.it.support.NodeHost;
 import io.clusterwire.node.NodeOptions;

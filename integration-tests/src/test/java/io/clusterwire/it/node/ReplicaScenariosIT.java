@@ -5,7 +5,7 @@ import static io.clusterwire.it.node.Scenarios.awaitReplica;
 import static io.clusterwire.it.node.Scenarios.awaitState;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.examples.Connection;
+import io.clusterwire.it.support.Connection;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.resp.RespScalar;
 import io.clusterwire.slot.SlotHash;

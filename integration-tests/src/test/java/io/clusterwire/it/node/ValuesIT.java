@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.clusterwire.examples.Address;
-import io.clusterwire.examples.Connection;
 import io.clusterwire.examples.store.MapStore;
+import io.clusterwire.it.support.Connection;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.netty.node.NettyNode;
 import io.clusterwire.netty.node.StoredValue;

@@ -3,9 +3,9 @@ package io.clusterwire.it.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterwire.examples.Connection;
 import io.clusterwire.examples.client.BlockingClient;
 import io.clusterwire.it.operator.Reshard.Step;
+import io.clusterwire.it.support.Connection;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.resp.RespScalar;
