@@ -1,7 +1,6 @@
 package io.clusterwire.cli.nodes;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.check.CheckReport;
 import io.clusterwire.nodes.check.Finding;
 import io.clusterwire.nodes.check.Finding.RepairStep;
@@ -63,17 +62,9 @@ final class ReportJson {
     private static void problems(List<DumpViews.Flaw> flaws, JsonGenerator json) throws IOException {
         json.writeArrayFieldStart("problems");
         for (DumpViews.Flaw flaw : flaws) {
-            Problem problem = flaw.problem();
             json.writeStartObject();
             json.writeStringField("view", flaw.view());
-            json.writeStringField("code", problem.code());
-            json.writeFieldName("line");
-            if (problem.line() == 0) {
-                json.writeNull();
-            } else {
-                json.writeNumber(problem.line());
-            }
-            json.writeStringField("detail", problem.detail());
+            DumpJson.problemFields(json, flaw.problem());
             json.writeEndObject();
         }
         json.writeEndArray();

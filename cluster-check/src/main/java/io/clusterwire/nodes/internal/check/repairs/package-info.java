@@ -1,4 +1,4 @@
-/** The last stage of the check: gives findings their commands. Uses {@code facts} and {@code rules}. Not exported. */
+/** The last stage of the check: gives findings their repairs. Uses {@code facts} and {@code rules}. Not exported. */
 @NullMarked
 package io.clusterwire.nodes.internal.check.repairs;
 

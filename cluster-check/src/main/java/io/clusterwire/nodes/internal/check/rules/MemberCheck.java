@@ -10,6 +10,7 @@ import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.NodeRole;
 import io.clusterwire.nodes.TopologyFormat;
 import io.clusterwire.nodes.check.Finding;
+import io.clusterwire.nodes.internal.AuxFields;
 import io.clusterwire.nodes.internal.check.facts.Details;
 import io.clusterwire.nodes.internal.check.facts.Findings;
 import io.clusterwire.nodes.internal.check.facts.ViewFacts;
@@ -24,8 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks whether a view is complete, and the primaries of its replicas. */
 public final class MemberCheck {
-    private static final String SHARD_ID = "shard-id";
-
     private final ViewFacts facts;
     private final Findings findings;
     private final Set<NodeId> listed;
@@ -105,8 +104,8 @@ public final class MemberCheck {
             String predicate = " replicates " + name(primary) + ", which is itself a replica.";
             add(Finding.REPLICA_OF_REPLICA, node, primaryId, predicate);
         }
-        String own = node.aux().get(SHARD_ID);
-        String expected = primary.aux().get(SHARD_ID);
+        String own = node.aux().get(AuxFields.SHARD_ID);
+        String expected = primary.aux().get(AuxFields.SHARD_ID);
         if (own != null && expected != null && !own.equals(expected)) {
             String predicate = " has another shard-id than its primary " + name(primary) + ".";
             add(Finding.SHARD_ID_MISMATCH, node, primaryId, predicate);
