@@ -14,6 +14,7 @@ final class Role {
     /** The role as the store was last told it. */
     private String told = "";
 
+    private boolean toldReplica;
     private boolean hasCopy;
 
     Role(NodeCore core, Data store, NodeLog log) {
@@ -28,7 +29,7 @@ final class Role {
 
     /** Whether the node has become a primary, and the store has not been told yet. */
     boolean isPromoted() {
-        return isPrimary() && told.startsWith("a replica");
+        return isPrimary() && toldReplica;
     }
 
     boolean hasCopy() {
@@ -59,6 +60,7 @@ final class Role {
             return false;
         }
         told = current;
+        toldReplica = primary != null;
         log.line(Level.INFO, "is " + current);
         if (store.replicates()) {
             store.follow(primary);
