@@ -1,16 +1,14 @@
 package io.clusterwire.benchmarks;
 
+import io.clusterwire.nodes.internal.InputLines;
 import java.io.BufferedInputStream;
-import java.io.BufferedReader;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.Charset;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
@@ -33,10 +31,8 @@ public final class KeyList {
      * @throws IOException if the file cannot be read, has no key, or if the returned keys would exceed 16 MiB
      */
     public static List<byte[]> read(Path file) throws IOException {
-        try (InputStream in = new BufferedInputStream(new FileInputStream(file.toFile()))) {
-            Charset charset = skipByteOrderMark(in);
-            Charset keyCharset = charset.equals(StandardCharsets.ISO_8859_1) ? charset : StandardCharsets.UTF_8;
-            BufferedReader text = new BufferedReader(new InputStreamReader(in, charset));
+        try (InputStream in = new FileInputStream(file.toFile())) {
+            InputStream text = new BufferedInputStream(InputLines.withoutMark(in));
             Random random = new Random(1);
             List<byte[]> keys = new ArrayList<>();
             StringBuilder line = new StringBuilder();
@@ -47,7 +43,7 @@ public final class KeyList {
                 if (c >= 0 && c != '\n' && c != '\r') {
                     line.append((char) c);
                 } else if (!line.isEmpty()) {
-                    byte[] key = line.toString().getBytes(keyCharset);
+                    byte[] key = line.toString().getBytes(StandardCharsets.ISO_8859_1);
                     line.setLength(0);
                     long place = random.nextLong(++seen);
                     if (keys.size() < MOST_KEYS) {
@@ -66,19 +62,9 @@ public final class KeyList {
                 throw new IOException(file + ": no key (expected: one key in each line)");
             }
             return keys;
+        } catch (CharacterCodingException e) {
+            throw new IOException(file + ": malformed UTF-16 after a byte order mark", e);
         }
-    }
-
-    private static Charset skipByteOrderMark(InputStream in) throws IOException {
-        for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
-            byte[] mark = "\uFEFF".getBytes(charset);
-            in.mark(mark.length);
-            if (Arrays.equals(mark, in.readNBytes(mark.length))) {
-                return charset;
-            }
-            in.reset();
-        }
-        return StandardCharsets.ISO_8859_1;
     }
 
     /** Keys in eight common forms, of which three have a hash tag, in random order. */

@@ -32,6 +32,11 @@ class KeyListTest {
     }
 
     @Test
+    void refusesMalformedUtf16() {
+        assertThatThrownBy(() -> read("ÿþa", StandardCharsets.ISO_8859_1)).hasMessageContaining("malformed UTF-16");
+    }
+
+    @Test
     void samplesAllOfALongFile() throws IOException {
         List<byte[]> keys = read("a\n".repeat(50_000) + "b\n".repeat(50_000), StandardCharsets.UTF_8);
         assertThat(keys).hasSize(KeyList.MOST_KEYS);

@@ -1,18 +1,11 @@
 package io.clusterwire.cli.slot;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.clusterwire.nodes.internal.InputLines;
 import io.clusterwire.slot.internal.Words;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.PushbackInputStream;
-import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
-import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads keys from a stream, one per line or each ended by NUL. Keys are bytes and are not decoded, unless the stream is a text that begins with a byte
@@ -26,12 +19,10 @@ final class KeyLines {
     }
 
     private static final int BUFFER_BYTES = 1 << 16;
-    private static final byte[] UTF_8_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
 
-    private final PushbackInputStream in;
+    private final InputStream in;
     private final byte end;
-    private @Nullable Reader utf16;
-    private byte[] buffer = new byte[BUFFER_BYTES];
+    private final byte[] buffer = new byte[BUFFER_BYTES];
     private int at;
     /** The number of bytes in the buffer; -1 after the end of the stream. */
     private int length;
@@ -42,16 +33,8 @@ final class KeyLines {
 
     /** With {@code exact}, a byte order mark is a part of the first key. */
     KeyLines(InputStream source, boolean nul, boolean exact) throws IOException {
-        in = new PushbackInputStream(source, UTF_8_MARK.length);
+        in = exact ? source : InputLines.withoutMark(source);
         end = (byte) (nul ? 0 : '\n');
-        byte[] head = in.readNBytes(exact ? 0 : UTF_8_MARK.length);
-        if (!Arrays.equals(head, UTF_8_MARK)) {
-            in.unread(head);
-        }
-        int mark = head.length < 2 ? 0 : (head[0] & 0xff) << 8 | (head[1] & 0xff);
-        if (mark == 0xfffe || mark == 0xfeff) {
-            utf16 = new InputStreamReader(in, UTF_16.newDecoder());
-        }
     }
 
     /** Passes on each key. The last key needs no line end. A CR belongs to the line end only before LF. */
@@ -104,17 +87,14 @@ final class KeyLines {
     private boolean hasMore() throws IOException {
         if (at == length) {
             at = 0;
-            length = utf16 == null ? in.read(buffer) : decode(utf16);
+            length = read();
         }
         return at < length;
     }
 
-    private int decode(Reader reader) throws IOException {
-        char[] chars = new char[BUFFER_BYTES / 8];
+    private int read() throws IOException {
         try {
-            int read = reader.read(chars); // The decoder returns both halves of a surrogate pair in one call.
-            buffer = new String(chars, 0, Math.max(0, read)).getBytes(UTF_8);
-            return read < 0 ? -1 : buffer.length;
+            return in.read(buffer);
         } catch (CharacterCodingException e) {
             throw new IOException(
                     "malformed UTF-16 after a byte order mark (give binary keys with -0 or --escaped)", e);

@@ -4,12 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.slot.internal.Words;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PushbackInputStream;
 import java.io.Reader;
+import java.nio.charset.CodingErrorAction;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -19,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InputLines {
     private static final int LARGEST_READ = 1 << 16;
+    private static final byte[] UTF_8_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
 
     private final InputStream in;
-    private final @Nullable Reader utf16;
     private byte[] buffer = new byte[0];
     private int readSize = 512;
     private int at;
@@ -30,11 +32,26 @@ public final class InputLines {
 
     /** Reads {@code head}, which has the byte order mark if there is one, and then the rest. */
     public InputLines(byte[] head, InputStream rest) throws IOException {
+        in = asUtf8(head, rest, CodingErrorAction.REPLACE);
+    }
+
+    /**
+     * Returns the bytes of a stream without its byte order mark. After the mark of UTF-16, they are converted to UTF-8,
+     * and a read of malformed text throws a {@link java.nio.charset.CharacterCodingException}.
+     */
+    public static InputStream withoutMark(InputStream source) throws IOException {
+        byte[] head = new byte[UTF_8_MARK.length];
+        head = Arrays.copyOf(head, source.readNBytes(head, 0, head.length));
+        return Arrays.equals(head, UTF_8_MARK) ? source : asUtf8(head, source, CodingErrorAction.REPORT);
+    }
+
+    private static InputStream asUtf8(byte[] head, InputStream rest, CodingErrorAction malformed) throws IOException {
         int mark = head.length < 2 ? 0 : (head[0] & 0xff) << 8 | (head[1] & 0xff);
         PushbackInputStream all = new PushbackInputStream(rest, head.length + 1);
         all.unread(head);
-        in = all;
-        utf16 = mark == 0xfffe || mark == 0xfeff ? new InputStreamReader(all, UTF_16) : null;
+        return mark == 0xfffe || mark == 0xfeff
+                ? new Encoded(new InputStreamReader(all, UTF_16.newDecoder().onMalformedInput(malformed)))
+                : all;
     }
 
     /** The next line without its end; null after the last. */
@@ -93,19 +110,39 @@ public final class InputLines {
 
     private boolean hasMore() throws IOException {
         if (at == buffer.length && readSize > 0) {
-            buffer = utf16 == null ? in.readNBytes(readSize) : decode(utf16);
+            buffer = in.readNBytes(readSize);
             at = 0;
             readSize = buffer.length == 0 ? 0 : Math.min(LARGEST_READ, 2 * readSize);
         }
         return at < buffer.length;
     }
 
-    private byte[] decode(Reader reader) throws IOException {
-        char[] chars = new char[readSize + 1];
-        int count = Math.max(0, reader.read(chars, 0, readSize));
-        if (count > 0 && Character.isHighSurrogate(chars[count - 1])) {
-            count += Math.max(0, reader.read(chars, count, 1));
+    /** The text of a reader in UTF-8. */
+    private static final class Encoded extends InputStream {
+        private final Reader reader;
+        private final char[] chars = new char[4096];
+        private ByteArrayInputStream part = new ByteArrayInputStream(new byte[0]);
+
+        Encoded(Reader reader) {
+            this.reader = reader;
         }
-        return new String(chars, 0, count).getBytes(UTF_8);
+
+        @Override
+        public int read() throws IOException {
+            return part().read();
+        }
+
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+            return length == 0 ? 0 : part().read(bytes, offset, length);
+        }
+
+        private InputStream part() throws IOException {
+            if (part.available() == 0) {
+                int count = reader.read(chars); // The decoder returns both halves of a surrogate pair in one call.
+                part = new ByteArrayInputStream(new String(chars, 0, Math.max(0, count)).getBytes(UTF_8));
+            }
+            return part;
+        }
     }
 }
