@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterwire.cli.console.Terminal;
 import io.clusterwire.cli.nodes.NodesCommand;
 import io.clusterwire.it.support.LiveServers;
+import io.clusterwire.it.support.PlainTerminal;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
@@ -175,7 +176,7 @@ final class Operator implements AutoCloseable {
     /** Runs {@code clusterwire nodes} on the last dump. */
     String nodes(String arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Terminal terminal = Terminal.plain(
+        Terminal terminal = PlainTerminal.of(
                 new ByteArrayInputStream(dump.getBytes(StandardCharsets.UTF_8)), out, OutputStream.nullOutputStream());
         int status = NodesCommand.of(terminal)
                 .execute(Stream.concat(Stream.of(arguments.split(" ")), Stream.of("--cli", cli))

@@ -3,13 +3,17 @@ package io.clusterwire.it.support;
 import io.clusterwire.examples.node.Ports;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.nodes.ServerVersion;
+import io.clusterwire.slot.NodeId;
+import io.clusterwire.testing.PlainClient;
 import io.clusterwire.testkit.internal.node.JavaCluster;
 import io.clusterwire.testkit.internal.node.JavaNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A cluster of Java nodes in this process, for tests of clients: it starts in a fraction of a second and needs no server.
@@ -82,9 +86,18 @@ public final class LocalCluster implements AutoCloseable {
         return nodes.stream().map(NodeHost::address).toList();
     }
 
-    /** Waits until all replicas have what was written before. */
-    public void awaitReplication() {
-        JavaCluster.awaitReplication(javaNodes());
+    /** Waits until the running replicas have what their running primaries have now. Frozen nodes are not running. */
+    public void awaitReplication() throws Exception {
+        List<JavaNode> running = javaNodes().stream()
+                .filter(node -> node.host().isRunning() && !node.isFrozen())
+                .toList();
+        Map<NodeId, Long> offsets = new HashMap<>();
+        running.forEach(node -> offsets.put(node.host().id(), node.replicationOffset()));
+        for (JavaNode node : running) {
+            PlainClient.await(() -> node.replicationOffset()
+                    >= node.host()
+                            .call(core -> offsets.getOrDefault(core.state().primary(), -1L)));
+        }
     }
 
     @Override

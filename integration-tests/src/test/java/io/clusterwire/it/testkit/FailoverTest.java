@@ -31,7 +31,7 @@ class FailoverTest {
     }
 
     @Test
-    void shouldReadWhatItWroteBeforeAPrimaryCrashed() {
+    void shouldReadWhatItWroteBeforeAPrimaryCrashed() throws Exception {
         Set<HostAndPort> seeds = cluster.addresses().stream()
                 .map(address -> new HostAndPort(address.getHostString(), address.getPort()))
                 .collect(Collectors.toSet());

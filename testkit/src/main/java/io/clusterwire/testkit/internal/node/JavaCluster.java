@@ -11,14 +11,12 @@ import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
 /** Operations on all Java nodes of a cluster. */
 public final class JavaCluster {
@@ -37,13 +35,7 @@ public final class JavaCluster {
                 nodes.stream().map(node -> node.host().address().getPort()).toList();
         found(nodes, ports, nodes.stream().map(node -> newId()).toList(), primaries);
         for (JavaNode node : nodes) {
-            await(
-                    "the start",
-                    node,
-                    () -> node.host().isServing()
-                            && node.replicationOffset() >= 0
-                            && node.host().view().nodes().stream()
-                                    .allMatch(other -> other.isMyself() || other.pongReceived() > 0));
+            awaitStart(node);
         }
     }
 
@@ -67,24 +59,6 @@ public final class JavaCluster {
     public static SlotSet share(int primary, int primaries) {
         return SlotSet.ofRange(
                 primary * SlotHash.SLOT_COUNT / primaries, (primary + 1) * SlotHash.SLOT_COUNT / primaries - 1);
-    }
-
-    /** Waits until the running replicas have what their running primaries have now. Frozen nodes do not count as running. */
-    public static void awaitReplication(List<JavaNode> nodes) {
-        List<JavaNode> running = nodes.stream()
-                .filter(node -> node.host().isRunning() && !node.isFrozen())
-                .toList();
-        Map<NodeId, Long> offsets = new HashMap<>();
-        running.forEach(node -> offsets.put(node.host().id(), node.replicationOffset()));
-        for (JavaNode node : running) {
-            await(
-                    "the replication",
-                    node,
-                    () -> node.replicationOffset()
-                            >= node.host()
-                                    .call(core ->
-                                            offsets.getOrDefault(core.state().primary(), -1L)));
-        }
     }
 
     /** The table of nodes that a new cluster would have after its members have met. */
@@ -115,13 +89,19 @@ public final class JavaCluster {
         return NodeId.parse(HexFormat.of().formatHex(bytes));
     }
 
-    private static void await(String what, JavaNode node, BooleanSupplier condition) {
+    private static boolean hasStarted(JavaNode node) {
+        return node.host().isServing()
+                && node.replicationOffset() >= 0
+                && node.host().view().nodes().stream().allMatch(other -> other.isMyself() || other.pongReceived() > 0);
+    }
+
+    private static void awaitStart(JavaNode node) {
         long start = System.nanoTime();
-        while (!condition.getAsBoolean()) {
+        while (!hasStarted(node)) {
             if (System.nanoTime() - start > LIMIT.toNanos()
                     || Thread.currentThread().isInterrupted()) {
                 throw new IllegalStateException(
-                        "gave up waiting for " + what + " of " + node.host().address() + ":\n"
+                        "gave up waiting for the start of " + node.host().address() + ":\n"
                                 + String.join("\n", node.log().lines()));
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2));
