@@ -4,8 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.netty.client.ClusterClient;
 import io.clusterwire.resp.RespRequestReader;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
+import io.clusterwire.resp.StreamBuffer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -27,9 +26,9 @@ final class Main {
         String slots = "*1\r\n*3\r\n:0\r\n:16383\r\n*2\r\n$9\r\n127.0.0.1\r\n:" + server.getLocalPort() + "\r\n";
         Map<String, String> replies = Map.of("HELLO", "%0\r\n", "CLUSTER", slots, "GET", "$5\r\nhello\r\n");
         RespRequestReader requests = new RespRequestReader();
-        ByteBuf in = Unpooled.buffer();
+        StreamBuffer in = new StreamBuffer();
         try (Socket socket = server.accept()) {
-            while (in.writeBytes(socket.getInputStream(), 1024) >= 0) {
+            while (in.fill(socket.getInputStream())) {
                 while (requests.next(in) > 0) {
                     String name = new String(requests.copyArguments(in)[0], UTF_8);
                     socket.getOutputStream().write(replies.getOrDefault(name, "+OK\r\n").getBytes(UTF_8));
