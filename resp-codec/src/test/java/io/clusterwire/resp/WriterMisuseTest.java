@@ -8,9 +8,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
+import java.net.SocketException;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -93,5 +96,62 @@ class WriterMisuseTest {
                 })
                 .isSameAs(failure);
         assertThat(closed[0]).isTrue();
+    }
+
+    /** Closing would discard replies that have arrived, such as "max number of clients reached". */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 70_000, 200_000})
+    void shouldLeaveABrokenSocketOpen(int accepted) {
+        byte[] value = new byte[200_000];
+        BreakingSocket whole = new BreakingSocket(accepted);
+        assertThatThrownBy(() -> RespWriter.writeCommand(whole, List.of(value))).isInstanceOf(SocketException.class);
+        assertThat(whole.isClosed).isFalse();
+
+        BreakingSocket upload = new BreakingSocket(accepted);
+        InputStream last = new ByteArrayInputStream(value);
+        assertThatThrownBy(() -> RespWriter.writeCommand(upload, List.of(new byte[3]), last, value.length))
+                .isInstanceOf(SocketException.class);
+        assertThat(upload.isClosed).isFalse();
+    }
+
+    @Test
+    void shouldCloseTheStreamIfTheSocketOfTheArgumentBreaks() {
+        BreakingSocket out = new BreakingSocket(Integer.MAX_VALUE);
+        InputStream last = new SequenceInputStream(new ByteArrayInputStream(new byte[70_000]), new InputStream() {
+            @Override
+            public int read() throws IOException {
+                throw new SocketException("Connection reset");
+            }
+        });
+        assertThatThrownBy(() -> RespWriter.writeCommand(out, List.of(new byte[3]), last, 200_000))
+                .isInstanceOf(SocketException.class);
+        assertThat(out.isClosed).isTrue();
+    }
+
+    private static final class BreakingSocket extends OutputStream {
+        private int accepted;
+        private boolean isClosed;
+
+        BreakingSocket(int accepted) {
+            this.accepted = accepted;
+        }
+
+        @Override
+        public void write(int value) throws IOException {
+            write(new byte[1], 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int from, int length) throws IOException {
+            accepted -= length;
+            if (accepted < 0) {
+                throw new SocketException("Broken pipe");
+            }
+        }
+
+        @Override
+        public void close() {
+            isClosed = true;
+        }
     }
 }
