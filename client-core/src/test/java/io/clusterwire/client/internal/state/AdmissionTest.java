@@ -89,6 +89,59 @@ class AdmissionTest {
         assertThat(refusal.text().endsWith(" fails")).isEqualTo(Character.isLowerCase(target.charAt(0)));
     }
 
+    /** Nobody is known to fail. The queue is the number of unfinished commands for A. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # queue | unit | primaries | unfinished       | room for A
+            # A short queue may take everything, and so may the only shard.
+             9999 | calls  | ABC | B=0                     | 90001
+             9999 | bytes  | ABC | A=435456                | 268000000
+             9999 | memory | ABC | A=1000                  | 319000
+            10000 | bytes  | A   | A=435456                | 268000000
+            10000 | memory | A   | A=1000                  | 319000
+            # A long queue leaves half.
+            10000 | calls  | ABC | B=0                     | 40000
+            10000 | bytes  | AB  | A=217728                | 134000000
+            10000 | memory | ABC | A=1000                  | 159000
+            # Other shards use their own parts first.
+            10000 | calls  | ABC | B=25000 C=7             | 40000
+            10000 | bytes  | ABC | B=67108864 C=7          | 134217728
+            10000 | memory | ABC | B=80000 C=7             | 160000
+            # Two long queues leave its part to the third shard.
+            10000 | calls  | ABC | B=50000                 | 15000
+            10000 | bytes  | ABC | B=134217728             | 67108864
+            10000 | memory | ABC | B=160000                | 80000
+            # An even load fills the whole limit.
+            33000 | calls  | ABC | B=33000 C=33000         | 1000
+            10000 | memory | ABC | A=100000 B=100000 C=100000 | 20000
+            """)
+    void leavesRoomForOtherShards(int queue, String unit, String primaries, String loads, int room) {
+        start(ClientOptions.DEFAULT, primaries);
+        admission.limitMemory(unit.equals("memory") ? MEMORY : Long.MAX_VALUE);
+        int calls = unit.equals("calls") ? 1 : 0;
+        long bytes = 1L - calls;
+        Node node = node("A");
+        node.countCalls(queue);
+        admission.charge(node.load, calls * queue, 0);
+        for (String load : loads.split(" ", -1)) {
+            int amount = Integer.parseInt(load.substring(2));
+            Node other = node(load.substring(0, 1));
+            other.countCalls(calls * amount);
+            admission.charge(other.load, calls * amount, bytes * amount);
+        }
+
+        assertThat(admission.overload(calls * room, bytes * room, node, node)).isNull();
+        assertThat(admission.overload(calls * (room + 1), bytes * (room + 1), node, node).reason())
+                .isEqualTo(Reason.OVERLOAD);
+    }
+
+    @Test
+    void leavesNoRoomForOtherShardsWithinGivenLimits() {
+        start(ClientOptions.DEFAULT.withLoad(20_000, 20_000, 1_000), "AB");
+        node("A").countCalls(10_000);
+        assertThat(admission.overload(20_000, 1_000, node("A"), node("A"))).isNull();
+    }
+
     @Test
     void limitsTheCommandsOfOneNodeAndNamesItsLastFault() {
         start(GIVEN, "AB");
