@@ -1,11 +1,11 @@
 package io.clusterwire.it.docs;
 
+import static io.clusterwire.it.docs.GuideTasks.CACHE_OPTIONS;
 import static io.clusterwire.resp.ReplyDecoder.STRING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterwire.client.CallOptions;
-import io.clusterwire.examples.guide.ProductionClient;
 import io.clusterwire.it.support.Live;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.netty.client.ClientBuilder;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The start of an application with the production settings and TLS. */
+/** The start of an application with TLS, with the default options or those for a cache. */
 @Live
 @Tag("long")
 @Timeout(180)
@@ -59,7 +59,6 @@ class ColdStartIT {
         Path output = folder.resolve("output");
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx2g",
                         "-cp",
                         System.getProperty("java.class.path"),
                         Application.class.getName(),
@@ -81,11 +80,12 @@ class ColdStartIT {
     void shouldStartACacheWhoseHandshakeTakesLongerThanItsTimeout() throws Exception {
         ClientBuilder builder = builder(address, cluster.certificate().toFile());
         cluster.node(0).freeze();
-        long delay = ProductionClient.CACHE_OPTIONS.timeout().toMillis() + 500;
+        long delay = CACHE_OPTIONS.timeout().toMillis() + 500;
         CompletableFuture<Void> resumed = CompletableFuture.runAsync(
                 cluster.node(0)::resume, CompletableFuture.delayedExecutor(delay, TimeUnit.MILLISECONDS));
-        try (ProductionClient cache = new ProductionClient(builder, ProductionClient.CACHE_OPTIONS)) {
-            assertThat(cache.client().primaries().join()).hasSize(1);
+        try (ClusterClient cache = builder.options(CACHE_OPTIONS).connect()) {
+            GuideTasks.awaitReady(cache);
+            assertThat(cache.primaries().join()).hasSize(1);
         } finally {
             resumed.join();
         }
@@ -95,8 +95,9 @@ class ColdStartIT {
     void shouldNotStartWithAWrongPassword() throws SSLException {
         ClientBuilder builder = builder(
                 address.replace("secret", "wrong"), cluster.certificate().toFile());
-        assertThatThrownBy(() -> new ProductionClient(builder, ProductionClient.OPTIONS))
-                .hasMessageContaining("WRONGPASS");
+        try (ClusterClient client = builder.connect()) {
+            assertThatThrownBy(client.ready()::join).hasMessageContaining("WRONGPASS");
+        }
     }
 
     private static ClientBuilder builder(String address, File authority) throws SSLException {
@@ -112,13 +113,14 @@ class ColdStartIT {
             ClientBuilder builder = builder(arguments[0], new File(arguments[1]));
             String use = arguments[2];
             if (use.equals("cache")) {
-                try (ProductionClient cache = new ProductionClient(builder, ProductionClient.CACHE_OPTIONS)) {
+                try (ClusterClient cache = builder.options(CACHE_OPTIONS).connect()) {
+                    GuideTasks.awaitReady(cache);
                     CallOptions longWait = CallOptions.DEFAULT.withTimeout(Duration.ofSeconds(30));
-                    cache.client().call(longWait, STRING, "SET", use, "started").join();
+                    cache.call(longWait, STRING, "SET", use, "started").join();
                 }
             } else {
-                try (ProductionClient production = new ProductionClient(builder, ProductionClient.OPTIONS)) {
-                    ClusterClient client = production.client();
+                try (ClusterClient client = builder.connect()) {
+                    client.ready().join();
                     client.call(STRING, "SET", use, "started").join();
                 }
             }

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.clusterwire.client.ClientOptions;
 import io.clusterwire.examples.guide.NearCache;
-import io.clusterwire.examples.guide.ProductionClient;
 import io.clusterwire.it.support.Live;
 import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.netty.client.ClientBuilder;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Runs the near cache with the production options and the manual's ACL rule. Unless a test is about the age, entries
+ * Runs the near cache with the default options and the manual's ACL rule. Unless a test is about the age, entries
  * may live for a day, so that only an invalidation can remove them. The keys a and b are in different shards.
  */
 @Live
@@ -71,7 +71,7 @@ class NearCacheIT {
     private NearCache connect(Duration maxAge) {
         ClientBuilder builder = ClusterClient.builder(address)
                 .listener((name, node, duration, outcome) -> gets.addAndGet(name.equals("GET") ? 1 : 0));
-        return new NearCache(builder, ProductionClient.OPTIONS, MAX_ENTRIES, maxAge);
+        return new NearCache(builder, ClientOptions.DEFAULT, MAX_ENTRIES, maxAge);
     }
 
     /** Waits until the cache serves a value without asking a server. */
@@ -91,7 +91,7 @@ class NearCacheIT {
     @Test
     void shouldRunTheSnippetOfTheGuide() {
         ClientBuilder builder = ClusterClient.builder(address);
-        try (NearCache cache = new NearCache(builder, ProductionClient.OPTIONS, 10_000, Duration.ofSeconds(10))) {
+        try (NearCache cache = new NearCache(builder, ClientOptions.DEFAULT, 10_000, Duration.ofSeconds(10))) {
             cache.write("price", STRING, "SET", "price", "5").join();
             String price = cache.get("price").join();
             assertThat(price).isEqualTo("5");

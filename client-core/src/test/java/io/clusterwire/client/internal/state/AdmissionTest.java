@@ -131,7 +131,9 @@ class AdmissionTest {
         }
 
         assertThat(admission.overload(calls * room, bytes * room, node, node)).isNull();
-        assertThat(admission.overload(calls * (room + 1), bytes * (room + 1), node, node).reason())
+        assertThat(admission
+                        .overload(calls * (room + 1), bytes * (room + 1), node, node)
+                        .reason())
                 .isEqualTo(Reason.OVERLOAD);
     }
 

@@ -75,7 +75,8 @@ class CachedNameTest {
 
     @Test
     void shouldNotBypassAMappingToTheFormerIp() throws Exception {
-        assertStaysAt(OLD, connect("localhost", OLD, node -> node.getHostString().equals("node.test") ? OLD : node));
+        assertStaysAt(
+                OLD, connect("localhost", OLD, node -> node.getHostString().equals("node.test") ? OLD : node));
     }
 
     private void assertStaysAt(InetSocketAddress address, ClusterClient client) throws Exception {
@@ -119,7 +120,9 @@ class CachedNameTest {
                 Files.readString(right.certificate())
                         + Files.readString(Certificates.otherHost(folder).certificate()));
         ClientBuilder builder = ClusterClient.builder(seed)
-                .tls(SslContextBuilder.forClient().trustManager(trusted.toFile()).build())
+                .tls(SslContextBuilder.forClient()
+                        .trustManager(trusted.toFile())
+                        .build())
                 .addressMapping(mapping)
                 .transport(other.transport.clone().handler(new ChannelInitializer<SocketChannel>() {
                     @Override
@@ -133,7 +136,9 @@ class CachedNameTest {
     }
 
     private static SslContext server(Certificates files) throws IOException {
-        return SslContextBuilder.forServer(files.certificate().toFile(), files.key().toFile()).build();
+        return SslContextBuilder.forServer(
+                        files.certificate().toFile(), files.key().toFile())
+                .build();
     }
 
     /** The topology with the new IP also has a third shard, which shows the test that the client has it. */
