@@ -12,6 +12,11 @@ class ResendSafetyArgumentsTest {
             RPUSH l block $                         : ALWAYS
             XREAD STREAMS s $                       : SAME_REPLY
             XREAD BLOCK 0 STREAMS s 0               : SAME_REPLY
+            XREAD BLOCK 0 STREAMS s $               : ALWAYS
+            XREAD BLOCK 0 STREAMS {s}1 {s}2 + 0     : ALWAYS
+            XREAD BLOCK 0 STREAMS $ 0               : SAME_REPLY
+            XREAD BLOCK 0 STREAMS + 0               : SAME_REPLY
+            XREAD STREAMS block $                   : SAME_REPLY
             XADD s * f 1                            : ALWAYS
             XADD s 5-* f 1                          : ALWAYS
             XADD s * idmp v                         : ALWAYS

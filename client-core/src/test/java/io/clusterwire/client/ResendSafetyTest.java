@@ -50,7 +50,6 @@ class ResendSafetyTest {
                 "EXPIRE k -10",
                 "PEXPIRE k 999",
                 "EXPIREAT k 4000000000",
-                "XREAD BLOCK 0 STREAMS s $",
                 "SADD s m",
                 "HSET h f v",
                 "SET k v NX",
