@@ -11,6 +11,7 @@ import io.clusterwire.netty.client.ClusterClient;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.reply.ReplyReader;
 import io.clusterwire.nodes.text.NodesTextReader;
+import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.slot.HashTag;
 import io.clusterwire.testing.Await;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -109,7 +111,31 @@ class OtherServersIT {
             }
             assertSubscribingAtEachPrimaryGetsAllMessages(cluster);
             assertStreamReadBlocksWithoutOrder(cluster);
+            assertBothKindsOfCursorWork(cluster);
             assertFormerPrimaryRepeatsMessagesUntilUnsubscribed(cluster);
+        }
+    }
+
+    /** A cursor of Kvrocks is a number of 64 bits or the name of an element, which can look like one of ours. */
+    private static void assertBothKindsOfCursorWork(OtherCluster cluster) throws IOException {
+        String set = "set{" + HashTag.forSlot(1) + "}";
+        List<String> members = List.of("12", "5000000000000000", "5000000000000001", "name");
+        for (String member : members) {
+            cluster.node(0).call("SADD", set, member);
+        }
+        try (ClusterClient client = builder(cluster, "").connect()) {
+            for (String numbers : List.of("no", "yes")) {
+                cluster.node(0).call("CONFIG", "SET", "redis-cursor-compatible", numbers);
+                List<String> found = new ArrayList<>();
+                String cursor = "0";
+                do {
+                    RespAggregate page = (RespAggregate)
+                            client.call("SSCAN", set, cursor, "COUNT", "1").join();
+                    cursor = page.child(0).text();
+                    ((RespAggregate) page.child(1)).children().forEach(member -> found.add(member.text()));
+                } while (!cursor.equals("0") && found.size() <= members.size());
+                assertThat(found).isEqualTo(members);
+            }
         }
     }
 
