@@ -38,7 +38,7 @@ class ManualCommandsIT {
 
     private static String block(String page, String text) throws IOException {
         return Pattern.compile("(?s)```sh\n(.*?)```")
-                .matcher(Files.readString(Path.of("../docs/node", page)))
+                .matcher(Files.readString(Path.of("..", page)))
                 .results()
                 .map(block -> block.group(1))
                 .filter(block -> block.contains(text))
@@ -57,11 +57,11 @@ class ManualCommandsIT {
 
     private int backUp(String prelude) throws Exception {
         Programs.require("sqlite3");
-        return run(prelude + block("persistent-example.md", "VACUUM INTO"));
+        return run(prelude + block("examples/README.md", "VACUUM INTO"));
     }
 
     private int restore(String prelude) throws Exception {
-        return run(prelude + block("persistent-example.md", "disk7006.old"));
+        return run(prelude + block("examples/README.md", "disk7006.old"));
     }
 
     private NettyNode start() throws IOException {
@@ -165,7 +165,7 @@ class ManualCommandsIT {
                 NodeHost node = Members.met(cluster, Members.like(cluster).nodeTimeout(15_000))) {
             TestNode server = cluster.node(0);
             String target = PlainClient.ask(node.address(), "CLUSTER MYID");
-            String script = block("resharding.md", "COUNTKEYSINSLOT")
+            String script = block("docs/node/resharding.md", "COUNTKEYSINSLOT")
                     .replace("valkey-cli", "'" + cli + "'")
                     .replace("-p 7000 ", "-p " + server.port() + " ")
                     .replace("-p 7006 ", "-p " + node.address().getPort() + " ")
