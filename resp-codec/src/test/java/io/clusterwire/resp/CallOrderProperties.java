@@ -16,7 +16,10 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 
-/** A reader stays in step with its stream under any order of its methods, while the bytes arrive in pieces. */
+/**
+ * A reader stays in step with its stream under any order of its methods, while the bytes arrive in pieces. Another
+ * method or decoder can continue an incomplete reply.
+ */
 class CallOrderProperties {
     @Property(tries = 1500, seed = "1", shrinking = ShrinkingMode.OFF)
     void everyCallIsServedOrChangesNothing(@ForAll Random random) {

@@ -22,7 +22,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One reader copies all short strings through one array, and no result depends on what that array held before. */
+/**
+ * One reader copies all short strings through one array, and no result depends on what that array held before. Nor does
+ * it depend on the bytes after a string, although the copy includes them.
+ */
 class StringCopierTest {
     private final RespReader reader = new RespReader();
 

@@ -19,6 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Searches {@link LostPrimary}, with the same system properties for its seeds as {@link RandomFaultsTest}. Of the two
  * invariants, the first wins:
  *
+ * <p>The first invariant also holds if several primaries move together. The second does not hold if a voter crashes
+ * during the election.
+ *
  * <ol>
  *   <li>No minority fails a member.
  *   <li>The failover at a reused address is no later than at a silent one.

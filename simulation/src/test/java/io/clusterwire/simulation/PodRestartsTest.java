@@ -10,7 +10,11 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Searches {@link PodRestarts}, with the same system properties for its seeds as {@link RandomFaultsTest}. */
+/**
+ * Searches {@link PodRestarts}, with the same system properties for its seeds as {@link RandomFaultsTest}. After
+ * restarts at new or exchanged addresses, healthy primaries stay, replicas are elected, members reunite, and clusters
+ * stay apart.
+ */
 class PodRestartsTest {
     private static final long FIRST = Long.getLong("simulation.first", 0);
     private static final long SEEDS = Long.getLong("simulation.seeds", 3);

@@ -10,6 +10,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Clusters under random faults keep the laws that hold always, and recover afterwards. {@code -Dsimulation.seeds=10000} tries more seeds than the build
  * does; {@code -Dsimulation.first=…} begins at another one.
+ *
+ * <p>Each epoch must have one winner, with the data of its own shard.
  */
 @Tag("long")
 class RandomFaultsTest {

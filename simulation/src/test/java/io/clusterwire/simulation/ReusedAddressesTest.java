@@ -13,6 +13,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Two clusters stay apart while their nodes take over each other's addresses. The search has the same properties for
  * its seeds as {@link RandomFaultsTest}.
+ *
+ * <p>The clusters must exchange no members and no epochs, and both must recover.
  */
 class ReusedAddressesTest {
     private static final long FIRST = Long.getLong("simulation.first", 0);

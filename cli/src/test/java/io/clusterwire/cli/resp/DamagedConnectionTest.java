@@ -18,7 +18,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Connections with protocol errors, unexpected replies or missing parts, and those that only look like RESP. */
+/**
+ * Connections with protocol errors, unexpected replies or missing parts, and those that only look like RESP. No reply
+ * in a damaged capture may be paired with the wrong command without a mark.
+ */
 @Tag("long")
 class DamagedConnectionTest {
     private final Recording recording = new Recording();

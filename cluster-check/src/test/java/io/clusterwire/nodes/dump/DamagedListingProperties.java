@@ -22,7 +22,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Listings as mail, chat and web pages damage them. Each case follows from its seed. */
+/**
+ * Listings as mail, chat and web pages damage them. Each case follows from its seed. No damaged listing of a broken
+ * cluster may have the state {@code ok}.
+ */
 class DamagedListingProperties {
     private static final int SEEDS = Integer.getInteger("damage.seeds", Repetitions.of(100));
     private static final List<String> MARKS =

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A shell runs each command on saved replies. The ground truth is the verdict on those replies in separate files. */
+/**
+ * A shell runs each command on saved replies. The ground truth is the verdict on those replies in separate files. A
+ * harmless pipe changes no state, and a filter causes no false outage.
+ */
 @EnabledOnOs(LINUX)
 class ShellFilterTest {
     private static final int NODES = 6;

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Changes that wait for their commit, as the node sees them through the store. */
+/**
+ * Changes that wait for their commit, as the node sees them through the store. The store must agree with a map,
+ * wherever its commits fall.
+ */
 class CommitQueueTest {
     private static final List<Integer> SLOTS = List.of(0, 1, 16383);
     private static final int KEYS_PER_SLOT = 5;

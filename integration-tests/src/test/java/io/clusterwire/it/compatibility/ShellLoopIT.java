@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Timeout;
 /**
  * Surrounds the raw output of a server's CLI with headings, prompts and errors, and compares what is read with the RESP
  * replies. The property {@code shell.loops} sets the number of texts.
+ *
+ * <p>Each text must give the same result, or report a problem.
  */
 @Live
 @Timeout(300)

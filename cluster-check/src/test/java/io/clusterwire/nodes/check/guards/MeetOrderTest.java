@@ -9,7 +9,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A replica that reaches a majority before its primary does can be elected with old data. */
+/**
+ * A replica that reaches a majority before its primary does can be elected with old data. So primaries meet before
+ * replicas.
+ */
 class MeetOrderTest {
     /** The replicas have the lowest ids. */
     private static final Listing CLUSTER = EMPTY.primary(4, "0-99")

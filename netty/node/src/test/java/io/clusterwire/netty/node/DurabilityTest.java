@@ -18,6 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * A key is deleted at its source only when its copy is durable, and its deletion is durable before the slot is used
  * elsewhere.
+ *
+ * <p>So no ASK is sent before the deletion is durable.
  */
 class DurabilityTest extends ShardFixture {
     @Test
