@@ -9,10 +9,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.ByteArrayInputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.SequenceInputStream;
 import java.net.SocketException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -117,12 +117,15 @@ class WriterMisuseTest {
     @Test
     void shouldCloseTheStreamIfTheSocketOfTheArgumentBreaks() {
         BreakingSocket out = new BreakingSocket(Integer.MAX_VALUE);
-        InputStream last = new SequenceInputStream(new ByteArrayInputStream(new byte[70_000]), new InputStream() {
+        InputStream last = new FilterInputStream(new ByteArrayInputStream(new byte[70_000])) {
             @Override
-            public int read() throws IOException {
-                throw new SocketException("Connection reset");
+            public int read(byte[] bytes, int from, int length) throws IOException {
+                if (available() == 0) {
+                    throw new SocketException("Connection reset");
+                }
+                return super.read(bytes, from, length);
             }
-        });
+        };
         assertThatThrownBy(() -> RespWriter.writeCommand(out, List.of(new byte[3]), last, 200_000))
                 .isInstanceOf(SocketException.class);
         assertThat(out.isClosed).isTrue();
