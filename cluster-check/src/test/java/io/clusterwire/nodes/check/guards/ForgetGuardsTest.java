@@ -41,6 +41,16 @@ class ForgetGuardsTest {
                 .isEmpty();
     }
 
+    /** The repair of the stray node forgets that id, after the node has rejoined. Here it gets no repair. */
+    @Test
+    void shouldNotForgetTheFormerIdOfAStrayNodeThatCannotRejoin() {
+        String withoutAddress =
+                alone(7, "150").replaceFirst(".*> CLUSTER NODES\n", "").replace("10.0.0.7:", ":");
+
+        assertThat(actions(FAILED_REPLICA.at(1))).containsExactly("if gone: forget 1 id5");
+        assertThat(actions(FAILED_REPLICA.at(1), withoutAddress)).isEmpty();
+    }
+
     @Test
     void shouldNotForgetAPrimaryThatARunningReplicaFollows() {
         assertThat(repairs(
