@@ -57,6 +57,45 @@ class HeadlineTest {
     }
 
     @Test
+    void shouldNotCallSlotsServedWhoseOwnerHasNoLink() {
+        String crashed = listing(1, 1, "", "2").replace(", ", " ");
+        String secondCrash = listing(1, 60, "fail", "23").replaceFirst("(3{40} \\S+ master),fail", "$1");
+
+        assertThat(nodes(crashed, "check").lines()[0]).startsWith("degraded").endsWith("that every slot is served.");
+        assertThat(nodes(crashed, "show").out()).doesNotContain("slots served");
+        assertThat(nodes(secondCrash + info(1, "ok"), "check").lines()[0])
+                .isEqualTo("down: 5462 of 16384 slots are not served.");
+    }
+
+    @Test
+    void shouldCallSlotsServedIfOnlyALinkOrAReplicaIsDown() {
+        String replica = listing(1, 1, "", "5").replace(", ", " ");
+        String replied = listing(1, 1, "", "2").replace(", ", " ") + listing(2, 1, "", "") + SixNodes.replication(2, 0);
+
+        assertThat(nodes(replica, "check").out()).startsWith("degraded: all slots are served");
+        assertThat(SixNodes.report(replied)).startsWith("degraded: all slots are served");
+    }
+
+    @Test
+    void shouldGiveOneReasonAndOneNextStepForAnUnknownState() {
+        String healthy = listing(1, 60, "", "");
+        String saved = healthy.substring(healthy.indexOf('\n') + 1) + "vars currentEpoch 3 lastVoteEpoch 0\n";
+
+        assertThat(nodes(saved, "check").out())
+                .contains("can hide a lost majority")
+                .containsOnlyOnce("collect from")
+                .doesNotContain("collect script", "Not checked", "repair");
+        assertThat(nodes(healthy + "# Run\nfirst_node:a\n", "check").out())
+                .startsWith("unknown")
+                .contains("has not reached its end")
+                .doesNotContain("lost majority");
+        assertThat(nodes(healthy.replace("connected 5461-10922", "connected 5461-x"), "check")
+                        .out())
+                .startsWith("unknown")
+                .contains("could not be read, and can hide a failure");
+    }
+
+    @Test
     void shouldClaimNothingIfTheStateIsFromBeforeTheFailure() throws IOException {
         assertMeaning(FAILED + info(1, "ok") + "cluster_slots_ok:16384\n", "5462 of 16384 slots are not served");
     }

@@ -382,7 +382,7 @@ class NodesCheckTest {
                 """.formatted("a".repeat(40), "b".repeat(40)).getBytes(StandardCharsets.UTF_8);
         String warning = "at a primary that has not been replaced";
 
-        assertThat(CliRun.with(text, "nodes", "check").out()).contains("Start the node.", "sed -i.bak", warning);
+        assertThat(CliRun.with(text, "nodes", "check").out()).contains("Start the node.", "\"After a crash\"");
         assertThat(SixNodes.report(new String(text, UTF_8), "--repair")).contains("sed -i.bak", warning);
     }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** A TAKEOVER can replace a primary before its flag changes from fail? to fail. */
 class RestartAdviceTest {
-    private static final String EDIT = "sed -i.bak";
+    private static final String WARNING = "\"After a crash\"";
 
     /** Node 5 has replaced node 2. */
     private static String replaced(int queried, String flag, String down) {
@@ -21,9 +21,9 @@ class RestartAdviceTest {
     void shouldWarnOnceOfAReplacedPrimaryWithEitherFlag() {
         String suspected = replaced(1, "fail?", "2");
 
-        assertThat(nodes(suspected, "check").out()).containsOnlyOnce(EDIT);
-        assertThat(nodes(replaced(1, "fail?", "26"), "check").out()).containsOnlyOnce(EDIT);
-        assertThat(nodes(suspected + replaced(3, "fail", "2"), "check").out()).containsOnlyOnce(EDIT);
+        assertThat(nodes(suspected, "check").out()).containsOnlyOnce(WARNING);
+        assertThat(nodes(replaced(1, "fail?", "26"), "check").out()).containsOnlyOnce(WARNING);
+        assertThat(nodes(suspected + replaced(3, "fail", "2"), "check").out()).containsOnlyOnce(WARNING);
     }
 
     @Test
@@ -41,14 +41,33 @@ class RestartAdviceTest {
     void shouldWarnInTheOneLineOfAFindingThatFollowsFromARepair() {
         String dump = replaced(1, "fail?", "235") + replaced(2, "", "").replace("192.0.2.2:", "192.0.2.22:");
 
-        assertThat(SixNodes.report(dump)).containsSubsequence("These findings concern the same nodes", EDIT);
+        assertThat(SixNodes.report(dump)).containsSubsequence("These findings concern the same nodes", WARNING);
+    }
+
+    @Test
+    void shouldNotWarnOfRedis3WhichPrintsNoBusPort() {
+        assertThat(nodes(replaced(1, "fail", "2").replace("@16379", ""), "check")
+                        .out())
+                .contains("failed-member", "CLUSTER FORGET")
+                .doesNotContain("Valkey");
+    }
+
+    @Test
+    void shouldSpeakOfALastCopyOnlyIfThePrimaryOfAReplicaIsDown() {
+        assertThat(nodes(replaced(1, "fail", "2"), "check").out()).doesNotContain("last copy");
+        assertThat(nodes(listing(1, 60, "fail", "5"), "check").out())
+                .contains("CLUSTER FORGET")
+                .doesNotContain("last copy", "owns no slots");
+        assertThat(nodes(listing(1, 60, "fail", "25"), "check").out())
+                .contains("last copy")
+                .doesNotContain("CLUSTER FORGET");
     }
 
     @Test
     void shouldNotWarnOfAnOwnerOrAReplicaOrRedis() {
-        assertThat(nodes(listing(1, 60, "fail?", "26"), "check").out()).doesNotContain(EDIT);
+        assertThat(nodes(listing(1, 60, "fail?", "26"), "check").out()).doesNotContain(WARNING);
         assertThat(nodes(replaced(1, "fail?", "2") + "# Probes\nserver:redis\n", "check")
                         .out())
-                .doesNotContain(EDIT);
+                .doesNotContain(WARNING);
     }
 }

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The printed scripts against a mock of redis-cli, for states that servers do not stay in. */
 @EnabledOnOs({OS.LINUX, OS.MAC})
@@ -231,12 +232,18 @@ class ScriptsTest extends MockedScripts {
         assertThat(repair(OPEN)).contains("# Can send: CLUSTER KEPTKEYS, CLUSTER SETSLOT, DEL, MIGRATE\n");
     }
 
-    @Test
-    void shouldWaitForAHungNodeOnlyOnce() throws Exception {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "exit 124",
+                "echo Could not connect to Redis at 127.0.0.2:2: No route to host >&2; exit 1",
+                "echo Could not connect to Valkey at 127.0.0.2:2: Host is unreachable >&2; exit 1"
+            })
+    void shouldWaitForAHungNodeOrADeadHostOnlyOnce(String failure) throws Exception {
         run(
                 repair(FAILED),
                 FAILED,
-                "2*) exit 124;; *FAILOVER*) [ -e asked ] && echo ERR || echo OK; : > asked;;",
+                "2*) " + failure + ";; *FAILOVER*) [ -e asked ] && echo ERR || echo OK; : > asked;;",
                 "--allow=data-loss");
 
         assertThat(changes()).hasSize(2);

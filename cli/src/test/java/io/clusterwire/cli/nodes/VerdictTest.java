@@ -323,13 +323,13 @@ class VerdictTest {
         String primaries = replica.replace("@13 master", "@13 master,fail")
                 + "<e> 192.0.2.5:5@15 master,fail - 0 0 5 disconnected\n";
 
-        assertThat(check(replica).out()).contains("Start the node.").doesNotContain("sed -i");
-        assertThat(check(primaries).out()).containsOnlyOnce("sed -i");
-        assertThat(check(primaries + "# Probes\nserver:valkey\n").out()).containsOnlyOnce("sed -i");
-        assertThat(check(primaries + "# Probes\nserver:redis\n").out()).doesNotContain("sed -i");
+        assertThat(check(replica).out()).contains("Start the node.").doesNotContain("After a crash");
+        assertThat(check(primaries).out()).containsOnlyOnce("After a crash");
+        assertThat(check(primaries + "# Probes\nserver:valkey\n").out()).containsOnlyOnce("After a crash");
+        assertThat(check(primaries + "# Probes\nserver:redis\n").out()).doesNotContain("After a crash");
         assertThat(check(primaries + "cluster_state:ok\ncluster_slot_migration_active_tasks:0\n")
                         .out())
-                .doesNotContain("sed -i");
+                .doesNotContain("After a crash");
     }
 
     @Test

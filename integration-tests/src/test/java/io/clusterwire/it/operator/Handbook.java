@@ -34,6 +34,8 @@ final class Handbook {
         }
     }
 
+    static final String AFTER_A_CRASH = "After a crash";
+
     private static final int MOST_ROUNDS = 8;
     private static final int MOST_COLLECTIONS = 30;
     private static final Pattern EDIT = Pattern.compile("sed -i.*? nodes.conf");
@@ -197,15 +199,16 @@ final class Handbook {
         throw new AssertionError("the repairs do not end: " + transcript);
     }
 
-    /** Starts the crashed nodes, with the steps that the report of the last dump advises. */
+    /** Starts the crashed nodes, with the steps that the report of the last dump advises or points to. */
     void startCrashedNodes() throws Exception {
         String report = nodes("check").out().replaceAll("\\s+", " ");
-        Matcher edit = EDIT.matcher(report);
+        String advice = report.contains('"' + AFTER_A_CRASH + '"') ? report + afterACrash() : report;
+        Matcher edit = EDIT.matcher(advice);
         for (TestNode node : incidents.cluster.nodes()) {
             if (node.isRunning()) {
                 continue;
             }
-            if (report.contains("CLUSTER BUMPEPOCH") && incidents.replica(0) != null) {
+            if (advice.contains("CLUSTER BUMPEPOCH") && incidents.replica(0) != null) {
                 raiseEpochsAbove(node);
             }
             if (edit.find(0)) {
@@ -216,6 +219,13 @@ final class Handbook {
         }
         incidents.cluster.nodes().stream().filter(node -> !node.isRunning()).forEach(incidents::start);
         incidents.awaitAgreement();
+    }
+
+    /** The section of the handbook about the start of a crashed node. */
+    static String afterACrash() throws IOException {
+        String page = HandbookShell.page();
+        int start = page.indexOf("\n## " + AFTER_A_CRASH + "\n");
+        return page.substring(start, page.indexOf("\n## ", start + 1));
     }
 
     private void raiseEpochsAbove(TestNode target) {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("release-only")
 class MovePreflightIT {
     private static final String OUTAGE = "--allow=outage";
+    private static final String DATA_LOSS = "--allow=data-loss";
 
     @TempDir
     private Path folder;
@@ -86,7 +87,7 @@ class MovePreflightIT {
         incidents.interruptMove(0, 1, 0, keys.subList(5, 10), false);
         handbook.check();
 
-        Result repaired = handbook.repair(OUTAGE);
+        Result repaired = handbook.repair(DATA_LOSS);
 
         assertThat(repaired.status()).as(repaired.all()).isZero();
         assertThat(target.slots().contains(0)).isTrue();
@@ -160,7 +161,9 @@ class MovePreflightIT {
         assertThat(handbook.move(source, target, source.slots().size()).err()).contains("lose its stranded keys");
         assertThat(handbook.repair().out()).contains("Nothing was changed");
         assertThat(incidents.unreadable(keys)).hasSize(12);
-        assertThat(handbook.repair(OUTAGE).status()).isZero();
+        assertThat(handbook.repair(OUTAGE).err()).contains("needs --allow data-loss");
+        assertThat(incidents.unreadable(keys)).isNotEmpty();
+        assertThat(handbook.repair(DATA_LOSS).status()).isZero();
         incidents.assertWhole(keys);
         assertThat(handbook.check().out()).doesNotContain("stranded-keys", "open-slot");
     }
@@ -259,11 +262,11 @@ class MovePreflightIT {
         incidents.census.write(source, keys.get(0), 3);
         handbook.check();
 
-        assertThat(handbook.repair(OUTAGE).err()).contains(keys.get(0), "KEEP_OWNER_COPY=1");
+        assertThat(handbook.repair(DATA_LOSS).err()).contains(keys.get(0), "KEEP_OWNER_COPY=1");
         assertThat(handbook.run(
                                 "KEEP_OWNER_COPY=1\n"
                                         + handbook.nodes("check --repair").out(),
-                                OUTAGE)
+                                DATA_LOSS)
                         .status())
                 .isZero();
         assertThat(source.text("GET", keys.get(0))).endsWith("...");

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,12 +47,32 @@ class OpenSlotsIT {
         handbook.check();
         long before = connections(incidents);
 
-        Handbook.Result repaired = handbook.repair("--allow", "outage");
+        Handbook.Result repaired = handbook.repair("--allow", cancelled ? "data-loss" : "outage");
 
         long used = connections(incidents) - before;
         assertThat(repaired.all()).contains("1 of 1 steps are done");
         incidents.assertWhole(keys);
         return used;
+    }
+
+    @Test
+    void aKeyThatWasDeletedAfterACancelAtTheSourceReturnsOnlyWithDataLoss() throws Exception {
+        Programs.cli();
+        try (Incidents incidents = new Incidents(false, false)) {
+            List<String> keys = incidents.write(0, 0, 2, 0);
+            incidents.interruptMove(0, 1, 0, keys.subList(0, 1), false);
+            Handbook handbook = new Handbook(incidents, folder);
+            handbook.check();
+            incidents.setStable(0, 0);
+            incidents.primary(0).call("DEL", keys.get(0));
+
+            assertThat(handbook.repair("--allow", "outage").err()).contains("needs --allow data-loss");
+            assertThat(handbook.check().out()).contains("risk of data loss");
+            assertThat(handbook.repair("--allow", "outage").err()).contains("needs --allow data-loss");
+            assertThat(incidents.primary(0).text("EXISTS", keys.get(0))).isEqualTo("0");
+            assertThat(handbook.repair("--allow", "data-loss").status()).isZero();
+            incidents.assertWhole(keys);
+        }
     }
 
     private static long connections(Incidents incidents) {

@@ -213,7 +213,7 @@ class ShardRecoveryIT {
         incidents.cluster.await("service", () -> incidents.running().stream().allMatch(TestNode::isServing));
         handbook.check();
 
-        assertRepaired(keys, "--allow=outage");
+        assertRepaired(keys, DATA_LOSS);
     }
 
     @Test

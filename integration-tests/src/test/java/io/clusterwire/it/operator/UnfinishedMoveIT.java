@@ -49,18 +49,18 @@ class UnfinishedMoveIT {
             Handbook handbook = new Handbook(incidents, folder);
 
             String report = handbook.check().out().replaceAll("\\s+", " ");
-            Handbook.Result repaired = handbook.repair("--allow", "outage");
+            boolean isRedis = source.info("valkey_version").isEmpty(); // Its failover strands the moved keys.
+            Handbook.Result repaired = handbook.repair("--allow", isRedis ? "data-loss" : "outage");
 
             assertThat(incidents.unreadable(keys)).as(repaired.all()).isEmpty();
             assertThat(source.view().myself().orElseThrow().migrating())
                     .as(repaired.all())
                     .isEmpty();
-            if (source.info("valkey_version").isEmpty()) {
-                assertThat(report + repaired.all()).doesNotContain("sed -i");
+            if (isRedis) {
+                assertThat(report + repaired.all()).doesNotContain("sed -i", Handbook.AFTER_A_CRASH);
             } else {
-                String step = find("sed -i.*? nodes.conf", report);
-                assertThat(repaired.all()).containsOnlyOnce(step);
-                assertThat(HandbookShell.page()).contains(step);
+                assertThat(report).contains(Handbook.AFTER_A_CRASH);
+                assertThat(repaired.all()).containsOnlyOnce(find("sed -i.*? nodes.conf", Handbook.afterACrash()));
             }
             handbook.check();
             handbook.startCrashedNodes();

@@ -180,6 +180,7 @@ public final class GroupCheck {
             for (Finding finding : repairs.addTo(facts, findings.sorted())) {
                 Finding noted =
                         redis ? finding : FailureDetails.noteRestartRisk(finding, facts, group.current, replied);
+                noted = FailureDetails.noteLackingPrimary(noted, facts);
                 noted = FailureDetails.noteSuccessor(noted, facts, group.current);
                 noted = TroubleCheck.noteLaterReply(noted, healthyLater.get(facts));
                 checks.add(FailureDetails.noteReplies(

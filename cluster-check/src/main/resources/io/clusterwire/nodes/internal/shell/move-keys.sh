@@ -147,11 +147,22 @@ accept_moved() {
     [ -z "$(value clusterwire_like)" ] || offer "$1" CLUSTER KEPTKEYS ACCEPT $(each_slot "$2")
 }
 
+# require_no_revival SOURCE TARGET SLOTS: without MIGRATING at the source, clients cannot delete the keys at the target.
+# With --allow outage, a repair must not bring such keys back.
+require_no_revival() {
+    [ "${allow-}" = outage ] || return 0
+    look "$1"
+    filled_slots "$2" "$(slots_of "$3" outside "$(marked "$me")")"
+    [ -z "$filled" ] || stop "it needs --allow data-loss: ${2#*@} has keys of slots $filled, which ${1#*@} does not" \
+        "migrate. Keys that clients have deleted since would reappear"
+}
+
 # finish_move SOURCE TARGET SLOTS: finishes the move of those slots that one of the nodes has marked.
 finish_move() {
     find_open "$@"
     [ -n "$open" ] || return 0
     if [ -n "$leaving" ]; then
+        require_no_revival "$1" "$2" "$leaving"
         rehearse_each_key "$1" "$2" "$leaving"
         require_room "$1" "$2" "$leaving"
         require_no_stranded_keys "$1" "$leaving"

@@ -8,6 +8,7 @@ import static io.clusterwire.nodes.check.guards.Listing.HEALTHY;
 import static io.clusterwire.nodes.check.guards.Listing.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** SETSLOT at a wrong node, or with a wrong owner, hides or deletes the keys of a slot. */
@@ -91,6 +92,24 @@ class OpenSlotGuardsTest {
         assertThat(diagnose(HEALTHY.importing(1, 5, 2).migrating(1, 7, 4).at(1)).actions())
                 .extracting(action -> action.arguments().get(1) + " " + action.risk())
                 .containsExactlyInAnyOrder("5 none", "7 outage");
+    }
+
+    @Test
+    void shouldCallItDataLossOnlyIfClientsCouldNotDeleteTheMovedKeys() {
+        String source = HEALTHY.migrating(2, 150, 1).at(2);
+        String target = HEALTHY.importing(1, 150, 2).at(1);
+        String stranded = HEALTHY.at(1) + "10.0.0.1:7001> EVAL_RO\nstranded_keys:2\n";
+
+        assertThat(risks(source, target)).containsExactly("finish_move outage");
+        assertThat(risks(source, HEALTHY.at(1))).containsExactly("finish_move outage");
+        assertThat(risks(HEALTHY.at(2), target)).containsExactly("finish_move data-loss");
+        assertThat(risks(stranded)).containsExactly("gather data-loss");
+    }
+
+    private static List<String> risks(String... views) {
+        return diagnose(views).actions().stream()
+                .map(action -> action.name() + " " + action.risk())
+                .toList();
     }
 
     @Test

@@ -395,10 +395,14 @@ public final class ViewFacts {
                 : dump.context().info();
     }
 
-    /** {@code redis} or {@code valkey}, from the collect script or a field of Redis 8.4; empty if unknown. */
+    /**
+     * {@code redis} or {@code valkey}; empty if unknown. Without the collect script, a field of Redis 8.4 shows it, or
+     * addresses without a bus port, which only Redis 3 prints.
+     */
     public String server() {
         ClusterInfo info = info();
-        boolean redis = info != null && info.get("cluster_slot_migration_active_tasks") != null;
+        boolean redis = (info != null && info.get("cluster_slot_migration_active_tasks") != null)
+                || (isNodesText(format()) && view.nodes().stream().allMatch(node -> node.busPort() < 0));
         return observation.usage().getOrDefault("server", redis ? "redis" : "");
     }
 

@@ -8,6 +8,7 @@ import io.clusterwire.nodes.internal.check.facts.FindingCopy;
 import io.clusterwire.nodes.internal.check.facts.ViewFacts;
 import io.clusterwire.slot.NodeId;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Adds the details that select the advice for an unreachable node. They depend on all views of the cluster. */
@@ -36,6 +37,20 @@ public final class FailureDetails {
         return count > 0 && finding.details().containsKey(Details.REPLIED)
                 ? FindingCopy.withDetail(finding, Details.ADDRESS_UNKNOWN, count)
                 : finding;
+    }
+
+    /** Adds {@link Details#LACKS_PRIMARY} if a finding is about a failed replica without a healthy primary. */
+    public static Finding noteLackingPrimary(Finding finding, ViewFacts facts) {
+        if (!finding.code().equals(Finding.FAILED_MEMBER) || finding.nodes().isEmpty()) {
+            return finding;
+        }
+        ClusterNode node = facts.view.node(finding.nodes().get(0)).orElseThrow();
+        Optional<ClusterNode> primary =
+                Optional.ofNullable(ViewFacts.primaryId(node)).flatMap(facts.view::node);
+        return node.role() != NodeRole.REPLICA
+                        || primary.filter(ViewFacts::isHealthy).isPresent()
+                ? finding
+                : FindingCopy.withDetail(finding, Details.LACKS_PRIMARY, primary.isPresent() ? "down" : "unknown");
     }
 
     /** Adds {@link Finding#DETAIL_RESTART_RISK} if a finding is about a primary that may have been replaced. */
