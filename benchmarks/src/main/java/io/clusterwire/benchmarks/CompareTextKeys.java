@@ -47,7 +47,7 @@ public final class CompareTextKeys {
             System.err.println("usage: text-keys.sh [ROUNDS [JVMS]], where both are positive numbers");
             System.exit(1);
         }
-        String rounds = args.length > 0 ? args[0] : "30";
+        String rounds = args.length > 0 ? args[0] : "12";
         int jvms = args.length > 1 ? Integer.parseInt(args[1]) : 3;
         List<Column> hashing = new ArrayList<>();
         List<Column> writing = new ArrayList<>();

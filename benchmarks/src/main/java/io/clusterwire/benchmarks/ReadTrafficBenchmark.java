@@ -38,7 +38,6 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.NullUnmarked;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
-import org.openjdk.jmh.annotations.TearDown;
 import redis.clients.jedis.BuilderFactory;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.util.RedisInputStream;
@@ -83,16 +82,16 @@ public class ReadTrafficBenchmark extends TrafficTiming {
 
     private static final Object[] NO_RESULTS = {};
 
+    /** JMH sets up the state again for each turn, and creating an input takes longer than a turn. */
+    private static final Map<List<String>, TrafficBuffers> INPUTS = new HashMap<>();
+
     /** Passes over one reply; null if the kind has results. */
     private Consumer<ByteBuf> inPlace;
 
     private Result result;
     private ReplyDecoder<?> decoder;
-    private InputBuffers input;
-    /** The length of each batch, for the libraries that read all bytes that they get. */
-    private final List<Integer> batches = new ArrayList<>();
+    private TrafficBuffers input;
 
-    private int batch;
     private final RespReader typed = new RespReader();
     private final RespValueReader values = new RespValueReader(push -> {});
     private RedisInputStream jedis;
@@ -108,17 +107,9 @@ public class ReadTrafficBenchmark extends TrafficTiming {
 
     @Override
     void prepare(String work) {
-        byte[] replies = new Traffic().replies(work);
-        input = new InputBuffers(buffer, replies);
-        jedis = new RedisInputStream(input.stream(Integer.MAX_VALUE));
-        ByteBuf in = input.next();
-        while (in.isReadable()) {
-            int start = in.readerIndex();
-            for (int i = 0; i < BATCH; i++) {
-                typed.skip(in);
-            }
-            batches.add(in.readerIndex() - start);
-        }
+        input = INPUTS.computeIfAbsent(
+                List.of(buffer, work), key -> TrafficBuffers.of(buffer, new Traffic().replies(work)));
+        jedis = new RedisInputStream(input.stream());
         result = switch (work) {
             case "status" -> Result.STATUS;
             case "integer" -> Result.LONG;
@@ -151,21 +142,9 @@ public class ReadTrafficBenchmark extends TrafficTiming {
         };
     }
 
-    @TearDown
-    public void release() {
-        input.release();
-    }
-
-    /** Starts the next batch, and after the last one the first. Each method reads the input from its start. */
-    private ByteBuf nextBatch() {
-        batch = batch == batches.size() ? 1 : batch + 1;
-        return batch == 1 ? input.next() : input.current();
-    }
-
     @Override
     void rewind() {
-        batch = 0;
-        jedis = new RedisInputStream(input.stream(Integer.MAX_VALUE));
+        input.rewind();
     }
 
     int position() {
@@ -174,7 +153,7 @@ public class ReadTrafficBenchmark extends TrafficTiming {
 
     @Benchmark
     public Object[] ours() {
-        ByteBuf in = nextBatch();
+        ByteBuf in = input.next();
         if (inPlace != null) {
             for (int i = 0; i < BATCH; i++) {
                 inPlace.accept(in);
@@ -190,7 +169,7 @@ public class ReadTrafficBenchmark extends TrafficTiming {
 
     @Benchmark
     public Object[] jedis() {
-        nextBatch();
+        input.next();
         Object[] results = new Object[BATCH];
         for (int i = 0; i < BATCH; i++) {
             Object reply = Protocol.read(jedis);
@@ -210,7 +189,7 @@ public class ReadTrafficBenchmark extends TrafficTiming {
 
     @Benchmark
     public Object[] lettuce() {
-        ByteBuf in = nextBatch();
+        ByteBuf in = input.next();
         Object[] results = new Object[BATCH];
         for (int i = 0; i < BATCH; i++) {
             CommandOutput<?, ?, ?> output = switch (result) {
@@ -235,8 +214,8 @@ public class ReadTrafficBenchmark extends TrafficTiming {
 
     @Benchmark
     public Object[] vertx() {
-        ByteBuf in = nextBatch();
-        byte[] copy = new byte[batches.get(batch - 1)];
+        ByteBuf in = input.next();
+        byte[] copy = new byte[in.readableBytes()];
         in.readBytes(copy);
         vertx.expect(BATCH);
         vertx.read(copy);
@@ -263,8 +242,8 @@ public class ReadTrafficBenchmark extends TrafficTiming {
     /** Its messages are slices of the input, so it copies every string of the kind {@code value} too. */
     @Benchmark
     public Object[] nettyCodecRedis() {
-        ByteBuf in = nextBatch();
-        netty.writeInbound(in.readRetainedSlice(batches.get(batch - 1)));
+        ByteBuf in = input.next();
+        netty.writeInbound(in.readRetainedSlice(in.readableBytes()));
         Object[] results = new Object[BATCH];
         for (int i = 0; i < BATCH; i++) {
             Object reply = netty.readInbound();

@@ -20,7 +20,7 @@ enum TextKey {
     EMOJI("1 to 3 emoji within ASCII", false);
 
     /** Too many keys for a processor to learn their branches. */
-    static final int COUNT = 8192;
+    static final int COUNT = 32_768;
 
     final String label;
     final boolean ascii;

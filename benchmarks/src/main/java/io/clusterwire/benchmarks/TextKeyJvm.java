@@ -6,7 +6,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufOutputStream;
 import io.netty.util.AsciiString;
-import io.netty.util.ResourceLeakDetector;
 import io.vertx.redis.client.impl.ZModem;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -45,9 +44,8 @@ final class TextKeyJvm {
     }
 
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
-    private static final int PASSES = 2;
 
-    private final ByteBuf buffer = ByteBufAllocator.DEFAULT.directBuffer(2 << 20);
+    private final ByteBuf buffer = ByteBufAllocator.DEFAULT.directBuffer(8 << 20);
     private final RespWriter writer = new RespWriter().wrap(buffer);
     private final RedisOutputStream stream = new RedisOutputStream(new ByteBufOutputStream(buffer));
 
@@ -65,7 +63,6 @@ final class TextKeyJvm {
 
     /** Reports the ratio of hashing for each kind, then those of writing. The arguments are a use and the rounds. */
     public static void main(String[] args) throws IOException {
-        ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
         TextKeyJvm jvm = new TextKeyJvm();
         Arrays.stream(jvm.measure(Use.valueOf(args[0]), Integer.parseInt(args[1])))
                 .forEach(Ratios::report);
@@ -118,9 +115,7 @@ final class TextKeyJvm {
             Work work = libraries.get(library);
             results[library] = work.run(keys);
             long start = THREADS.getCurrentThreadCpuTime();
-            for (int pass = 0; pass < PASSES; pass++) {
-                results[library] += work.run(keys);
-            }
+            results[library] += work.run(keys);
             times[library] = THREADS.getCurrentThreadCpuTime() - start;
         }
         if (Arrays.stream(results).distinct().count() > 1) {

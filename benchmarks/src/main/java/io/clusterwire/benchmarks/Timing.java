@@ -9,7 +9,7 @@ import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** How JMH measures. Netty's leak detector is off, as in a tuned application: its stack traces would count against the peers that allocate buffers. */
+/** How JMH measures. Netty has its default settings, so its leak detector is on. */
 @NullMarked
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -17,5 +17,5 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 8, time = 150, timeUnit = TimeUnit.MILLISECONDS)
 @Fork(
         value = 2,
-        jvmArgsPrepend = {"-Xms256m", "-Xmx256m", "-XX:+AlwaysPreTouch", "-Dio.netty.leakDetection.level=disabled"})
+        jvmArgsPrepend = {"-Xms256m", "-Xmx256m", "-XX:+AlwaysPreTouch"})
 public abstract class Timing {}

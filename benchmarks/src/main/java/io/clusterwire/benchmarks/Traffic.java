@@ -1,9 +1,7 @@
 package io.clusterwire.benchmarks;
 
-import io.clusterwire.resp.RespWriter;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import java.util.Random;
 import org.jspecify.annotations.NullMarked;
 
@@ -13,54 +11,72 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class Traffic {
-    private static final int MANY = 4096;
+    private static final int MANY = 32_768;
     private static final String[] STATUSES = {"OK", "OK", "OK", "OK", "OK", "OK", "QUEUED", "PONG"};
 
     private final Random random = new Random(1);
 
-    /** Returns a multiple of {@link TrafficTiming#BATCH} replies of a kind. */
-    byte[] replies(String kind) {
-        ByteBuf out = Unpooled.buffer();
-        RespWriter writer = new RespWriter().wrap(out);
-        for (int i = 0; i < count(kind); i++) {
-            reply(kind, writer);
+    /** Returns batches of {@link TrafficTiming#BATCH} replies of a kind. A writer would affect the compiled code. */
+    byte[][] replies(String kind) {
+        byte[][] batches = new byte[count(kind) / TrafficTiming.BATCH][];
+        for (int batch = 0; batch < batches.length; batch++) {
+            StringBuilder out = new StringBuilder();
+            for (int i = 0; i < TrafficTiming.BATCH; i++) {
+                reply(kind, out);
+            }
+            batches[batch] = out.toString().getBytes(US_ASCII);
         }
-        return ByteBufUtil.getBytes(out);
+        return batches;
     }
 
+    /** There are fewer long messages, or the benchmark would measure the speed of the main memory. */
     private static int count(String kind) {
         return switch (kind) {
-            case "large" -> TrafficTiming.BATCH;
+            case "large" -> 4 * TrafficTiming.BATCH;
             case "ascii", "chinese", "mediumBytes" -> MANY / 16;
             default -> MANY;
         };
     }
 
-    private void reply(String kind, RespWriter writer) {
+    private void reply(String kind, StringBuilder out) {
         switch (kind) {
-            case "status" -> writer.simpleString(STATUSES[random.nextInt(STATUSES.length)]);
-            case "integer" -> writer.integer((long) Math.pow(10, 7 * random.nextDouble()));
-            case "bytes", "string" -> writer.bulkString(ascii(4, 200));
-            case "large" -> writer.bulkString(ascii(50_000, 150_000));
+            case "status" -> line(out, '+', STATUSES[random.nextInt(STATUSES.length)]);
+            case "integer" -> line(out, ':', (long) Math.pow(10, 7 * random.nextDouble()));
+            case "bytes", "string" -> bulk(out, ascii(4, 200));
+            case "large" -> bulk(out, ascii(50_000, 150_000));
             case "list" -> {
                 int size = random.nextInt(5, 16);
-                writer.array(size);
+                line(out, '*', size);
                 for (int i = 0; i < size; i++) {
-                    writer.bulkString(ascii(4, 40));
+                    bulk(out, ascii(4, 40));
                 }
             }
             case "map" -> {
                 int size = random.nextInt(4, 13);
-                writer.map(size);
+                line(out, '*', 2 * size);
                 for (int i = 0; i < size; i++) {
-                    writer.bulkString(ascii(3, 12) + i).bulkString(ascii(4, 40));
+                    bulk(out, ascii(3, 12) + i);
+                    bulk(out, ascii(4, 40));
                 }
             }
-            case "scan" -> reply("list", writer.array(2).bulkString("" + random.nextInt(1 << 20)));
+            case "scan" -> {
+                line(out, '*', 2);
+                bulk(out, "" + random.nextInt(1 << 20));
+                reply("list", out);
+            }
             case "value", "skip", "itemLength", "tokens" ->
-                reply(new String[] {"status", "integer", "bytes", "list"}[random.nextInt(4)], writer);
+                reply(new String[] {"status", "integer", "bytes", "list"}[random.nextInt(4)], out);
             default -> throw new IllegalArgumentException("kind of reply: " + kind);
         }
+    }
+
+    private static void line(StringBuilder out, char type, Object content) {
+        out.append(type).append(content).append("\r\n");
+    }
+
+    private static void bulk(StringBuilder out, String text) {
+        line(out, '$', text.length());
+        out.append(text).append("\r\n");
     }
 
     /** Returns the arguments of a multiple of {@link TrafficTiming#BATCH} commands of a kind, without the names. */

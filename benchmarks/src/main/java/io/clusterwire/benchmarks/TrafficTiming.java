@@ -1,6 +1,5 @@
 package io.clusterwire.benchmarks;
 
-import io.netty.util.ResourceLeakDetector;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,8 +39,9 @@ public abstract class TrafficTiming {
 
     private static boolean isWarm;
 
-    @Param({"heap", "direct"})
-    public String buffer = "heap";
+    /** The mix of {@link TrafficBuffers}. Give each mix a JVM of its own, as {@code quick.sh} does. */
+    @Param({"direct", "client"})
+    public String buffer = "client";
 
     /** Creates the input of one kind of work. */
     abstract void prepare(String work);
@@ -56,18 +56,16 @@ public abstract class TrafficTiming {
     @Setup
     public void warmUpAndPrepare() throws Exception {
         if (!isWarm) {
-            ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
             warmUp();
             isWarm = true;
         }
         prepare(kind());
     }
 
-    private static void warmUp() throws Exception {
+    private void warmUp() throws Exception {
         List<Work> all = new ArrayList<>();
         for (Class<? extends TrafficTiming> type : List.of(ReadTrafficBenchmark.class, WriteTrafficBenchmark.class)) {
             for (String kind : choices(type, "kind")) {
-                for (String buffer : choices(type, "buffer")) {
                     TrafficTiming state = type.getConstructor().newInstance();
                     state.buffer = buffer;
                     state.prepare(kind);
@@ -76,12 +74,10 @@ public abstract class TrafficTiming {
                             all.add(new Work(state, method));
                         }
                     }
-                }
             }
         }
         for (int round = 1; round <= ROUNDS; round++) {
             for (Work work : all) {
-                work.state.rewind();
                 // The first slices are short, so that the profiles have seen every kind when the compiler starts.
                 long end = System.nanoTime() + SLICE_NANOS * round / ROUNDS;
                 do {

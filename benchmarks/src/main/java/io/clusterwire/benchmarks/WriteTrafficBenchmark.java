@@ -9,7 +9,6 @@ import io.lettuce.core.output.StatusOutput;
 import io.lettuce.core.protocol.CommandArgs;
 import io.lettuce.core.protocol.CommandType;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.redis.ArrayRedisMessage;
 import io.netty.handler.codec.redis.FullBulkStringRedisMessage;
@@ -21,27 +20,36 @@ import io.vertx.redis.client.impl.RequestImpl;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullUnmarked;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
-import org.openjdk.jmh.annotations.TearDown;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.args.Rawable;
 import redis.clients.jedis.util.RedisOutputStream;
 
 /**
- * Writes the commands of {@link Traffic} into a buffer that is large enough. The arguments are arrays in the kinds
+ * Writes the commands of {@link Traffic} into buffers that are large enough. The arguments are arrays in the kinds
  * that end in {@code Bytes}, and strings in the others. Other libraries also create the objects that their callers need
  * for each command. Jedis flushes once for a batch, as in a pipeline.
  */
 @NullUnmarked
 public class WriteTrafficBenchmark extends TrafficTiming {
-    private static final int CAPACITY = 4 << 20;
+    /** At least the bytes that RESP adds to an argument, and the name of its command. */
+    private static final int FRAMING = 24;
+
     private static final byte[] GET = "GET".getBytes(UTF_8);
     private static final byte[] SET = "SET".getBytes(UTF_8);
+
+    /** JMH sets up the state again for each turn, and creating an input takes longer than a turn. */
+    private static final Map<List<String>, Input> INPUTS = new HashMap<>();
+
+    @SuppressWarnings("ArrayRecordComponent") // It is never compared.
+    private record Input(String[][] commands, byte[][][] encodedCommands, TrafficBuffers buffers) {}
 
     @Param({"get", "set", "ascii", "chinese", "large", "getBytes", "setBytes", "mediumBytes"})
     public String kind;
@@ -51,6 +59,7 @@ public class WriteTrafficBenchmark extends TrafficTiming {
     private String[][] commands;
     private byte[][][] encodedCommands;
     private int next;
+    private TrafficBuffers buffers;
     private ByteBuf out;
     private final RespWriter writer = new RespWriter();
     private final NettyEncoder netty = new NettyEncoder();
@@ -75,39 +84,47 @@ public class WriteTrafficBenchmark extends TrafficTiming {
     void prepare(String work) {
         isGet = work.startsWith("get");
         isBytes = work.endsWith("Bytes");
-        commands = new Traffic().arguments(work);
-        if (isBytes) {
-            encodedCommands =
-                    Stream.of(commands).map(WriteTrafficBenchmark::encode).toArray(byte[][][]::new);
+        Input input = INPUTS.computeIfAbsent(List.of(buffer, work), key -> input(work));
+        commands = input.commands;
+        encodedCommands = input.encodedCommands;
+        buffers = input.buffers;
+        rewind();
+    }
+
+    private Input input(String work) {
+        String[][] texts = new Traffic().arguments(work);
+        byte[][][] encoded = Stream.of(texts).map(WriteTrafficBenchmark::encode).toArray(byte[][][]::new);
+        int[] lengths = new int[texts.length / BATCH];
+        for (int i = 0; i < encoded.length; i++) {
+            for (byte[] argument : encoded[i]) {
+                lengths[i / BATCH] += argument.length + FRAMING;
+            }
         }
-        out = buffer.equals("heap") ? Unpooled.buffer(CAPACITY) : ByteBufAllocator.DEFAULT.directBuffer(CAPACITY);
+        return new Input(isBytes ? null : texts, isBytes ? encoded : null, new TrafficBuffers(buffer, lengths));
     }
 
     private static byte[][] encode(String[] arguments) {
         return Stream.of(arguments).map(text -> text.getBytes(UTF_8)).toArray(byte[][]::new);
     }
 
-    @TearDown
-    public void release() {
-        out.release();
-    }
-
     @Override
     void rewind() {
         next = 0;
+        buffers.rewind();
+    }
+
+    /** Starts the next batch in an empty buffer. */
+    private void nextBatch() {
+        out = buffers.next().clear();
+        next = next == (isBytes ? encodedCommands.length : commands.length) ? 0 : next;
     }
 
     private String[] nextArguments() {
-        return commands[nextIndex()];
+        return commands[next++];
     }
 
     private byte[][] nextBytes() {
-        return encodedCommands[nextIndex()];
-    }
-
-    private int nextIndex() {
-        next = next == commands.length ? 1 : next + 1;
-        return next - 1;
+        return encodedCommands[next++];
     }
 
     @Benchmark
@@ -116,7 +133,8 @@ public class WriteTrafficBenchmark extends TrafficTiming {
     }
 
     private ByteBuf oursFromBytes() {
-        writer.wrap(out.clear());
+        nextBatch();
+        writer.wrap(out);
         for (int i = 0; i < BATCH; i++) {
             byte[][] arguments = nextBytes();
             writer.command(1 + arguments.length).argument(isGet ? GET : SET);
@@ -128,7 +146,8 @@ public class WriteTrafficBenchmark extends TrafficTiming {
     }
 
     private ByteBuf oursFromText() {
-        writer.wrap(out.clear());
+        nextBatch();
+        writer.wrap(out);
         for (int i = 0; i < BATCH; i++) {
             String[] arguments = nextArguments();
             writer.command(1 + arguments.length).argument(isGet ? "GET" : "SET");
@@ -145,7 +164,7 @@ public class WriteTrafficBenchmark extends TrafficTiming {
     }
 
     private ByteBuf jedisFromBytes() throws IOException {
-        out.clear();
+        nextBatch();
         for (int i = 0; i < BATCH; i++) {
             CommandArguments command = new CommandArguments(isGet ? Protocol.Command.GET : Protocol.Command.SET);
             for (byte[] argument : nextBytes()) {
@@ -159,7 +178,7 @@ public class WriteTrafficBenchmark extends TrafficTiming {
     }
 
     private ByteBuf jedisFromText() throws IOException {
-        out.clear();
+        nextBatch();
         for (int i = 0; i < BATCH; i++) {
             CommandArguments command = new CommandArguments(isGet ? Protocol.Command.GET : Protocol.Command.SET);
             for (String argument : nextArguments()) {
@@ -177,7 +196,7 @@ public class WriteTrafficBenchmark extends TrafficTiming {
     }
 
     private ByteBuf lettuceFromBytes() {
-        out.clear();
+        nextBatch();
         for (int i = 0; i < BATCH; i++) {
             CommandArgs<byte[], byte[]> arguments = new CommandArgs<>(ByteArrayCodec.INSTANCE);
             for (byte[] argument : nextBytes()) {
@@ -191,7 +210,7 @@ public class WriteTrafficBenchmark extends TrafficTiming {
     }
 
     private ByteBuf lettuceFromText() {
-        out.clear();
+        nextBatch();
         for (int i = 0; i < BATCH; i++) {
             CommandArgs<String, String> arguments = new CommandArgs<>(StringCodec.UTF8);
             for (String argument : nextArguments()) {
@@ -210,7 +229,7 @@ public class WriteTrafficBenchmark extends TrafficTiming {
     }
 
     private ByteBuf vertxFromBytes() {
-        out.clear();
+        nextBatch();
         for (int i = 0; i < BATCH; i++) {
             Request request = Request.cmd(isGet ? Command.GET : Command.SET);
             for (byte[] argument : nextBytes()) {
@@ -222,7 +241,7 @@ public class WriteTrafficBenchmark extends TrafficTiming {
     }
 
     private ByteBuf vertxFromText() {
-        out.clear();
+        nextBatch();
         for (int i = 0; i < BATCH; i++) {
             Request request = Request.cmd(isGet ? Command.GET : Command.SET);
             for (String argument : nextArguments()) {
@@ -239,7 +258,7 @@ public class WriteTrafficBenchmark extends TrafficTiming {
     }
 
     private ByteBuf nettyCodecRedisFromBytes() {
-        out.clear();
+        nextBatch();
         for (int i = 0; i < BATCH; i++) {
             byte[][] arguments = nextBytes();
             List<RedisMessage> children = new ArrayList<>(1 + arguments.length);
@@ -253,7 +272,7 @@ public class WriteTrafficBenchmark extends TrafficTiming {
     }
 
     private ByteBuf nettyCodecRedisFromText() {
-        out.clear();
+        nextBatch();
         for (int i = 0; i < BATCH; i++) {
             String[] arguments = nextArguments();
             List<RedisMessage> children = new ArrayList<>(1 + arguments.length);

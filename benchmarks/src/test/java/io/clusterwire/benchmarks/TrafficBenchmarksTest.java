@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** All contestants of the traffic benchmarks do the same work. */
@@ -15,6 +16,7 @@ class TrafficBenchmarksTest {
         for (String kind : TrafficTiming.choices(ReadTrafficBenchmark.class, "kind")) {
             ReadTrafficBenchmark benchmark = new ReadTrafficBenchmark();
             benchmark.prepare(kind);
+            benchmark.rewind();
             Object[] ours = benchmark.ours();
             int position = benchmark.position();
             benchmark.rewind();
@@ -36,6 +38,12 @@ class TrafficBenchmarksTest {
     }
 
     @Test
+    void shouldGiveAClientThreeHeapBuffersInTen() {
+        TrafficBuffers buffers = new TrafficBuffers("client", new int[100]);
+        assertThat(Stream.generate(buffers::next).limit(100).filter(ByteBuf::hasArray)).hasSize(30);
+    }
+
+    @Test
     void shouldWriteTheSameBytes() throws Exception {
         for (String kind : TrafficTiming.choices(WriteTrafficBenchmark.class, "kind")) {
             WriteTrafficBenchmark benchmark = new WriteTrafficBenchmark();
@@ -47,7 +55,6 @@ class TrafficBenchmarksTest {
                 // Vert.x writes the names of commands in lower case.
                 assertThat(peer.call().toString(ISO_8859_1)).as(kind).isEqualToIgnoringCase(ours);
             }
-            benchmark.release();
         }
     }
 }

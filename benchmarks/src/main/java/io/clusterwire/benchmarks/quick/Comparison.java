@@ -34,7 +34,7 @@ record Comparison(List<BenchmarkListEntry> methods, Map<String, String> paramete
     /** Keep this at 15 or more: turns of 1 ms understate the ratio of large writes by up to a third. */
     private static final int TURN_MILLIS = 20;
 
-    /** Before each turn, because JMH has created the input and the buffers again. */
+    /** Before each turn, because another library has used the caches. */
     private static final int WARM_UP_MILLIS = 10;
 
     /** Roughly what JMH takes to set up a turn and to report it. */

@@ -9,12 +9,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import org.openjdk.jmh.runner.RunnerException;
 
 /** The program of {@code quick.sh}: runs the selected benchmarks with JMH and compares them. */
@@ -96,13 +98,18 @@ public final class QuickRun {
         Thread interrupted =
                 new Thread(() -> out.print(QuickReport.pooling(scores).text()));
         Runtime.getRuntime().addShutdownHook(interrupted);
-        List<Comparison> shared =
-                comparisons.stream().filter(Comparison::sharesJvm).toList();
+        // The compiled code depends on the classes of buffers that a JVM has seen.
+        Collection<List<Comparison>> mixes = comparisons.stream()
+                .filter(Comparison::sharesJvm)
+                .collect(Collectors.groupingBy(each -> each.parameters().get("buffer")))
+                .values();
+        List<List<Comparison>> jvms = new ArrayList<>();
+        Collections.nCopies(SharedJvm.COUNT, mixes).forEach(jvms::addAll);
         List<Comparison> steps = new ArrayList<>();
-        Collections.nCopies(SharedJvm.COUNT, shared).forEach(steps::addAll);
+        jvms.forEach(steps::addAll);
         comparisons.stream().filter(comparison -> !comparison.sharesJvm()).forEach(steps::add);
         int step = 0;
-        while (step < SharedJvm.COUNT * shared.size()) {
+        for (List<Comparison> shared : jvms) {
             try (SharedJvm jvm = new SharedJvm()) {
                 for (Comparison comparison : shared) {
                     showProgress(steps, step++);

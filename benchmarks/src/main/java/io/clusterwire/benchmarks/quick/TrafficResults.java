@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** The results of the mixed traffic, as a table for heap and direct buffers and as charts for direct buffers. */
+/** The results of the mixed traffic, as a table for both mixes of buffers, and as charts for that of a client. */
 @NullMarked
 final class TrafficResults {
     /** Kinds that have a mean in common. */
@@ -28,8 +28,8 @@ final class TrafficResults {
         }
     }
 
-    /** The scores of a kind: ours, then those of all peers, fastest first. Heap buffers may not have been measured. */
-    private record Row(Kind kind, List<Score> heap, List<Score> direct) {}
+    /** The scores of a kind: ours, then those of all peers, fastest first. The mix {@code direct} may not have been measured. */
+    private record Row(Kind kind, List<Score> direct, List<Score> client) {}
 
     private static final List<Kind> KINDS = List.of(
             new Kind(Group.READING, "status", "read SET, a status"),
@@ -60,8 +60,8 @@ final class TrafficResults {
 
     TrafficResults(QuickReport report) {
         for (Kind kind : KINDS) {
-            Row row = new Row(kind, scores(report, kind, "heap"), scores(report, kind, "direct"));
-            if (row.direct.size() > 1) {
+            Row row = new Row(kind, scores(report, kind, "direct"), scores(report, kind, "client"));
+            if (row.client.size() > 1) {
                 rows.add(row);
             }
         }
@@ -81,34 +81,34 @@ final class TrafficResults {
         if (rows.isEmpty()) {
             return "";
         }
-        StringBuilder out = new StringBuilder("| work | ratio, heap | ratio, direct | fastest peer | our time |"
+        StringBuilder out = new StringBuilder("| work | ratio, pipeline | ratio, client | fastest peer | our time |"
                         + " bytes, ours | bytes, peer |\n")
                 .append("|---|---:|---:|---|---:|---:|---:|\n");
-        boolean hasHeap = rows.stream().allMatch(row -> row.heap.size() > 1);
+        boolean hasDirect = rows.stream().allMatch(row -> row.direct.size() > 1);
         for (Group group : Group.values()) {
             List<Row> members =
                     rows.stream().filter(row -> row.kind.group == group).toList();
-            members.forEach(row -> out.append(line(row, hasHeap)));
+            members.forEach(row -> out.append(line(row, hasDirect)));
             if (!members.isEmpty() && group != Group.READING_IN_PLACE) {
                 out.append(String.format(
                         Locale.ROOT,
                         "| **%s, geometric mean** | %s | %s | | | | |\n",
                         group.name().toLowerCase(Locale.ROOT),
-                        hasHeap ? mean(members, Row::heap) : "",
-                        mean(members, Row::direct)));
+                        hasDirect ? mean(members, Row::direct) : "",
+                        mean(members, Row::client)));
             }
         }
         return out.append('\n').toString();
     }
 
-    private static String line(Row row, boolean hasHeap) {
-        Score ours = row.direct.get(0);
-        Score peer = row.direct.get(1);
+    private static String line(Row row, boolean hasDirect) {
+        Score ours = row.client.get(0);
+        Score peer = row.client.get(1);
         return String.format(
                 Locale.ROOT,
                 "| %s | %s | %s | %s | %s | %s | %s |\n",
                 row.kind.label,
-                hasHeap ? row.heap.get(0).ratioText(row.heap.get(1)) : "",
+                hasDirect ? row.direct.get(0).ratioText(row.direct.get(1)) : "",
                 ours.ratioText(peer),
                 peer.peer().orElseThrow(),
                 MainResults.time(ours.nanoseconds()),
@@ -137,7 +137,7 @@ final class TrafficResults {
         Map<String, Map<String, List<Time>>> topics = new LinkedHashMap<>();
         rows.forEach(row -> topics.computeIfAbsent(
                         row.kind.isReading() ? "reading" : "writing", topic -> new LinkedHashMap<>())
-                .put(row.kind.label, MainResults.times(row.direct)));
+                .put(row.kind.label, MainResults.times(row.client)));
         return topics;
     }
 }

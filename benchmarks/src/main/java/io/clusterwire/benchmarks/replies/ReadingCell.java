@@ -33,7 +33,7 @@ final class ReadingCell {
     private final ReplyDecoder<?> decoder;
     private final int count;
     private final int length;
-    private final ByteBuf in;
+    private ByteBuf in;
     private final @Nullable LoopbackSender sender;
 
     private final RespReader reader = new RespReader();
@@ -48,11 +48,20 @@ final class ReadingCell {
         length = replies.bytes().length;
         in = arrival == Arrival.DIRECT_WHOLE || arrival == Arrival.DIRECT_PIECES
                 ? ByteBufAllocator.DEFAULT.directBuffer(length).writeBytes(replies.bytes())
-                : Unpooled.wrappedBuffer(replies.bytes());
+                : Unpooled.buffer(length).writeBytes(replies.bytes());
         sender = arrival == Arrival.SOCKET ? new LoopbackSender(replies.bytes()) : null;
         InputStream source = sender == null ? new Source() : sender.input();
         stream = new ReplyStream(source).largeReads(kind.variant() == ReplyKind.Variant.LARGE_READS);
         jedis = new RedisInputStream(source);
+    }
+
+    /** Moves the replies of a direct buffer to a new one. Netty's leak detector wraps one in 128 of these. */
+    void renewBuffer() {
+        if (in.isDirect()) {
+            ByteBuf old = in;
+            in = ByteBufAllocator.DEFAULT.directBuffer(length).writeBytes(old, 0, length);
+            old.release();
+        }
     }
 
     void ours(Consumer<@Nullable Object> results) throws IOException {

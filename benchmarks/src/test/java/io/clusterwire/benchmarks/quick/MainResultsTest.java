@@ -40,8 +40,8 @@ class MainResultsTest {
 
     @Test
     void givesTheGeometricMeanOfTheTraffic() {
-        for (String parameters : List.of("heap,kind=get", "direct,kind=get", "heap,kind=set", "direct,kind=set")) {
-            measured("WriteTrafficBenchmark.ours", "buffer=" + parameters, parameters.equals("heap,kind=set") ? 5 : 20);
+        for (String parameters : List.of("direct,kind=get", "client,kind=get", "direct,kind=set", "client,kind=set")) {
+            measured("WriteTrafficBenchmark.ours", "buffer=" + parameters, parameters.equals("direct,kind=set") ? 5 : 20);
             measured("WriteTrafficBenchmark.jedis", "buffer=" + parameters, 40);
         }
 
@@ -53,11 +53,11 @@ class MainResultsTest {
     @Test
     void takesTheMeansOfReadingAndWritingSeparatelyAndFromEqualWorkOnly() {
         for (String kind : List.of("scan", "bytes", "skip", "itemLength", "tokens")) {
-            measured("ReadTrafficBenchmark.ours", "buffer=direct,kind=" + kind, kind.equals("bytes") ? 40 : 10);
-            measured("ReadTrafficBenchmark.jedis", "buffer=direct,kind=" + kind, 40);
+            measured("ReadTrafficBenchmark.ours", "buffer=client,kind=" + kind, kind.equals("bytes") ? 40 : 10);
+            measured("ReadTrafficBenchmark.jedis", "buffer=client,kind=" + kind, 40);
         }
-        measured("WriteTrafficBenchmark.ours", "buffer=direct,kind=get", 5);
-        measured("WriteTrafficBenchmark.jedis", "buffer=direct,kind=get", 40);
+        measured("WriteTrafficBenchmark.ours", "buffer=client,kind=get", 5);
+        measured("WriteTrafficBenchmark.jedis", "buffer=client,kind=get", 40);
 
         assertThat(new MainResults(report).markdown())
                 .containsSubsequence(
@@ -67,9 +67,9 @@ class MainResultsTest {
     }
 
     @Test
-    void showsTrafficThatWasMeasuredOnlyWithDirectBuffers() {
-        measured("ReadTrafficBenchmark.ours", "buffer=direct,kind=scan", 20);
-        measured("ReadTrafficBenchmark.jedis", "buffer=direct,kind=scan", 40);
+    void showsTrafficThatWasMeasuredOnlyWithTheMixOfAClient() {
+        measured("ReadTrafficBenchmark.ours", "buffer=client,kind=scan", 20);
+        measured("ReadTrafficBenchmark.jedis", "buffer=client,kind=scan", 40);
 
         assertThat(new MainResults(report).markdown()).contains("| read SCAN, 5 to 15 keys |  | 2.0 ± 0.4 | Jedis |");
     }
