@@ -70,7 +70,7 @@ record NodeFacts(SlotSet slots, int stamp) {
                         : cluster.shard(nodes, node).primary());
         reader.begin(draft);
         try {
-            reader.read(reply.bytes());
+            reader.read(reply.copy());
         } catch (TopologyException | RespException e) {
             return null;
         }
