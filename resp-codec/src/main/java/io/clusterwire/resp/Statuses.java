@@ -19,10 +19,16 @@ final class Statuses {
                     text -> ArrayLines.word(RespText.simple("+" + text + "\r").bytes(), 0))
             .toArray();
 
+    /** The commonest status has its own test, which saves a twentieth ({@code ReadTrafficBenchmark}). */
+    private static final int OK = (int) WORDS[0];
+
     private Statuses() {}
 
     /** {@return the number of the status that a word starts with, up to its CR; -1 if it is none of them} */
     static int find(long word) {
+        if ((int) word == OK) {
+            return 0;
+        }
         long line = ArrayLines.upToControl(word);
         int status = 0;
         while (WORDS[status] != line) {
