@@ -14,8 +14,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterwire.testing.BufferShape;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +30,20 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class StringCopierTest {
     private final RespReader reader = new RespReader();
+
+    @ParameterizedTest
+    @EnumSource(names = {"HEAP", "DIRECT", "HEAP_SLICE", "DIRECT_SLICE"})
+    void shouldCopyEachByteOfAnArrayOfEachLength(BufferShape shape) {
+        byte[] all = new byte[2 * StringCopier.LONGEST];
+        new Random(1).nextBytes(all);
+        for (int length = 0; length <= all.length; length++) {
+            byte[] payload = Arrays.copyOf(all, length);
+            ByteBuf in = shape.of(bulk(new String(payload, ISO_8859_1)).getBytes(ISO_8859_1));
+            assertThat(reader.read(in, BYTES)).isEqualTo(payload);
+            assertThat(in.isReadable()).isFalse();
+            in.release();
+        }
+    }
 
     @ParameterizedTest
     @EnumSource(names = {"HEAP", "DIRECT", "HEAP_SLICE", "DIRECT_SLICE"})

@@ -67,6 +67,11 @@ class RespRequestDecoderTest {
                 assertThat(limited.seen).hasSize(3).startsWith(PING, PING);
                 assertError(limited.seen.get(2), Kind.BULK, 28);
             }
+            try (Pipeline limited = new Pipeline(new RespRequestDecoder(RespLimits.DEFAULT.withReply(14)))) {
+                limited.receive("*1\r\n$4\r\nPING\r\n".repeat(2) + fifteenBytes, piece);
+                assertThat(limited.seen).hasSize(3).startsWith(PING, PING);
+                assertError(limited.seen.get(2), Kind.LIMIT_REPLY, 28);
+            }
         }
     }
 
