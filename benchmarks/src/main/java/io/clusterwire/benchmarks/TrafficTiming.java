@@ -66,14 +66,14 @@ public abstract class TrafficTiming {
         List<Work> all = new ArrayList<>();
         for (Class<? extends TrafficTiming> type : List.of(ReadTrafficBenchmark.class, WriteTrafficBenchmark.class)) {
             for (String kind : choices(type, "kind")) {
-                    TrafficTiming state = type.getConstructor().newInstance();
-                    state.buffer = buffer;
-                    state.prepare(kind);
-                    for (Method method : type.getMethods()) {
-                        if (method.isAnnotationPresent(Benchmark.class)) {
-                            all.add(new Work(state, method));
-                        }
+                TrafficTiming state = type.getConstructor().newInstance();
+                state.buffer = buffer;
+                state.prepare(kind);
+                for (Method method : type.getMethods()) {
+                    if (method.isAnnotationPresent(Benchmark.class)) {
+                        all.add(new Work(state, method));
                     }
+                }
             }
         }
         for (int round = 1; round <= ROUNDS; round++) {

@@ -40,7 +40,8 @@ class TrafficBenchmarksTest {
     @Test
     void shouldGiveAClientThreeHeapBuffersInTen() {
         TrafficBuffers buffers = new TrafficBuffers("client", new int[100]);
-        assertThat(Stream.generate(buffers::next).limit(100).filter(ByteBuf::hasArray)).hasSize(30);
+        assertThat(Stream.generate(buffers::next).limit(100).filter(ByteBuf::hasArray))
+                .hasSize(30);
     }
 
     @Test

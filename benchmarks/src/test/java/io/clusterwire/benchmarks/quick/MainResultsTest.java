@@ -41,7 +41,10 @@ class MainResultsTest {
     @Test
     void givesTheGeometricMeanOfTheTraffic() {
         for (String parameters : List.of("direct,kind=get", "client,kind=get", "direct,kind=set", "client,kind=set")) {
-            measured("WriteTrafficBenchmark.ours", "buffer=" + parameters, parameters.equals("direct,kind=set") ? 5 : 20);
+            measured(
+                    "WriteTrafficBenchmark.ours",
+                    "buffer=" + parameters,
+                    parameters.equals("direct,kind=set") ? 5 : 20);
             measured("WriteTrafficBenchmark.jedis", "buffer=" + parameters, 40);
         }
 
