@@ -176,12 +176,12 @@ public final class GroupCheck {
         boolean redis = group.current.stream().anyMatch(facts -> facts.server().equals("redis"))
                 && group.current.stream().noneMatch(facts -> facts.server().equals("valkey"));
         Map<ViewFacts, ViewFacts> healthyLater = TroubleCheck.healthyLater(group.views);
+        FailureDetails details = new FailureDetails(group.current);
         found.forEach((facts, findings) -> {
             for (Finding finding : repairs.addTo(facts, findings.sorted())) {
-                Finding noted =
-                        redis ? finding : FailureDetails.noteRestartRisk(finding, facts, group.current, replied);
+                Finding noted = redis ? finding : details.noteRestartRisk(finding, facts, replied);
                 noted = FailureDetails.noteLackingPrimary(noted, facts);
-                noted = FailureDetails.noteSuccessor(noted, facts, group.current);
+                noted = details.noteSuccessor(noted, facts);
                 noted = TroubleCheck.noteLaterReply(noted, healthyLater.get(facts));
                 checks.add(FailureDetails.noteReplies(
                         named ? FindingCopy.withDetail(noted, Finding.DETAIL_VIEW, facts.name) : noted, replied));
