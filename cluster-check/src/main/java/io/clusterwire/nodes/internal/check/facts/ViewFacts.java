@@ -402,7 +402,9 @@ public final class ViewFacts {
     public String server() {
         ClusterInfo info = info();
         boolean redis = (info != null && info.get("cluster_slot_migration_active_tasks") != null)
-                || (isNodesText(format()) && view.nodes().stream().allMatch(node -> node.busPort() < 0));
+                || (isNodesText(format())
+                        && !view.nodes().isEmpty()
+                        && view.nodes().stream().allMatch(node -> node.busPort() < 0));
         return observation.usage().getOrDefault("server", redis ? "redis" : "");
     }
 
