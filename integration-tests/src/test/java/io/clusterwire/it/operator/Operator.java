@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterwire.cli.console.Terminal;
 import io.clusterwire.cli.nodes.NodesCommand;
 import io.clusterwire.it.support.LiveServers;
-import io.clusterwire.it.support.PlainTerminal;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotHash;
@@ -176,7 +175,7 @@ final class Operator implements AutoCloseable {
     /** Runs {@code clusterwire nodes} on the last dump. */
     String nodes(String arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Terminal terminal = PlainTerminal.of(
+        Terminal terminal = Terminal.plain(
                 new ByteArrayInputStream(dump.getBytes(StandardCharsets.UTF_8)), out, OutputStream.nullOutputStream());
         int status = NodesCommand.of(terminal)
                 .execute(Stream.concat(Stream.of(arguments.split(" ")), Stream.of("--cli", cli))
