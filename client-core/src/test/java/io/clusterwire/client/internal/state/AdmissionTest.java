@@ -137,6 +137,17 @@ class AdmissionTest {
                 .isEqualTo(Reason.OVERLOAD);
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, 50000", "true, 10000"})
+    void letsANodeExceedItsLimitOnlyByDefault(boolean isGiven, int most) {
+        ClientOptions usual = ClientOptions.DEFAULT;
+        start(isGiven ? usual.withLoad(usual.calls(), usual.callsPerNode(), usual.bytes()) : usual, "A");
+        node("A").countCalls(most - 1);
+        assertThat(admission.overload(1, 1, node("A"), node("A"))).isNull();
+        node("A").countCalls(1);
+        assertThat(admission.overload(1, 1, node("A"), node("A")).text()).startsWith("more than " + most);
+    }
+
     @Test
     void leavesNoRoomForOtherShardsWithinGivenLimits() {
         start(ClientOptions.DEFAULT.withLoad(20_000, 20_000, 1_000), "AB");
