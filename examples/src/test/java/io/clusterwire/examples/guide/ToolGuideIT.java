@@ -81,7 +81,7 @@ class ToolGuideIT {
         long[] slots = new long[SlotHash.SLOT_COUNT];
         try (Socket socket = new Socket(node.host(), node.port())) {
             FutureTask<Void> count = new FutureTask<>(() -> {
-                ToolGuide.countKeys(socket, 100, keys, slots);
+                RespGuide.countKeys(socket, 100, keys, slots);
                 return null;
             });
             new Thread(count).start();
