@@ -106,6 +106,6 @@ public final class EventRequest extends Job {
     }
 
     private void release(boolean hasSucceeded) {
-        channels.forEach(channel -> subscriptions.release(channel, this, hasSucceeded));
+        channels.forEach(channel -> subscriptions.requests.release(channel, this, hasSucceeded));
     }
 }
