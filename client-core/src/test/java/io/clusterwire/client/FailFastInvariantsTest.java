@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
  * Compares failing fast with the true state of the nodes, in both directions. The traffic varies from steady to rare
  * bursts. The system properties {@code conversations} and {@code firstSeed} choose other conversations.
  *
+ * <p>Under steady traffic, only the probe waits for a failing node. At a slow node, a bounded share of the calls does.
+ *
  * <p>Every refusal is judged. Refusals are demanded only of GET, SET, MSET, PUBLISH and scans that name no node, from
  * 2.5 seconds after a fault, or later for a slow node and with replica reads. None is demanded in these cases:
  *

@@ -15,6 +15,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * A server that has restarted at a new IP lists its former IP for itself. The client chooses at random whom it asks for
  * the topology, so each test runs with many seeds.
+ *
+ * <p>That IP must hide no shard ({@code OwnEntries}). An address with several ids is asked itself, because only a proxy
+ * lists them all for itself.
  */
 @SuppressWarnings("AddressSelection") // The hosts are IPs or stay unresolved.
 class FormerAddressTest {

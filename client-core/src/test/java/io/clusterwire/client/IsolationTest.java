@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How long a fault at B1, which has the key a, delays the key b of the other shard. The options are the defaults. */
+/**
+ * How long a fault at B1, which has the key a, delays the key b of the other shard. The options are the defaults. A
+ * node that refuses calls delays other shards by about a second at most.
+ */
 class IsolationTest {
     private final TimedCluster cluster = new TimedCluster(ClientOptions.DEFAULT, 1, 0);
 

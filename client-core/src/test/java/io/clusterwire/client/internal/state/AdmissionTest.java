@@ -10,7 +10,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Both sides of each limit. A capital letter is a healthy node, a small one a failing node, and "-" no single node. */
+/**
+ * Both sides of each limit. A capital letter is a healthy node, a small one a failing node, and "-" no single node.
+ *
+ * <p>A node with 10,000 unfinished commands leaves half of the default limits to other shards, also before it is known
+ * to hang.
+ */
 class AdmissionTest {
     private static final ClientOptions GIVEN = ClientOptions.DEFAULT.withLoad(1_000, 10, 64_000);
     private static final long MEMORY = 320_000;

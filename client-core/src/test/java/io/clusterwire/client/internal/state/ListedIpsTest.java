@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** A listed IP is tried only if its name leads to an IP that was listed before, so it bypasses no NAT or tunnel. */
 class ListedIpsTest {
     private static final InetSocketAddress NAME = InetSocketAddress.createUnresolved("node", 6379);
     private static final InetSocketAddress OTHER = InetSocketAddress.createUnresolved("other", 6379);
