@@ -28,7 +28,7 @@ final class TrafficResults {
         }
     }
 
-    /** The scores of a kind: ours, then those of all peers, fastest first. The mix {@code direct} may not have been measured. */
+    /** The scores of a kind: ours, then those of all peers, fastest first. The mix {@code direct} may be missing. */
     private record Row(Kind kind, List<Score> direct, List<Score> client) {}
 
     private static final List<Kind> KINDS = List.of(
