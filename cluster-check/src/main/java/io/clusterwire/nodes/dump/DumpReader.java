@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads cluster dumps from files, terminal output, logs and pasted text, and skips the text around them.
+ * A <i>listing</i> is one reply, the output of one tool, or one file that a node has saved:
  *
  * <pre>
  * listing                               notations

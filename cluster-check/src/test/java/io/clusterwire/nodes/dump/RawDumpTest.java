@@ -160,7 +160,7 @@ class RawDumpTest {
 
         assertThat(problems(dump))
                 .filteredOn(problem -> !problem.endsWith("endpoint, ip or hostname"))
-                .containsExactly("10 The end | a line of the listing");
+                .containsExactly("10 The end | a line of the reply");
         assertThat(dump.format()).isEqualTo("shards-raw3");
         assertThat(((Dump.Shards) dump.content()).shards())
                 .extracting(RawDumpTest::describe)

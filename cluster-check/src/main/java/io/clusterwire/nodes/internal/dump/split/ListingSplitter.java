@@ -193,7 +193,7 @@ public final class ListingSplitter {
         if (followsRaw() && RawLines.mayBeMixed(section, lastRaw, index)) {
             Line line = section.get(index);
             String found = Passwords.quote(line.text.strip());
-            String expected = Headings.ADVICE + "; an entry can be in the wrong listing";
+            String expected = Headings.ADVICE + "; an entry can be in the wrong reply";
             gap.report(new Problem(Problem.MISSING_HEADING, line.number, "", found, expected));
         }
         lastRaw = index;
