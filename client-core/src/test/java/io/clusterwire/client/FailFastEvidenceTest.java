@@ -182,6 +182,7 @@ class FailFastEvidenceTest {
     void refusesCallsWhoseRepliesComeTooLate(String command) {
         answer("+OK", "GET a1", "SET a1 x", "MULTI", "INCR a1", "EXEC", "PUBLISH a x");
         answer("*1|+x", "MGET a1", "MGET d1");
+        answer("+PONG", "PING");
         scenario.delayReplies("A", 800);
         assertMostlyRefused(lasting(() -> scenario.call(command, USUAL)), command);
 
@@ -204,6 +205,7 @@ class FailFastEvidenceTest {
     void servesCallsAsSoonAsASlowNodeIsFastEnoughForThem() {
         CallOptions patient = USUAL.withTimeout(Duration.ofMillis(800));
         answer("+x", "GET a1");
+        answer("+PONG", "PING");
         scenario.delayReplies("A", 900);
         assertMostlyRefused(lasting(() -> scenario.call("GET a1", patient)), "GET a1");
 
@@ -218,6 +220,7 @@ class FailFastEvidenceTest {
     @ValueSource(strings = {"-OOM command not allowed", "-MISCONF Errors writing to the AOF file"})
     void refusesCallsWhoseErrorsComeTooLate(String error) {
         answer(error, "SET a1 x");
+        answer("+PONG", "PING");
         scenario.delayReplies("A", 800);
         assertMostlyRefused(lasting(() -> scenario.call("SET a1 x", USUAL)), "SET a1 x");
 

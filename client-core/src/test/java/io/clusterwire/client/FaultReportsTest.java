@@ -68,6 +68,7 @@ class FaultReportsTest {
         cache.run().nodes.answerWith("SET a1 x", reply);
         cache.nodes.answerWith("GET d1", reply.contains("read commands") ? "+x" : reply);
         cache.nodes.answerWith("PUBLISH i x", ":0");
+        cache.nodes.answerWith("PING", "+PONG");
         cache.delayReplies("A", delay);
         useFor12Seconds(cache);
         assertThat(failures).containsExactly("commands for A:1 fail fast: " + cause);

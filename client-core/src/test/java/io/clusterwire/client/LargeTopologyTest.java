@@ -94,7 +94,7 @@ class LargeTopologyTest {
         ByteBuf out = Unpooled.buffer();
         core.writeTo(out);
         String commands = out.toString(US_ASCII);
-        owed.merge(link, commands.split("GET", -1).length - 1, Integer::sum);
+        owed.merge(link, commands.split("GET|PING", -1).length - 1, Integer::sum);
         boolean isQuery = commands.contains("SLOTS");
         queries += isQuery ? 1 : 0;
         return () -> {

@@ -2,6 +2,9 @@ package io.clusterwire.client.internal.state;
 
 /** The time since a connection last made progress, and what has been concluded from it. Progress ends all of that. */
 public final class Silence {
+    /** Silence in the middle of a pipeline after which the server may have stalled, and needs further bytes. */
+    public static final long STALL = 100;
+
     private static final long NONE = Long.MIN_VALUE;
 
     private final NodeHealth health;
@@ -10,6 +13,7 @@ public final class Silence {
     private long probedAt = NONE;
     private boolean isOverdue;
     private boolean nodeAnswers;
+    private boolean mayStall;
 
     Silence(NodeHealth health) {
         this.health = health;
@@ -37,6 +41,15 @@ public final class Silence {
             isOverdue = overdue;
             health.countOverdue(overdue ? 1 : -1);
         }
+    }
+
+    /** Sets whether the server has answered a part of the pipeline, and has been sent nothing since. */
+    public void setMayStall(boolean value) {
+        mayStall = value;
+    }
+
+    public boolean mayStall() {
+        return mayStall;
     }
 
     public boolean isOverdue() {
