@@ -6,7 +6,8 @@ package io.clusterwire.client;
  * {@link ClientOptions#withSpreadReads} gives that up to spread the reads of a hot slot.
  *
  * <p>The cursor of HSCAN, SSCAN and ZSCAN is valid at one node only. These commands go to the primary, or under
- * {@link #REPLICA_ONLY} to the same replica while it is usable.
+ * {@link #REPLICA_ONLY} to the same replica while it is usable. If the node changes, the iteration starts again, except
+ * for a page that is read in a transaction or with {@link CallOptions#withNode}.
  *
  * <p>SCAN, DBSIZE, blocking reads and transactions go to primaries under each rule. A client can take a minute to
  * notice a new replica.
