@@ -1,4 +1,8 @@
-/** One member of a Redis or Valkey cluster as a state machine without I/O. */
+/**
+ * One member of a Redis or Valkey cluster as a state machine without I/O.
+ *
+ * <p>Unstable: a release may break this module, with an upgrade step in the changelog.
+ */
 @SuppressWarnings({"requires-automatic", "requires-transitive-automatic"}) // Netty 4.1 jars are automatic modules
 module io.clusterwire.node {
     requires transitive io.clusterwire.bus;

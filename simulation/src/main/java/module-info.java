@@ -1,4 +1,8 @@
-/** Clusters of Redis and Valkey nodes in virtual time. */
+/**
+ * Clusters of Redis and Valkey nodes in virtual time.
+ *
+ * <p>Unstable: a release may break this module, with an upgrade step in the changelog.
+ */
 @SuppressWarnings({"requires-automatic", "requires-transitive-automatic"}) // Netty 4.1 jars are automatic modules
 module io.clusterwire.simulation {
     requires transitive io.clusterwire.node;

@@ -1,4 +1,8 @@
-/** A client for Redis and Valkey clusters on Netty. */
+/**
+ * A client for Redis and Valkey clusters on Netty.
+ *
+ * <p>Unstable: a release may break this module, with an upgrade step in the changelog.
+ */
 @SuppressWarnings({
     "requires-automatic", // Netty 4.1 jars are automatic modules
     "requires-transitive-automatic"

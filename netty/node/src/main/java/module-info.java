@@ -1,4 +1,8 @@
-/** A member of a Redis or Valkey cluster on Netty, around a store of your own. */
+/**
+ * A member of a Redis or Valkey cluster on Netty, around a store of your own.
+ *
+ * <p>Unstable: a release may break this module, with an upgrade step in the changelog.
+ */
 @SuppressWarnings({
     "requires-automatic",
     "requires-transitive-automatic", // Netty 4.1 jars are automatic modules

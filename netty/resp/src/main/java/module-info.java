@@ -1,4 +1,8 @@
-/** RESP2 and RESP3 handlers for Netty pipelines. */
+/**
+ * RESP2 and RESP3 handlers for Netty pipelines.
+ *
+ * <p>Unstable: a release may break this module, with an upgrade step in the changelog.
+ */
 @SuppressWarnings({
     "requires-automatic", // Netty 4.1 jars are automatic modules
     "requires-transitive-automatic"
