@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.clusterwire.testing.BufferShape;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -99,5 +100,25 @@ class ErrorReplyTest {
     @ValueSource(strings = {"", "A B", "A\r", "\nA"})
     void codesAreOneWord(String code) {
         assertThatIllegalArgumentException().isThrownBy(() -> ErrorReply.of(code, "x"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "WRONGTYPE x, wrongtype, true",
+        "WRONGTYPE x, WrongType, true",
+        "busy now, busy, true",
+        "busy now, BUSY, false",
+        "Loading failed, LOADING, false",
+        "BUSYKEY x, busy, false",
+        "[ x, {, false",
+        "ERR unknown command x, ERR unknown command, true",
+        "ERR unknown command, ERR unknown command, true",
+        "ERR unknown commands, ERR unknown command, false",
+        "ERR syntax error, ERR unknown command, false"
+    })
+    void codesOfServersMatchInAnyCase(String text, String code, boolean matches) {
+        ByteBuf buf = Unpooled.copiedBuffer(text, UTF_8);
+        assertThat(ErrorReply.of(text).is(code)).isEqualTo(matches);
+        assertThat(ErrorReply.hasCode(buf, 0, text.length(), code)).isEqualTo(matches);
     }
 }
