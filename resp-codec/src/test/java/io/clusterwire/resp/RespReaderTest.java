@@ -99,7 +99,7 @@ class RespReaderTest {
         StringBuilder seen = new StringBuilder();
         for (RespType type = reader.next(in); type != RespType.NEED_MORE; type = reader.next(in)) {
             seen.append((char) type.wireByte()).append(reader.depth()).append(reader.isOutOfBand() ? "!" : "");
-            seen.append(reader.openAggregates()).append(reader.endsItem() ? "." : " ");
+            seen.append(reader.nesting.depth()).append(reader.endsItem() ? "." : " ");
         }
         assertThat(seen).hasToString("*01 +11 >1!2 +2!2 *2!3 :3!1 +10.*01 +10.");
     }
