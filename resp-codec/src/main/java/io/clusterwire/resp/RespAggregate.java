@@ -115,8 +115,21 @@ public final class RespAggregate implements RespValue {
         return type.isPairs();
     }
 
-    /** {@return the number of elements; of a map or attribute, of pairs} */
+    /**
+     * {@return the number of elements of an array, set or push}
+     *
+     * @throws IllegalStateException for a map or attribute: take the size of {@link #entries()} or {@link #children()}
+     */
     public int size() {
+        if (isPairs()) {
+            throw new IllegalStateException(
+                    "size of " + type + ": use entries().size() for pairs, or children().size() for keys and values");
+        }
+        return children.length;
+    }
+
+    /** {@return the count in its header: of elements, or of pairs} */
+    int headerCount() {
         return isPairs() ? children.length / 2 : children.length;
     }
 

@@ -203,4 +203,14 @@ class RespValueTest {
     void integerValueOfAnErrorNamesItsText() {
         assertThatThrownBy(RespText.error("WRONGTYPE x")::longValue).hasMessageContaining("WRONGTYPE x");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"%{:1 => :2, :3 => :4}", "%?{:1 => :2, :3 => :4}"})
+    void sizeIsNeverLessThanTheNumberOfChildren(String notation) {
+        RespAggregate map = (RespAggregate) RespValue.parse(notation);
+        assertThatIllegalStateException().isThrownBy(map::size).withMessageContaining("entries().size()");
+        assertThat(map.entries()).hasSize(2);
+        assertThat(RespAggregate.of(RespType.ARRAY, false, map.children()).size())
+                .isEqualTo(4);
+    }
 }
