@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatIndexOutOfBoundsException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterwire.resp.command.CommandCursor;
+import io.clusterwire.resp.command.CommandTable;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Map;
@@ -45,6 +47,39 @@ class RequestPrivacyTest {
         assertThatIllegalStateException().isThrownBy(reader::argumentCount);
         assertThatIllegalStateException().isThrownBy(() -> reader.copyArguments(in));
         assertThatIndexOutOfBoundsException().isThrownBy(() -> reader.argumentIndex(0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"GET key\r\n", " \tGET  key \n", "*2\r\n$3\r\nGET\r\n$3\r\nkey\r\n"})
+    void shouldFindArgumentsWithoutQuotesInTheInput(String request) {
+        RespRequestReader reader = new RespRequestReader();
+        ByteBuf in = bytes("AUTH 's3cr3t'\r\n" + request + "ECHO 'a'\r\n");
+        reader.next(in);
+        reader.next(in);
+        assertThat(in.toString(reader.argumentIndex(1), reader.argumentLength(1), ISO_8859_1))
+                .isEqualTo("key");
+        CommandCursor command = new CommandCursor(CommandTable.builtIn()).read(reader, in);
+        assertThat(in.toString(command.index(1), command.length(1), ISO_8859_1)).isEqualTo("key");
+        assertThat(command.buffer()).isSameAs(in);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"INCR 'key'\r\n", "INCR \"k\\x65y\"\r\n"})
+    void shouldReturnNoIndexOfACopyWithoutItsBuffer(String request) {
+        RespRequestReader reader = new RespRequestReader();
+        CommandCursor command = new CommandCursor(CommandTable.builtIn());
+        ByteBuf in = bytes(request + request);
+        while (reader.next(in) != RespRequestReader.NEED_MORE) {
+            assertThat(reader.isHttp(in)).isFalse();
+            assertThatIllegalStateException().isThrownBy(() -> reader.argumentIndex(1));
+            assertThat(reader.arguments(in).toString(reader.argumentIndex(1), 3, ISO_8859_1))
+                    .isEqualTo("key");
+
+            assertThat(command.read(reader, in).key(0)).asString(ISO_8859_1).isEqualTo("key");
+            assertThatIllegalStateException().isThrownBy(() -> command.index(1));
+            assertThat(command.buffer().toString(command.index(1), 3, ISO_8859_1))
+                    .isEqualTo("key");
+        }
     }
 
     @Test

@@ -12,6 +12,7 @@ public final class InlineWords {
     private int at;
     private int end;
     private int index;
+    private boolean hasQuotes;
     private boolean balanced;
 
     private boolean joinsParts = true;
@@ -27,6 +28,7 @@ public final class InlineWords {
         at = from;
         end = to;
         words.clear();
+        hasQuotes = in.indexOf(from, to, (byte) '"') >= 0 || in.indexOf(from, to, (byte) '\'') >= 0;
         balanced = true;
     }
 
@@ -59,7 +61,12 @@ public final class InlineWords {
         return balanced;
     }
 
-    /** {@return a buffer with all words of the line, one after the other} */
+    /** {@return whether the words are in {@link #buffer()}} Those of a line without quotes stay in the line. */
+    public boolean areCopied() {
+        return hasQuotes;
+    }
+
+    /** {@return a buffer with all words of a line with quotes, one after the other} */
     public ByteBuf buffer() {
         return words;
     }
@@ -69,7 +76,7 @@ public final class InlineWords {
     }
 
     public int length() {
-        return words.writerIndex() - index;
+        return hasQuotes ? words.writerIndex() - index : at - index;
     }
 
     /** Reads the next word. Returns false after the last one, and after unbalanced quotes. */
@@ -77,7 +84,7 @@ public final class InlineWords {
         while (at < end && isSpace(line.getByte(at))) {
             at++;
         }
-        index = words.writerIndex();
+        index = hasQuotes ? words.writerIndex() : at;
         if (at == end) {
             return false;
         }
@@ -89,7 +96,7 @@ public final class InlineWords {
                     balanced &= at == end || isSpace(line.getByte(at));
                     return balanced;
                 }
-            } else {
+            } else if (hasQuotes) {
                 words.writeByte(b);
             }
         }

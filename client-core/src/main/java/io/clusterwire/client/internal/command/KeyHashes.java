@@ -19,7 +19,7 @@ public final class KeyHashes {
                     hashes = Arrays.copyOf(hashes, 2 * all);
                 }
                 int argument = command.keyArgument(key);
-                hashes[all++] = hash(commands, command.index(argument), command.length(argument));
+                hashes[all++] = hash(command.buffer(), command.index(argument), command.length(argument));
             }
         }
         Arrays.sort(hashes, 0, all);
