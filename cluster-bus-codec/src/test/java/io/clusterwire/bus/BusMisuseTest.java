@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterwire.slot.SlotSet;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -15,6 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class BusMisuseTest {
     private final HeaderTemplate header = Frames.header(BusLayout.V1_7_0);
@@ -41,6 +43,20 @@ class BusMisuseTest {
                     .toList();
             assertThat(IntStream.range(0, count)).allMatch(i -> ids.get(i).matches(Frames.node(i)));
         }
+    }
+
+    @Test
+    void shouldCloseTheLinkAfterBytesOfAnotherProtocol() {
+        out.writeCharSequence("GET /health HTTP/1.1\r\n\r\n", StandardCharsets.US_ASCII);
+        BusVerdict verdict = new BusFrameSplitter(BusReceiver.STRICT).next(out, new BusFrame());
+        assertThat(verdict).isEqualTo(BusVerdict.SIGNATURE);
+        assertThat(verdict.closesLink()).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource(BusVerdict.class)
+    void shouldCloseTheLinkOnlyIfTheVerdictSaysSo(BusVerdict verdict) {
+        assertThat(verdict.closesLink()).isEqualTo(verdict.toString().startsWith("close-link:"));
     }
 
     @Test
