@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterwire.slot.SlotSet;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,15 @@ class BusMisuseTest {
                     .toList();
             assertThat(IntStream.range(0, count)).allMatch(i -> ids.get(i).matches(Frames.node(i)));
         }
+    }
+
+    @Test
+    void shouldHaveTheLightBitOnlyInTheTypeField() {
+        ByteBuf empty = Unpooled.EMPTY_BUFFER;
+        writer.publish(out, new HeaderTemplate(BusLayout.LIGHT), BusMessageType.PUBLISH, empty, empty);
+        assertThat(written().messageType()).isEqualTo(BusMessageType.PUBLISH);
+        assertThat(written().typeField()).isEqualTo(BusMessageType.PUBLISH | BusMessageType.LIGHT_BIT);
+        assertThat(BusFrame.class.getMethods()).extracting(Method::getName).doesNotContain("type");
     }
 
     @Test
