@@ -70,13 +70,7 @@ public record BusField(String part, int number, String name, Kind kind, int inde
             PingExtension extension = frame.extensions();
             for (int i = 0; extension.next(); i++) {
                 fixed("ext", i, header, extension.payloadStart());
-                int end = at + extension.payloadLength();
-                if (extension.isPriority()) {
-                    visit("ext", i, "value", Kind.NUMBER, Integer.BYTES);
-                    visit("ext", i, "reserved", Kind.RESERVED, end - at);
-                } else {
-                    payload(i, extension.form(), end);
-                }
+                payload(i, extension.form(), at + extension.payloadLength());
             }
             body(frame.body().part());
         }
@@ -109,7 +103,7 @@ public record BusField(String part, int number, String name, Kind kind, int inde
                     visit("ext", number, "ttl", Kind.NUMBER, Long.BYTES);
                 }
                 case ID, SECRET -> visit("ext", number, "value", Kind.TEXT, BusLayout.NODE_ID_LENGTH);
-                case PORT -> visit("ext", number, "value", Kind.NUMBER, form.minLength);
+                case PORT, PRIORITY -> visit("ext", number, "value", Kind.NUMBER, form.minLength);
                 default -> visit("ext", number, "value", Kind.BYTES, end - at);
             }
             visit("ext", number, "reserved", Kind.RESERVED, end - at);

@@ -52,7 +52,7 @@ public final class ExtensionType {
         new Entry(CLIENT_PORT, "client-port", Form.PORT, Family.VALKEY),
         new Entry(CLIENT_TLS_PORT, "client-tls-port", Form.PORT, Family.VALKEY),
         new Entry(AVAILABILITY_ZONE, "availability-zone", Form.TEXT, Family.VALKEY),
-        new Entry(REPLICA_PRIORITY, "replica-priority", Form.UNKNOWN, Family.VALKEY)
+        new Entry(REPLICA_PRIORITY, "replica-priority", Form.PRIORITY, Family.VALKEY)
     };
 
     private static final @Nullable Entry[] REDIS = byType(Family.REDIS);
@@ -88,7 +88,7 @@ public final class ExtensionType {
 
     static Form formOf(int type, @Nullable Family family) {
         Entry entry = find(type, family);
-        return entry == null ? Form.UNKNOWN : entry.form;
+        return entry == null || (type == REPLICA_PRIORITY && family == Family.REDIS) ? Form.UNKNOWN : entry.form;
     }
 
     private static @Nullable Entry find(int type, @Nullable Family family) {

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>The accessors of another {@linkplain #form form} throw {@link IllegalStateException}, unless the form is unknown.
- * Extensions come in any order, and if a type with a single value repeats, the last one counts. The {@link BusBytes}
+ * <p>The accessors of another {@linkplain #form form} throw {@link IllegalStateException}. All but {@link #priority}
+ * also read a type that is unknown. Extensions come in any order, and if a type with a single value repeats, the last one counts. The {@link BusBytes}
  * stay valid when the cursor moves, and are reused for the next frame. Reading allocates nothing, unless a frame has
  * more extensions than all before. Not thread-safe.
  */
@@ -111,7 +111,7 @@ public final class PingExtension {
      * Returns how to read the payload.
      *
      * @return the form that the type has, or {@link Form#UNKNOWN} if the type is unknown or the payload too short for
-     *     it; only a {@linkplain BusReceiver#lenient lenient} receiver accepts the latter
+     *     it; only a {@linkplain BusReceiver#lenient lenient} receiver accepts the latter, except for a priority
      */
     public Form form() {
         Form form = ExtensionType.formOf(type(), frame.family());
@@ -162,21 +162,17 @@ public final class PingExtension {
         return Bytes.u16(frame.bytes, require(Form.PORT, Form.PORT.minLength));
     }
 
-    /** {@return whether this is a {@link ExtensionType#REPLICA_PRIORITY} with its number} Its {@linkplain #form form} is {@link Form#UNKNOWN}. */
-    public boolean isPriority() {
-        return type() == ExtensionType.REPLICA_PRIORITY
-                && payloadLength() >= Integer.BYTES
-                && frame.family() != Family.REDIS;
-    }
-
     /**
      * Returns the priority of a replica. Among replicas with the same replication offset, the one with the lowest number starts its election first.
      *
      * @return 0..4294967295
-     * @throws IllegalStateException if the payload is shorter than 4 bytes
+     * @throws IllegalStateException unless the form is {@link Form#PRIORITY}
      */
     public long priority() {
-        return Bytes.u32(frame.bytes, require(Form.UNKNOWN, Integer.BYTES));
+        if (form() != Form.PRIORITY) {
+            throw wrongForm(form(), Form.PRIORITY);
+        }
+        return Bytes.u32(frame.bytes, payloadStart());
     }
 
     /** {@return one line for a log, in an unspecified format} It omits secret and unknown bytes. */
@@ -189,7 +185,8 @@ public final class PingExtension {
             case TEXT -> text();
             case ID, FORGOTTEN_NODE -> id();
             case PORT -> port();
-            case SECRET, UNKNOWN -> isPriority() ? priority() : payloadLength() + " bytes";
+            case PRIORITY -> priority();
+            case SECRET, UNKNOWN -> payloadLength() + " bytes";
         };
         return (name() == null ? "type " + type() : name()) + ": " + Escaped.of(content.toString());
     }
@@ -204,17 +201,23 @@ public final class PingExtension {
     }
 
     private int require(Form expected, int bytes) {
-        // The families differ in one type only, and it takes a pass over all extensions to tell them apart.
-        Form form = ExtensionType.formOf(type(), type == ExtensionType.INTERNAL_SECRET ? frame.family() : null);
+        // The families differ in two types only, and it takes a pass over all extensions to tell them apart.
+        boolean differs = type() == ExtensionType.INTERNAL_SECRET || type == ExtensionType.REPLICA_PRIORITY;
+        Form form = ExtensionType.formOf(type, differs ? frame.family() : null);
         boolean hasId = form == Form.SECRET || form == Form.FORGOTTEN_NODE;
         if (form != expected && form != Form.UNKNOWN && !(expected == Form.ID && hasId)) {
-            throw new IllegalStateException("extension " + name() + ": form " + form + " (expected: " + expected + ")");
+            throw wrongForm(form, expected);
         }
         if (payloadLength() < bytes) {
             throw new IllegalStateException("extension of type " + type() + ": payload of " + payloadLength()
                     + " bytes (expected: at least " + bytes + ")");
         }
         return payloadStart();
+    }
+
+    private IllegalStateException wrongForm(Form form, Form expected) {
+        String name = name() == null ? "of type " + type : name();
+        return new IllegalStateException("extension " + name + ": form " + form + " (expected: " + expected + ")");
     }
 
     /** How to read the payload of an extension. */
@@ -229,8 +232,10 @@ public final class PingExtension {
         SECRET(BusLayout.NODE_ID_LENGTH),
         /** A port: {@link #port}. */
         PORT(Short.BYTES),
-        /** Any bytes: {@link #payload}; see also {@link #isPriority}. */
-        UNKNOWN(0);
+        /** Any bytes: {@link #payload}. */
+        UNKNOWN(0),
+        /** The priority of a replica: {@link #priority}. */
+        PRIORITY(Integer.BYTES);
 
         /** The least number of bytes, without the NUL of a text. */
         final int minLength;
