@@ -12,6 +12,7 @@ import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,29 @@ class BusMisuseTest {
                     .toList();
             assertThat(IntStream.range(0, count)).allMatch(i -> ids.get(i).matches(Frames.node(i)));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, text", "1, text", "2, ''", "3, id", "4, text id", "5, text", "6, port", "7, port", "8, text", "9, ''",
+        "6379, text id", "-1, ''", "65536, ''"
+    })
+    void shouldWriteAnExtensionOnlyInTheFormOfItsType(int type, String forms) {
+        Map<String, Consumer<PingWriter>> writes = Map.of(
+                "text", ping -> ping.text(type, "6379"),
+                "id", ping -> ping.id(type, Frames.OTHER),
+                "port", ping -> ping.port(type, ExtensionType.CLIENT_PORT));
+        writes.forEach((form, write) -> {
+            out.clear();
+            PingWriter ping = ping();
+            if (forms.contains(form)) {
+                write.accept(ping);
+            } else {
+                assertThatIllegalArgumentException().isThrownBy(() -> write.accept(ping));
+            }
+            ping.end();
+            assertThat(written().extensionCount()).isEqualTo(forms.contains(form) ? 1 : 0);
+        });
     }
 
     @Test
