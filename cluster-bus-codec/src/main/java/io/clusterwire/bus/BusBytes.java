@@ -4,6 +4,7 @@ import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.internal.Utf8;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node id, text or payload of a {@link BusFrame}, read in place. The view is valid as long as the frame is.
@@ -105,5 +106,30 @@ public final class BusBytes {
     @Override
     public String toString() {
         return new String(frame.bytes, start, length, StandardCharsets.UTF_8);
+    }
+
+    /**
+     * Not supported, because the next frame changes this view. Use {@code matches}, or copy the value with a {@code to…} method.
+     *
+     * @throws UnsupportedOperationException always
+     */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        throw notAValue();
+    }
+
+    /**
+     * Not supported, like {@link #equals}.
+     *
+     * @throws UnsupportedOperationException always
+     */
+    @Override
+    public int hashCode() {
+        throw notAValue();
+    }
+
+    private static UnsupportedOperationException notAValue() {
+        return new UnsupportedOperationException("A BusBytes changes with the next frame."
+                + " Compare it with matches(), or copy it with toNodeId(), toString() or toByteArray().");
     }
 }

@@ -3,6 +3,7 @@ package io.clusterwire.bus;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.slot.SlotSet;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The slot bitmap of a {@link BusFrame}, read in place: 2048 bytes, slot s is bit s mod 8 of byte s div 8, bit 0 the
@@ -90,5 +91,30 @@ public final class SlotBitmap {
     @Override
     public String toString() {
         return toSlotSet().toString();
+    }
+
+    /**
+     * Not supported, because the next frame changes this view. Use {@code matches}, or copy the value with {@link #toSlotSet}.
+     *
+     * @throws UnsupportedOperationException always
+     */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        throw notAValue();
+    }
+
+    /**
+     * Not supported, like {@link #equals}.
+     *
+     * @throws UnsupportedOperationException always
+     */
+    @Override
+    public int hashCode() {
+        throw notAValue();
+    }
+
+    private static UnsupportedOperationException notAValue() {
+        return new UnsupportedOperationException("A SlotBitmap changes with the next frame."
+                + " Compare it with matches(), or copy it with toSlotSet().");
     }
 }

@@ -47,6 +47,19 @@ class BusMisuseTest {
         }
     }
 
+    @Test
+    void shouldRefuseToUseAViewAsAValue() {
+        ping().end();
+        BusFrame frame = written();
+        Map<Object, Object> copies = Map.of(frame.sender().toNodeId(), 1, frame.slots().toSlotSet(), 2);
+        for (Object view : List.of(frame.sender(), frame.slots())) {
+            assertThatThrownBy(() -> List.copyOf(copies.keySet()).contains(view))
+                    .isInstanceOf(UnsupportedOperationException.class)
+                    .hasMessageContaining("matches()");
+            assertThatThrownBy(() -> copies.get(view)).isInstanceOf(UnsupportedOperationException.class);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({
         "0, text", "1, text", "2, ''", "3, id", "4, text id", "5, text", "6, port", "7, port", "8, text", "9, ''",
