@@ -84,7 +84,7 @@ public final class BusReceiver {
     /**
      * {@return whether bit 15 of the type marks a light frame for this receiver; otherwise it is a part of the type}
      */
-    public boolean readsLight() {
+    private boolean readsLight() {
         return layout == null || layout == BusLayout.V1_7_0;
     }
 
