@@ -147,10 +147,20 @@ public final class ClusterNode {
 
     /**
      * {@return whether a flag is among the flags, compared as a whole and, as the loader of nodes.conf does, without case}
+     * The link states {@link #CONNECTED} and {@link #DISCONNECTED} count as flags. So do {@code primary}, {@code replica} and {@code pfail}, the other
+     * names of {@link #MASTER}, {@link #SLAVE} and {@link #SUSPECTED}.
      *
      * @param flag such as {@link #FAIL}
      */
     public boolean hasFlag(String flag) {
+        return isListed(flag)
+                || (role != NodeRole.UNKNOWN && NodeRole.ofFlag(flag) == role)
+                || (flag.equalsIgnoreCase("pfail") && isListed(SUSPECTED))
+                || ((flag.equalsIgnoreCase(CONNECTED) || flag.equalsIgnoreCase(DISCONNECTED))
+                        && flag.equalsIgnoreCase(linkState));
+    }
+
+    private boolean isListed(String flag) {
         for (int i = 0; i < flags.size(); i++) {
             if (flags.get(i).equalsIgnoreCase(flag)) {
                 return true;
@@ -161,7 +171,7 @@ public final class ClusterNode {
 
     /** {@return whether this node reported the view} */
     public boolean isMyself() {
-        return hasFlag(MYSELF);
+        return isListed(MYSELF);
     }
 
     /** {@return the role, according to the flags} */

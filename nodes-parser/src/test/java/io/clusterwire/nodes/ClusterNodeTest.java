@@ -48,6 +48,20 @@ class ClusterNodeTest {
                 .withMessageContaining("expected: ");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "master, connected, master primary connected",
+        "primary, '', master primary",
+        "slave fail?, disconnected, slave replica fail? pfail disconnected",
+        "fail, connected, fail connected",
+        "handshake, fail, ''"
+    })
+    void shouldFindAFlagByEachOfItsNames(String flags, String link, String found) {
+        ClusterNode node = node().flags(List.of(flags.split(" "))).linkState(link).build();
+        String names = "master primary slave replica fail fail? pfail connected disconnected other";
+        assertThat(String.join(" ", Stream.of(names.split(" ")).filter(node::hasFlag).toList())).isEqualTo(found);
+    }
+
     static Stream<UnaryOperator<ClusterNodeBuilder>> changes() {
         return Stream.of(
                 node -> node.id(OTHER),
