@@ -194,6 +194,7 @@ class ClusterNodeTest {
         assertThat(view.owner(7)).contains(replica);
         assertThat(view.owner(11)).isEmpty();
         assertThat(view.replicasOf(ID)).containsExactly(replica);
+        assertThat(view.replicasOf(primary.primaryId())).isEmpty();
         assertThat(view.covered()).hasToString("5-10");
         assertThat(view.currentEpoch()).hasValue(7);
         assertThat(view.lastVoteEpoch()).hasValue(-1);
