@@ -4,9 +4,11 @@ import static io.clusterwire.nodes.TestIds.id;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.clusterwire.slot.SlotRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +37,34 @@ class ValuesTest {
                         .map(nodes::indexOf)
                         .orElse(null))
                 .isEqualTo(primary);
+    }
+
+    @Test
+    void shouldChangeOnlyTheEndpointsOfAShard() {
+        Function<Endpoint, Shard> shard = endpoint -> new Shard(
+                "s", List.of(new SlotRange(0, 5)), List.of(new Shard.Node(id(0), endpoint, "master", 7, "fail", "z")));
+
+        assertThat(shard.apply(Endpoint.of("a", 1)).withEndpoints(old -> Endpoint.of("b", old.port() + 1)))
+                .isEqualTo(shard.apply(Endpoint.of("b", 2)));
+    }
+
+    @Test
+    void shouldLeaveNoFormerAddressInAnEntry() {
+        Endpoint inside = Endpoint.of("a", 1).withNames("10.0.0.1", "inside");
+        Endpoint named = Endpoint.of("b", 2).withNames("203.0.113.7", "outside");
+        SlotEntry entry = entry(inside, Map.of("ip", "10.0.0.1", "hostname", "inside", "zone", "z"));
+
+        assertThat(entry.withEndpoints(old -> named))
+                .isEqualTo(entry(named, Map.of("ip", "203.0.113.7", "hostname", "outside", "zone", "z")));
+        assertThat(entry.withEndpoints(old -> Endpoint.of("b", 2)))
+                .isEqualTo(entry(Endpoint.of("b", 2), Map.of("zone", "z")));
+        assertThat(entry.withEndpoints(old -> old)).isEqualTo(entry);
+        SlotEntry withoutIp = entry(Endpoint.of("a", 1), Map.of("ip", ""));
+        assertThat(withoutIp.withEndpoints(old -> old)).isEqualTo(withoutIp);
+    }
+
+    private static SlotEntry entry(Endpoint endpoint, Map<String, String> metadata) {
+        return new SlotEntry(new SlotRange(0, 5), List.of(new SlotEntry.Node(endpoint, id(0), metadata)));
     }
 
     @Test
