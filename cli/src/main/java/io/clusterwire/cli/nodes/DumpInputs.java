@@ -138,7 +138,7 @@ final class DumpInputs {
     private static CliException refusal(String name, Problem problem) {
         String complaint = EscapedText.show(name) + ": " + EscapedText.readable(problem.message())
                 + (problem.code().equals(Problem.TOO_LARGE) ? "" : DumpViews.WHAT_TO_COLLECT);
-        return problem.code().equals(Problem.ENDS_EARLY)
+        return problem.code().equals(Dump.ENDS_EARLY)
                 ? CliException.endsEarly(complaint)
                 : CliException.unreadable(complaint);
     }

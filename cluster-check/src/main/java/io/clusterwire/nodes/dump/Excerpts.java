@@ -45,15 +45,15 @@ final class Excerpts {
             noted.removeIf(mark -> isOmission(mark) && (mark.line() < first || mark.line() > last));
         } else if (listing.allCovered) {
             listing.notes.ignore(new Problem(
-                    Problem.SHORTENED, last, "", "", "entries for all slots, which the tool found covered"));
+                    Dump.SHORTENED, last, "", "", "entries for all slots, which the tool found covered"));
         } else if (view.format() == TopologyFormat.CLUSTER_SUMMARY && !isWholeSummary(listing, view)) {
             listing.notes.ignore(
-                    new Problem(Problem.SHORTENED, last, "", "", "a line for each primary, then their number"));
+                    new Problem(Dump.SHORTENED, last, "", "", "a line for each primary, then their number"));
         }
     }
 
     static boolean isOmission(Problem problem) {
-        return problem.code().equals(Problem.SHORTENED);
+        return problem.code().equals(Dump.SHORTENED);
     }
 
     private static boolean hasReplicas(ClusterView view) {

@@ -227,7 +227,7 @@ class JoinedViewsTest {
                 .hasSize(2)
                 .flatExtracting(Dump::problems)
                 .extracting(Problem::code)
-                .doesNotContain(Problem.FILTERED_OUTPUT);
+                .doesNotContain(Dump.FILTERED_OUTPUT);
     }
 
     @ParameterizedTest

@@ -180,7 +180,7 @@ class UnknownFieldsDumpTest {
         assertThat(DumpReader.observe(new ByteArrayInputStream(text.getBytes(UTF_8)), null))
                 .flatExtracting(each -> each.dump().problems())
                 .extracting(Problem::code)
-                .contains(Problem.SHORTENED);
+                .contains(Dump.SHORTENED);
     }
 
     @ParameterizedTest

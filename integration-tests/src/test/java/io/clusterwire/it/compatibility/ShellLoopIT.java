@@ -125,7 +125,7 @@ class ShellLoopIT {
                 .filter(problem -> !problem.code().equals(Problem.NO_SINGLE_PRIMARY))
                 .toList();
         boolean mayBeMixed = heading.isEmpty()
-                && problems.stream().anyMatch(problem -> problem.code().equals(Problem.MISSING_HEADING));
+                && problems.stream().anyMatch(problem -> problem.code().equals(Dump.MISSING_HEADING));
         if (!mayBeMixed) {
             assertThat(dumps).as("%s", text).extracting(Dump::content).isEqualTo(sent);
         }

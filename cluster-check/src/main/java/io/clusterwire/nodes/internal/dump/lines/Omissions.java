@@ -1,6 +1,7 @@
 package io.clusterwire.nodes.internal.dump.lines;
 
 import io.clusterwire.nodes.Problem;
+import io.clusterwire.nodes.dump.Dump;
 import io.clusterwire.nodes.internal.dump.syntax.Passwords;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -45,6 +46,6 @@ public final class Omissions {
     }
 
     public static Problem problem(int line, String found) {
-        return new Problem(Problem.SHORTENED, line, "", Passwords.quote(found.strip()), "the whole output");
+        return new Problem(Dump.SHORTENED, line, "", Passwords.quote(found.strip()), "the whole output");
     }
 }

@@ -6,6 +6,7 @@ import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.Reading;
+import io.clusterwire.nodes.dump.Dump;
 import io.clusterwire.nodes.dump.Trouble;
 import io.clusterwire.nodes.internal.Problems;
 import io.clusterwire.nodes.internal.dump.lines.Line;
@@ -248,7 +249,7 @@ final class NodesListing {
     }
 
     private static Problem asRemark(Problem slots) {
-        return new Problem(Problem.IGNORED_TEXT, slots.line(), "after the slots", slots.detail(), "");
+        return new Problem(Dump.IGNORED_TEXT, slots.line(), "after the slots", slots.detail(), "");
     }
 
     private ClusterView parse(boolean asConf) {

@@ -48,7 +48,7 @@ public final class RespDump {
         RespValue reply = new RespValueReader(RespLimits.DEFAULT, push -> {}).next(in);
         if (reply == null) {
             throw new TopologyException(new Problem(
-                    Problem.ENDS_EARLY,
+                    Dump.ENDS_EARLY,
                     0,
                     "byte " + input.length,
                     "",
@@ -57,7 +57,7 @@ public final class RespDump {
         if (in.isReadable()) {
             int at = in.readerIndex();
             problems.add(
-                    Problem.TRAILING_BYTES,
+                    Dump.TRAILING_BYTES,
                     0,
                     "byte " + at,
                     Escaped.of(input, at, input.length),

@@ -21,16 +21,16 @@ final class RespLines {
         try {
             return RespDump.read(reply, command);
         } catch (TopologyException e) {
-            boolean early = e.problem().code().equals(Problem.ENDS_EARLY);
+            boolean early = e.problem().code().equals(Dump.ENDS_EARLY);
             throw early
-                    ? new TopologyException(new Problem(Problem.ENDS_EARLY, text.size(), "", "", "the rest of a reply"))
+                    ? new TopologyException(new Problem(Dump.ENDS_EARLY, text.size(), "", "", "the rest of a reply"))
                     : e;
         } catch (RespException e) {
             int line = 1;
             for (int i = 0; i < e.offset(); i++) {
                 line += reply[i] == '\n' ? 1 : 0;
             }
-            throw new TopologyException(new Problem(Problem.BAD_RESP, line, "", "", e.detail()));
+            throw new TopologyException(new Problem(Dump.BAD_RESP, line, "", "", e.detail()));
         }
     }
 

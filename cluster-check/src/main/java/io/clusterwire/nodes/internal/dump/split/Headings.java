@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.nodes.Endpoint;
 import io.clusterwire.nodes.Problem;
+import io.clusterwire.nodes.dump.Dump;
 import io.clusterwire.nodes.internal.Problems;
 import io.clusterwire.nodes.internal.dump.lines.Line;
 import io.clusterwire.nodes.internal.dump.notation.TextFault;
@@ -157,7 +158,7 @@ final class Headings {
         }
         return inside
                 ? TextFault.LINE_AFTER_LISTING.at(line.number, place, found)
-                : new Problem(Problem.IGNORED_TEXT, line.number, place, found, "");
+                : new Problem(Dump.IGNORED_TEXT, line.number, place, found, "");
     }
 
     /** Takes the address at the end of a text, as in {@code nodes state got from /192.0.2.1:6379:}. Returns whether there is one. */

@@ -1,6 +1,7 @@
 package io.clusterwire.nodes.internal.dump.split;
 
 import io.clusterwire.nodes.Problem;
+import io.clusterwire.nodes.dump.Dump;
 import io.clusterwire.nodes.internal.dump.lines.Line;
 import io.clusterwire.nodes.internal.dump.split.Listing.Form;
 import io.clusterwire.nodes.internal.dump.split.ViewLines.Part;
@@ -267,6 +268,6 @@ final class JoinedViews {
         Line line = listing.line(nodes.lineIndex(node));
         String expected = Headings.ADVICE + "; a node can be in the wrong view";
         listing.notes.ignore(
-                new Problem(Problem.MISSING_HEADING, line.number, "", Passwords.quote(line.text), expected));
+                new Problem(Dump.MISSING_HEADING, line.number, "", Passwords.quote(line.text), expected));
     }
 }

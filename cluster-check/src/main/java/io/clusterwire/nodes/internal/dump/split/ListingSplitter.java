@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterwire.nodes.Problem;
+import io.clusterwire.nodes.dump.Dump;
 import io.clusterwire.nodes.dump.Trouble;
 import io.clusterwire.nodes.internal.Limit;
 import io.clusterwire.nodes.internal.dump.lines.Line;
@@ -194,7 +195,7 @@ public final class ListingSplitter {
             Line line = section.get(index);
             String found = Passwords.quote(line.text.strip());
             String expected = Headings.ADVICE + "; an entry can be in the wrong reply";
-            gap.report(new Problem(Problem.MISSING_HEADING, line.number, "", found, expected));
+            gap.report(new Problem(Dump.MISSING_HEADING, line.number, "", found, expected));
         }
         lastRaw = index;
         return reply(index, Form.RAW);
