@@ -8,6 +8,7 @@ import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.nodes.Shard;
 import io.clusterwire.nodes.internal.AuxFields;
 import io.clusterwire.nodes.internal.ClientAddresses;
+import io.clusterwire.nodes.internal.ShardsReply;
 import io.clusterwire.nodes.reply.ReplyWriter.PreferredEndpoint;
 import io.clusterwire.resp.RespWriter;
 import io.clusterwire.slot.NodeId;

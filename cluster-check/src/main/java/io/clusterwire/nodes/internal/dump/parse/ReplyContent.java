@@ -5,10 +5,14 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.Problem;
+import io.clusterwire.nodes.Reading;
 import io.clusterwire.nodes.TopologyException;
 import io.clusterwire.nodes.dump.Dump;
+import io.clusterwire.nodes.internal.LinksReply;
 import io.clusterwire.nodes.internal.Problems;
 import io.clusterwire.nodes.internal.ReplyFields;
+import io.clusterwire.nodes.internal.ShardsReply;
+import io.clusterwire.nodes.internal.SlotsReply;
 import io.clusterwire.nodes.reply.ReplyReader;
 import io.clusterwire.nodes.text.NodesTextReader;
 import io.clusterwire.resp.RespAggregate;
@@ -17,6 +21,7 @@ import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.slot.internal.Escaped;
 import java.util.List;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out which command a reply belongs to, and reads it as the reply of that command. */
@@ -45,14 +50,29 @@ final class ReplyContent {
 
     private static Dump.Content content(RespValue reply, String command, Problems problems) {
         return switch (command) {
-            case "slots" -> new Dump.Slots(problems.take(ReplyReader.SLOTS.readLenient(reply, problems::lineOf)));
-            case "shards" -> new Dump.Shards(problems.take(ReplyReader.SHARDS.readLenient(reply, problems::lineOf)));
-            case "links" -> new Dump.Links(problems.take(ReplyReader.LINKS.readLenient(reply, problems::lineOf)));
-            case "info" -> new Dump.Info(problems.take(ReplyReader.INFO.readLenient(reply, problems::lineOf)));
-            case "nodes" -> new Dump.Nodes(problems.take(ReplyReader.NODES.readLenient(reply, problems::lineOf)));
+            case "slots" -> new Dump.Slots(read(SlotsReply::read, reply, problems));
+            case "shards" -> new Dump.Shards(read(ShardsReply::read, reply, problems));
+            case "links" -> new Dump.Links(read(LinksReply::read, reply, problems));
+            case "info" -> new Dump.Info(readText(ReplyReader.INFO, reply, problems));
+            case "nodes" -> new Dump.Nodes(readText(ReplyReader.NODES, reply, problems));
             case "nodes.conf" -> new Dump.Nodes(nodesConf(reply, problems));
             default -> new Dump.Empty();
         };
+    }
+
+    /** Reads an array leniently, and gives each problem the line of its part. */
+    private static <T> T read(BiFunction<RespValue, Problems, T> reader, RespValue reply, Problems problems) {
+        Problems own = Problems.collected(problems::lineOf);
+        return problems.take(new Reading<>(reader.apply(reply, own), own.toList()));
+    }
+
+    /** Reads a string leniently. Its problems have their lines, except that of a reply of another type. */
+    private static <T> T readText(ReplyReader<T> reader, RespValue reply, Problems problems) {
+        Reading<T> reading = reader.readLenient(reply);
+        for (Problem problem : reading.problems()) {
+            problems.add(problem.code().equals(Problem.BAD_REPLY) ? problem.atLine(problems.lineOf(reply)) : problem);
+        }
+        return reading.value();
     }
 
     /** A nodes.conf inside a string reply. */

@@ -1,8 +1,6 @@
-package io.clusterwire.nodes.reply;
+package io.clusterwire.nodes.internal;
 
 import io.clusterwire.nodes.ClusterLink;
-import io.clusterwire.nodes.internal.Problems;
-import io.clusterwire.nodes.internal.ReplyFields;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.slot.NodeId;
 import java.util.List;
@@ -14,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  * The reply of CLUSTER LINKS (7.0): an array of maps, in RESP2 flat arrays, with the keys {@code direction}, {@code node}, {@code
  * create-time}, {@code events}, {@code send-buffer-allocated}, {@code send-buffer-used}.
  */
-final class LinksReply {
+public final class LinksReply {
     private LinksReply() {}
 
-    static List<ClusterLink> read(RespValue reply, Problems problems) {
+    public static List<ClusterLink> read(RespValue reply, Problems problems) {
         ReplyFields fields = new ReplyFields(problems);
         return fields.elements(reply, "link", value -> link(value, fields));
     }

@@ -1,10 +1,8 @@
-package io.clusterwire.nodes.reply;
+package io.clusterwire.nodes.internal;
 
 import io.clusterwire.nodes.Endpoint;
 import io.clusterwire.nodes.Problem;
 import io.clusterwire.nodes.SlotEntry;
-import io.clusterwire.nodes.internal.Problems;
-import io.clusterwire.nodes.internal.ReplyFields;
 import io.clusterwire.resp.ReplyDecoder;
 import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespText;
@@ -33,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *          / null / *[ string ]                          ; Infinispan
  * </pre>
  */
-final class SlotsReply {
+public final class SlotsReply {
     private static final Problems ANY_IDS = Problems.thrownExcept(Problem.BAD_NODE_ID);
 
     private final ReplyFields fields;
@@ -42,17 +40,17 @@ final class SlotsReply {
         fields = new ReplyFields(problems);
     }
 
-    static List<SlotEntry> read(RespValue reply, Problems problems) {
+    public static List<SlotEntry> read(RespValue reply, Problems problems) {
         SlotsReply slots = new SlotsReply(problems);
         return slots.fields.elements(reply, "entry", slots::entry);
     }
 
     /** Creates a reader of single entries, with the checks of a strict reader except that node ids of any form are accepted. */
-    static SlotsReply ofEntries() {
+    public static SlotsReply ofEntries() {
         return new SlotsReply(ANY_IDS);
     }
 
-    SlotEntry readEntry(int number, RespValue value) {
+    public SlotEntry readEntry(int number, RespValue value) {
         fields.at("entry", number, 0);
         return Objects.requireNonNull(entry(value));
     }
