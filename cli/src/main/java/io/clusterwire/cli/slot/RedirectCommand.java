@@ -88,8 +88,7 @@ public final class RedirectCommand implements Callable<Integer> {
 
     private void explain(byte[] bytes) {
         try {
-            // One character for each byte, so that invalid UTF-8 is not lost.
-            show(bytes, Redirect.parsePrinted(bytes, StandardCharsets.ISO_8859_1));
+            show(bytes, PrintedRedirect.parse(bytes));
         } catch (TopologyException e) {
             status = ExitStatus.gravest(status, ExitStatus.FINDINGS);
             if (format == Format.json) {
@@ -107,24 +106,27 @@ public final class RedirectCommand implements Callable<Integer> {
         return new String(line, StandardCharsets.UTF_8).stripTrailing();
     }
 
-    private void show(byte[] line, Optional<Redirect> found) {
-        Redirect redirect = found.orElse(null);
+    private void show(byte[] line, Optional<PrintedRedirect> found) {
+        Redirect redirect = found.map(PrintedRedirect::redirect).orElse(null);
+        boolean followed = found.filter(PrintedRedirect::followed).isPresent();
         String result = redirect == null ? "none" : redirect.kind().name().toLowerCase(Locale.ROOT);
         if (format == Format.json) {
-            json(result, redirect);
+            json(followed ? "followed" : result, redirect);
         } else if (redirect == null) {
             terminal.out().line("no redirection: " + EscapedText.quote(line));
         } else {
-            terminal.out().line(sentence(redirect));
+            terminal.out().line(sentence(redirect, followed));
         }
     }
 
-    private static String sentence(Redirect redirect) {
+    private static String sentence(Redirect redirect, boolean followed) {
         String where = where(redirect.target());
+        if (followed) {
+            return "followed: redis-cli went on with slot " + redirect.slot() + " at " + where;
+        }
         return switch (redirect.kind()) {
             case MOVED -> "moved: slot " + redirect.slot() + " belongs to " + where + " from now on";
             case ASK -> "ask: send this one command for slot " + redirect.slot() + ", after ASKING, to " + where;
-            case FOLLOWED -> "followed: redis-cli went on with slot " + redirect.slot() + " at " + where;
             default -> "redirect: the primary is " + where;
         };
     }

@@ -6,14 +6,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterwire.cli.CliRun;
 import io.clusterwire.cli.console.ExitStatus;
+import io.clusterwire.nodes.Endpoint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RedirectCommandTest {
     private static final Path VECTORS =
@@ -43,6 +46,26 @@ class RedirectCommandTest {
             assertThat(json.get("host").asText()).as(vector[0]).isEqualTo(host);
             assertThat(run.status()).as(vector[0]).isEqualTo(vector[2].equals("malformed") ? 1 : 0);
             assertThat(run.err()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "-MOVED 1 a\u00ff\u00e4:1\r\n",
+                "(error) MOVED 1 a\u00ff\u00e4:1",
+                "ERROR,\"MOVED 1 a\\xff\\xe4:1\"",
+                "ERROR,\"MOVED 1 a\u00ff\\xe4:1\"",
+                "error:\"MOVED 1 a\\xff\u00e4:1\"",
+                "-> Redirected to slot [1] located at a\u00ff\u00e4:1",
+            })
+    void shouldKeepHostsThatAreNoUtf8InEveryForm(String line) {
+        byte[] bytes = line.getBytes(StandardCharsets.ISO_8859_1);
+        assertThat(PrintedRedirect.parse(bytes).orElseThrow().redirect().target())
+                .isEqualTo(Endpoint.of("a\u00ff\u00e4", 1));
+        for (int length = 0; length < bytes.length; length++) {
+            assertThat(CliRun.with(Arrays.copyOf(bytes, length), "redirect").err())
+                    .isEmpty();
         }
     }
 

@@ -32,9 +32,9 @@ public final class RedirectFuzz implements FuzzTarget {
             in.release();
         }
         try {
-            Optional<Redirect> printed = Redirect.parsePrinted(input);
-            printed.ifPresent(redirect -> assertThat(
-                            Redirect.parsePrinted(redirect.toString().getBytes(UTF_8)))
+            Optional<Redirect> parsed = Redirect.parse(input);
+            parsed.ifPresent(redirect -> assertThat(
+                            Redirect.parse(redirect.toString().getBytes(UTF_8)))
                     .contains(redirect));
         } catch (TopologyException e) {
             assertThat(e.getMessage()).hasSizeLessThan(500);
