@@ -51,7 +51,8 @@ class BusMisuseTest {
     void shouldRefuseToUseAViewAsAValue() {
         ping().end();
         BusFrame frame = written();
-        Map<Object, Object> copies = Map.of(frame.sender().toNodeId(), 1, frame.slots().toSlotSet(), 2);
+        Map<Object, Object> copies =
+                Map.of(frame.sender().toNodeId(), 1, frame.slots().toSlotSet(), 2);
         for (Object view : List.of(frame.sender(), frame.slots())) {
             assertThatThrownBy(() -> List.copyOf(copies.keySet()).contains(view))
                     .isInstanceOf(UnsupportedOperationException.class)
@@ -62,8 +63,19 @@ class BusMisuseTest {
 
     @ParameterizedTest
     @CsvSource({
-        "0, text", "1, text", "2, ''", "3, id", "4, text id", "5, text", "6, port", "7, port", "8, text", "9, ''",
-        "6379, text id", "-1, ''", "65536, ''"
+        "0, text",
+        "1, text",
+        "2, ''",
+        "3, id",
+        "4, text id",
+        "5, text",
+        "6, port",
+        "7, port",
+        "8, text",
+        "9, ''",
+        "6379, text id",
+        "-1, ''",
+        "65536, ''"
     })
     void shouldWriteAnExtensionOnlyInTheFormOfItsType(int type, String forms) {
         Map<String, Consumer<PingWriter>> writes = Map.of(
@@ -134,7 +146,7 @@ class BusMisuseTest {
     void shouldRefuseTheAccessorsOfAnotherForm() {
         ping().text(ExtensionType.HOSTNAME, "a".repeat(50))
                 .port(ExtensionType.CLIENT_PORT, 7)
-                .port(999, 8)
+                .payload(999, Unpooled.copyShort(8))
                 .end();
         PingExtension extension = written().extensions();
         extension.next();

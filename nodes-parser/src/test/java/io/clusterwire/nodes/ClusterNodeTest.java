@@ -57,9 +57,12 @@ class ClusterNodeTest {
         "handshake, fail, ''"
     })
     void shouldFindAFlagByEachOfItsNames(String flags, String link, String found) {
-        ClusterNode node = node().flags(List.of(flags.split(" "))).linkState(link).build();
+        ClusterNode node =
+                node().flags(List.of(flags.split(" "))).linkState(link).build();
         String names = "master primary slave replica fail fail? pfail connected disconnected other";
-        assertThat(String.join(" ", Stream.of(names.split(" ")).filter(node::hasFlag).toList())).isEqualTo(found);
+        assertThat(String.join(
+                        " ", Stream.of(names.split(" ")).filter(node::hasFlag).toList()))
+                .isEqualTo(found);
     }
 
     static Stream<UnaryOperator<ClusterNodeBuilder>> changes() {

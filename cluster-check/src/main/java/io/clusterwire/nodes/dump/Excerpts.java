@@ -44,8 +44,8 @@ final class Excerpts {
             // Next to a listing that lacks nothing, the dots belong to other text.
             noted.removeIf(mark -> isOmission(mark) && (mark.line() < first || mark.line() > last));
         } else if (listing.allCovered) {
-            listing.notes.ignore(new Problem(
-                    Dump.SHORTENED, last, "", "", "entries for all slots, which the tool found covered"));
+            listing.notes.ignore(
+                    new Problem(Dump.SHORTENED, last, "", "", "entries for all slots, which the tool found covered"));
         } else if (view.format() == TopologyFormat.CLUSTER_SUMMARY && !isWholeSummary(listing, view)) {
             listing.notes.ignore(
                     new Problem(Dump.SHORTENED, last, "", "", "a line for each primary, then their number"));

@@ -33,9 +33,9 @@ public final class RedirectFuzz implements FuzzTarget {
         }
         try {
             Optional<Redirect> parsed = Redirect.parse(input);
-            parsed.ifPresent(redirect -> assertThat(
-                            Redirect.parse(redirect.toString().getBytes(UTF_8)))
-                    .contains(redirect));
+            parsed.ifPresent(
+                    redirect -> assertThat(Redirect.parse(redirect.toString().getBytes(UTF_8)))
+                            .contains(redirect));
         } catch (TopologyException e) {
             assertThat(e.getMessage()).hasSizeLessThan(500);
         }

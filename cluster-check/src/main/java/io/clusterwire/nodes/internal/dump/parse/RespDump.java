@@ -48,11 +48,7 @@ public final class RespDump {
         RespValue reply = new RespValueReader(RespLimits.DEFAULT, push -> {}).next(in);
         if (reply == null) {
             throw new TopologyException(new Problem(
-                    Dump.ENDS_EARLY,
-                    0,
-                    "byte " + input.length,
-                    "",
-                    "the rest of a reply, found the end of the input"));
+                    Dump.ENDS_EARLY, 0, "byte " + input.length, "", "the rest of a reply, found the end of the input"));
         }
         if (in.isReadable()) {
             int at = in.readerIndex();

@@ -267,7 +267,6 @@ final class JoinedViews {
     private void reportDoubt(int node) {
         Line line = listing.line(nodes.lineIndex(node));
         String expected = Headings.ADVICE + "; a node can be in the wrong view";
-        listing.notes.ignore(
-                new Problem(Dump.MISSING_HEADING, line.number, "", Passwords.quote(line.text), expected));
+        listing.notes.ignore(new Problem(Dump.MISSING_HEADING, line.number, "", Passwords.quote(line.text), expected));
     }
 }
