@@ -79,6 +79,7 @@ abstract class MockedScripts {
             *keyspace) printf '# Keyspace\\r\\ndb0:keys=5,expires=0\\r\\n';;
             ?\\ INFO) printf 'redis_version:7.2.0\\r\\nused_memory:1000\\r\\nmaster_replid:f1\\r\\nmaster_repl_offset:7\\r\\ndb0:keys=5,expires=0\\r\\n';;
             *CLUSTER\\ INFO) printf 'cluster_state:ok\\r\\ncluster_current_epoch:3\\r\\n';;
+            *INFO\\ server) printf 'server_time_usec:0\\r\\nuptime_in_seconds:100\\r\\n';;
             *replication) echo slave_repl_offset:7;;
             *GETSLOTMIGRATIONS | *STATUS\\ ALL) echo;;
             *visible*) echo 0,0;;
@@ -102,7 +103,7 @@ abstract class MockedScripts {
 
     List<String> changes() throws IOException {
         return Files.readAllLines(folder.resolve("calls")).stream()
-                .filter(call -> call.matches(". CLUSTER (?!NODES|INFO|SHARDS|GET|MIGRAT|.*rehearsal).*"))
+                .filter(call -> call.matches(". CLUSTER (?!NODES|LINKS|INFO|SHARDS|GET|MIGRAT|.*rehearsal).*"))
                 .toList();
     }
 }

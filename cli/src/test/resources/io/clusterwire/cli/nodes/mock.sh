@@ -31,7 +31,7 @@ eval 'answer() {
         *rehearsal* | *COPY* | *"CLUSTER MIGRATION STATUS"*) ;;
         ?\ MIGRATE\ *) echo "$1 MIGRATE" >> changes ;;
         ?\ DEL\ * | ?\ RESTORE\ *) echo "$1 ${2%% *}" >> changes ;;
-        *CLUSTER\ SHARDS | *SLOT-STATS* | *CLUSTER\ NODES | *CLUSTER\ INFO | *CLUSTER\ MYID | *CLUSTER\ GET* | *CLUSTER\ COUNT*) ;;
+        *CLUSTER\ SHARDS | *CLUSTER\ LINKS | *SLOT-STATS* | *CLUSTER\ NODES | *CLUSTER\ INFO | *CLUSTER\ MYID | *CLUSTER\ GET* | *CLUSTER\ COUNT*) ;;
         ?\ CLUSTER\ *) echo "$1 $(echo "$2" | cut -d " " -f 2-4)" >> changes ;;
     esac
     case "$1 $2" in
@@ -43,6 +43,7 @@ eval 'answer() {
         *MYID) listing "$1" | awk "/myself/ { print \$1 }" ;;
         *keyspace) printf "# Keyspace\ndb0:keys=5,expires=0\n" ;;
         ?\ INFO) info ;;
+        *INFO\ server) printf "server_time_usec:0\nuptime_in_seconds:100\n" ;; # Each PONG, at time 0, is after the start.
         *CLUSTER\ INFO) printf "cluster_state:ok\ncluster_current_epoch:3\n" ;;
         *replication) printf "slave_repl_offset:7\nmaster_link_status:up\n" ;;
         *visible*) echo 0, ;;

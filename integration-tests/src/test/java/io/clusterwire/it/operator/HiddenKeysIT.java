@@ -111,6 +111,7 @@ class HiddenKeysIT {
             dropSlots(operator);
             String script = operator.nodes("check --repair");
             int notNamed = script.contains("assign " + operator.node(0).id()) ? 1 : 0;
+            operator.awaitPongs();
             operator.node(notNamed).kill();
             assertThatThrownBy(() -> operator.run(script, DATA_LOSS, "--gone")).hasMessageContaining("promote it");
         }

@@ -62,6 +62,7 @@ final class Incidents implements AutoCloseable {
         this.settings = List.of(settings);
         databases = severalDatabases && hasDatabases() ? DATABASES : 1;
         cluster = servers().primaries(SHARDS).replicas(replicated ? 1 : 0).start();
+        Operator.awaitPongs(cluster);
         census = newClient();
         cluster.nodes().forEach(node -> folders.put(node, LiveServers.folder(node)));
         for (int shard = 0; shard < SHARDS; shard++) {

@@ -49,7 +49,7 @@ final class Operator implements AutoCloseable {
         case $words in
             *EVAL_RO* | *' SELECT '* | *' TIME' | *rehearsal* | *' COPY '* | *' MULTI' | *' EXEC' | *' ASKING' | *MULTI?CLUSTER*) pass "$@" ;;
             *GETKEYSINSLOT* | *'MEMORY USAGE'* | *x20sizes* | *PING | *'FUNCTION LIST') pass "$@" ;;
-            *SHARDS | *SLOT-STATS* | *'DUMP "'* | *'COUNTKEYSINSLOT '[0-9]*) pass "$@" ;;
+            *SHARDS | *LINKS | *SLOT-STATS* | *'DUMP "'* | *'COUNTKEYSINSLOT '[0-9]*) pass "$@" ;;
             *'CLUSTER NODES' | *' INFO'* | *DBSIZE | *'CONFIG GET'* | *MYID | *' COUNTKEYS'* | *GETSLOTMIG* | *' STATUS '* | *'local filled'*) pass "$@" ;;
         esac
         printf %s "$input" | "$@" || exit
@@ -96,6 +96,23 @@ final class Operator implements AutoCloseable {
     /** The same with one replica each, which starts no election by itself. */
     static ClusterBuilder withoutElections(int primaries) {
         return servers(primaries, 1).setting("cluster-replica-no-failover", "yes");
+    }
+
+    /**
+     * Waits until each node has had a new PONG of each other. A repair gives up no node whose last PONG can be as old
+     * as the start of the others.
+     */
+    static void awaitPongs(TestCluster cluster) {
+        long now = System.currentTimeMillis();
+        for (TestNode node : cluster.nodes()) {
+            cluster.await(
+                    "new PONGs at " + node,
+                    () -> node.view().nodes().stream().allMatch(line -> line.isMyself() || line.pongReceived() > now));
+        }
+    }
+
+    void awaitPongs() {
+        awaitPongs(cluster);
     }
 
     /** Starts a server that knows no other, without TLS and password. */

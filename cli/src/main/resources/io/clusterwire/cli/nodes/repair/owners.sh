@@ -37,7 +37,8 @@ assign() {
     [ -n "$unowned" ] || return 0
     for id in $(say "$view" | awk '$3 !~ /handshake/ { print $1 }'); do
         case $gone$live in
-            yes* | *" $id@"*) ;;
+            *" $id@"*) ;;
+            yes*) ! flagged master "$(line_of "$id")" || require_witness "$id" ;;
             *) stop "node $id does not reply, and may have the keys. Start it, or add --gone if it will never return" ;;
         esac
     done

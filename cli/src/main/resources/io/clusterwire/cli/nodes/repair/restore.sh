@@ -49,6 +49,7 @@ reclaim() {
     done
     survey "$2" "$3"
     require_down "$3"
+    [ "$needs_gone" = no ] || require_witness "$3"
     changed=$(slots_of "$4" outside "$(owned "$(line_of "$3")")")$(slots_of "$4" in "$(owned "$own")")
     [ -z "$changed" ] || stop "the slots have another owner now. Collect and check again"
     old_epoch=$(field 7 "$seen" | sort -n | tail -n 1)
