@@ -5,6 +5,8 @@ import static io.clusterwire.cli.nodes.SixNodes.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A TAKEOVER can replace a primary before its flag changes from fail? to fail. */
 class RestartAdviceTest {
@@ -61,6 +63,18 @@ class RestartAdviceTest {
         assertThat(nodes(listing(1, 60, "fail", "25"), "check").out())
                 .contains("last copy")
                 .doesNotContain("CLUSTER FORGET");
+    }
+
+    /** Primaries 1 and 2 have the replicas 4 and 5. */
+    @ParameterizedTest
+    @CsvSource({
+        "fail, 2, 'has its append-only file, start it.*Without that file.*first promote'",
+        "fail?, 12, 'has its append-only file, start it.*Without that file.*first promote'",
+        "fail, 25, 'no append-only file, first back up that replica.*Back up its data files.*Start the node'"
+    })
+    void shouldNotLetAStartOverwriteTheCopyOfAReplica(String flag, String down, String advice) {
+        assertThat(nodes(listing(3, 60, flag, down), "check").out().replaceAll("\\s+", " "))
+                .containsPattern(advice);
     }
 
     @Test

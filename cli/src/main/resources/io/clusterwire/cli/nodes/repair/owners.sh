@@ -39,7 +39,8 @@ assign() {
         case $gone$live in
             *" $id@"*) ;;
             yes*) ! flagged master "$(line_of "$id")" || require_witness "$id" ;;
-            *) stop "node $id does not reply, and may have the keys. Start it, or add --gone if it will never return" ;;
+            *) stop "node $id does not reply, and may have the keys. Start it, or add --gone if it will never return.
+  $start_caution: first promote a replica that has newer data" ;;
         esac
     done
     others=$(say "$view" | awk -v ids="$live" '!index(ids, " " $1 "@") && $8 == "connected" && $3 !~ /fail($|[,?])/')

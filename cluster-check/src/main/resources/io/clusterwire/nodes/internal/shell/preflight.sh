@@ -78,7 +78,8 @@ require_databases() {
     [ "${highest:-0}" != 0 ] || return 0
     rehearse "$1" SELECT || return 0
     ask "$1" SELECT "$highest"
-    [ "$reply" = OK ] || obstacle "$called has no database $highest: $reply. Restart it with a greater cluster-databases"
+    [ "$reply" = OK ] || obstacle "$called has no database $highest: $reply. Restart it with a greater cluster-databases." \
+        "If it is a primary with keys, first let a replica replace it: see 'Restart a node' in the operator's handbook"
 }
 
 # require_room SOURCE TARGET SLOTS [MOVES BYTES]: checks that the target can store the keys of the slots. $tight says

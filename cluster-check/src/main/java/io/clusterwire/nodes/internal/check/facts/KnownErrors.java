@@ -87,7 +87,9 @@ public final class KnownErrors {
                     "The nodes disagree about a slot, and several can have its keys. Check all views together: see clusterwire nodes collect."),
             new Entry(
                     " is dangerous: ",
-                    "The tool would give away the slots of unreachable primaries, and their keys would be lost. Start these primaries, or promote their replicas."),
+                    "The tool would give away the slots of unreachable primaries, and their keys would be lost. "
+                            + "Start those that have an append-only file. The others can start with old data, which"
+                            + " their replicas copy: first promote a replica that has newer data."),
             new Entry(
                     "can't connect to node|Unable to load info",
                     "The tool connects to every node at the address that the cluster lists. Check that address, the password, and whether the port needs --tls."),
