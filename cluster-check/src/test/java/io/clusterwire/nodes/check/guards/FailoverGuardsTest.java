@@ -1,6 +1,7 @@
 package io.clusterwire.nodes.check.guards;
 
 import static io.clusterwire.nodes.check.Finding.FAILED_PRIMARY;
+import static io.clusterwire.nodes.check.Finding.NO_ADDRESS;
 import static io.clusterwire.nodes.check.Finding.QUORUM_LOST;
 import static io.clusterwire.nodes.check.Finding.UNCOVERED_SLOTS;
 import static io.clusterwire.nodes.check.guards.Checks.actions;
@@ -25,6 +26,28 @@ class FailoverGuardsTest {
     @Test
     void shouldNotDeposeAPrimaryThatPrintedAView() {
         assertThat(repairs(FAILED_PRIMARY, FAILED.at(1), HEALTHY.at(2))).isEmpty();
+    }
+
+    /** Node 2 is back as node 7. Its replica 5 was down meanwhile, and still lists the former id as the owner. */
+    @Test
+    void shouldNotPromoteAReplicaWhoseSlotsARunningNodeClaims() {
+        String owner = HEALTHY.without(2, 5).primary(7, "100-199").at(7);
+        String partOwner = HEALTHY.primary(2, "101-199").failed(2).primary(7, "100").at(7);
+        Listing returned = FAILED.primary(7, "");
+
+        assertThat(repairs(FAILED_PRIMARY, returned.at(5), owner)).isEmpty();
+        assertThat(repairs(NO_ADDRESS, returned.noAddress(2).at(5), owner)).isEmpty();
+        assertThat(actions(returned.suspected(3).at(5), owner)).noneMatch(action -> action.startsWith("promote id2"));
+        assertThat(actions(returned.at(5), partOwner)).contains("promote id2 FORCE - 5");
+    }
+
+    @Test
+    void shouldNotTakeAnOwnerForASpareNodeBecauseOfAnOutdatedView() {
+        Listing returned = FAILED.without(4).primary(7, "");
+        String owner = HEALTHY.without(2, 4, 5).primary(7, "100-199").at(7);
+
+        assertThat(actions(returned.at(5), owner)).noneMatch(action -> action.startsWith("replicate"));
+        assertThat(actions(returned.at(5), returned.at(7))).anyMatch(action -> action.startsWith("replicate"));
     }
 
     @Test

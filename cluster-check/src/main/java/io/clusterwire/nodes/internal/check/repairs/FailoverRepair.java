@@ -42,7 +42,13 @@ final class FailoverRepair {
 
     /** Promotes a replica of a primary that is down, unless {@link #ofQuorum} has to come first. */
     List<Repair> ofPrimary(NodeId primary) {
-        return facts.quorum.isLost() || alive.contains(primary) ? List.of() : ofLostPrimary(primary, null);
+        return facts.quorum.isLost() || !needsSuccessor(primary) ? List.of() : ofLostPrimary(primary, null);
+    }
+
+    /** False if the primary runs, or if running nodes claim all its slots, so that this view is outdated. */
+    private boolean needsSuccessor(NodeId primary) {
+        return !alive.contains(primary)
+                && !premises.claimed.containsAll(facts.view.node(primary).orElseThrow().slots());
     }
 
     /** Promotes a replica, by vote if that is possible; {@code stray} is the primary under a new id. */
@@ -68,7 +74,7 @@ final class FailoverRepair {
         long living = quorum.unreachable.stream().filter(alive::contains).count();
         long missing = quorum.needed() - quorum.reachable.size() - living;
         List<List<NodeCli>> promotable = quorum.unreachable.stream()
-                .filter(id -> !alive.contains(id))
+                .filter(this::needsSuccessor)
                 .map(this::replicas)
                 .filter(replicas -> !replicas.isEmpty())
                 .sorted(Comparator.comparing(
