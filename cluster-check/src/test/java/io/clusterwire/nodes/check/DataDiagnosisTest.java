@@ -124,7 +124,8 @@ class DataDiagnosisTest {
     void shouldNotAdviseStartingANodeThatWasCollected() {
         String failed = at(1, HEALTHY.replace(line(2, "master", 0, SLOTS), line(2, "master,fail", 0, SLOTS)));
 
-        assertThat(finding(diagnose(failed), Finding.FAILED_PRIMARY).advice()).contains("has its append-only file, start it");
+        assertThat(finding(diagnose(failed), Finding.FAILED_PRIMARY).advice())
+                .contains("has its append-only file, start it");
         assertThat(finding(diagnose(failed, at(2, HEALTHY) + copy(2, "role:master", 1)), Finding.FAILED_PRIMARY)
                         .advice())
                 .contains("Check the network")

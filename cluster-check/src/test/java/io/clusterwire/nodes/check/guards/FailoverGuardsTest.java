@@ -32,7 +32,8 @@ class FailoverGuardsTest {
     @Test
     void shouldNotPromoteAReplicaWhoseSlotsARunningNodeClaims() {
         String owner = HEALTHY.without(2, 5).primary(7, "100-199").at(7);
-        String partOwner = HEALTHY.primary(2, "101-199").failed(2).primary(7, "100").at(7);
+        String partOwner =
+                HEALTHY.primary(2, "101-199").failed(2).primary(7, "100").at(7);
         Listing returned = FAILED.primary(7, "");
 
         assertThat(repairs(FAILED_PRIMARY, returned.at(5), owner)).isEmpty();

@@ -48,7 +48,8 @@ final class FailoverRepair {
     /** False if the primary runs, or if running nodes claim all its slots, so that this view is outdated. */
     private boolean needsSuccessor(NodeId primary) {
         return !alive.contains(primary)
-                && !premises.claimed.containsAll(facts.view.node(primary).orElseThrow().slots());
+                && !premises.claimed.containsAll(
+                        facts.view.node(primary).orElseThrow().slots());
     }
 
     /** Promotes a replica, by vote if that is possible; {@code stray} is the primary under a new id. */
