@@ -1,5 +1,6 @@
 package io.clusterwire.it.client;
 
+import static io.clusterwire.resp.ReplyDecoder.VALUE;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -264,7 +265,7 @@ class ClientHealthIT {
             isRebuilt.set(true);
             cluster.await(
                     "the write",
-                    () -> !client.call("SET", "rebuilt", "after").join().isError());
+                    () -> !client.call(VALUE, "SET", "rebuilt", "after").join().isError());
             assertThat(cluster.primaryOf("rebuilt").text("GET", "rebuilt")).isEqualTo("after");
         }
     }

@@ -1,5 +1,6 @@
 package io.clusterwire.it.client;
 
+import static io.clusterwire.resp.ReplyDecoder.VALUE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +9,7 @@ import io.clusterwire.it.support.LiveServers;
 import io.clusterwire.netty.client.Batch;
 import io.clusterwire.netty.client.ClusterClient;
 import io.clusterwire.netty.client.Session;
+import io.clusterwire.resp.ErrorReplyException;
 import io.clusterwire.resp.ReplyDecoder;
 import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespLimits;
@@ -85,7 +87,10 @@ class ClientPromisesIT {
         String script = "return redis.error_reply('TRYAGAIN run ' .. redis.call('INCR', KEYS[1]))";
         String digest = client.call("SCRIPT", "LOAD", script).join().text();
         first.text("SCRIPT", "FLUSH");
-        assertThat(client.call("EVALSHA", digest, "1", key(0)).join().text()).isEqualTo("TRYAGAIN run 1");
+        assertThatThrownBy(client.call("EVALSHA", digest, "1", key(0))::join)
+                .cause()
+                .isInstanceOf(ErrorReplyException.class)
+                .hasMessage("TRYAGAIN run 1");
     }
 
     @Test
@@ -105,13 +110,13 @@ class ClientPromisesIT {
     @Test
     void shouldEndAllShardedSubscriptionsAtOnce() {
         // SUBSCRIBE has no slot, so no later command waits for it.
-        assertThat(client.call("SUBSCRIBE", "news").join().isError()).isFalse();
+        client.call("SUBSCRIBE", "news").join();
         client.call("SSUBSCRIBE", key(0) + "a", key(0) + "b");
         client.call("SSUBSCRIBE", key(16382)); // No test moves this slot away from the second node.
-        assertThat(client.call("SUNSUBSCRIBE").join().isError()).isFalse();
+        client.call("SUNSUBSCRIBE").join();
         assertThat(client.call("PUBSUB", "SHARDCHANNELS").join()).hasToString("*[]");
         assertThat(client.call("PUBSUB", "CHANNELS").join()).hasToString("*[$\"news\"]");
-        assertThat(client.call("UNSUBSCRIBE").join().isError()).isFalse();
+        client.call("UNSUBSCRIBE").join();
         assertThat(client.call("PUBSUB", "CHANNELS").join()).hasToString("*[]");
     }
 
@@ -132,8 +137,10 @@ class ClientPromisesIT {
             CompletableFuture<RespValue> endless = client.call("EVAL", "while true do end", "1", key(0));
             cluster.await(
                     "the end of the script",
-                    () -> !client.call("SCRIPT", "KILL").join().isError());
-            assertThat(endless.join().text()).contains("killed");
+                    () -> !client.call(VALUE, "SCRIPT", "KILL").join().isError());
+            assertThatThrownBy(endless::join)
+                    .hasCauseInstanceOf(ErrorReplyException.class)
+                    .hasMessageContaining("killed");
         } finally {
             first.text("CONFIG", "SET", "lua-time-limit", "5000");
         }

@@ -56,7 +56,7 @@ class ClientManualIT {
         assertThatThrownBy(() -> firstExample(reader)).hasCauseInstanceOf(ErrorReplyException.class);
         try (ClusterClient client = ClusterClient.connect(reader)) {
             assertThatThrownBy(() -> GuideTasks.sellOne(client)).hasCauseInstanceOf(ErrorReplyException.class);
-            assertThatThrownBy(() -> GuideTasks.subscribe(client)).hasMessageStartingWith("NOPERM");
+            assertThatThrownBy(() -> GuideTasks.subscribe(client)).cause().hasMessageStartingWith("NOPERM");
         }
     }
 
@@ -95,7 +95,9 @@ class ClientManualIT {
             ClusterCommands traced = new TracedCommands(client, registry);
             request.observe(() -> {
                 traced.call(STRING, "SET", "name", "Ada").join();
-                traced.pipeline(new Batch().add("INCR", "name")).get(0).join();
+                assertThatThrownBy(
+                                traced.pipeline(new Batch().add("INCR", "name")).get(0)::join)
+                        .hasCauseInstanceOf(ErrorReplyException.class);
                 traced.transaction(new Batch().add("GET", "name")).join();
                 traced.call(STRING, "BLPOP", "queue", "0").cancel(false);
             });

@@ -2,6 +2,7 @@ package io.clusterwire.netty.client;
 
 import static io.clusterwire.netty.client.FakeNode.failure;
 import static io.clusterwire.resp.ReplyDecoder.STRING;
+import static io.clusterwire.resp.ReplyDecoder.VALUE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -47,11 +48,14 @@ class ListenerTest implements ClientListener {
                         .thenApply(reply -> commands.size())
                         .get())
                 .isEqualTo(1);
-        client.pipeline(new Batch().add("SET", "k", "v").add("HGET", "k", "f"))
+        client.pipeline(VALUE, new Batch().add("SET", "k", "v").add("HGET", "k", "f"))
                 .get(1)
                 .get();
         assertThatThrownBy(client.call(STRING, "HGET", "k", "f")::get).hasMessageContaining("WRONGTYPE");
         client.transaction(new Batch().add("INCR", "k")).get();
+        node.replies.put("EXEC", "*1\r\n-WRONGTYPE wrong kind of value\r\n");
+        assertThatThrownBy(client.transaction(new Batch().add("INCR", "k"))::get)
+                .hasMessageContaining("WRONGTYPE");
         client.close();
         assertThat(commands)
                 .containsExactly(
@@ -59,7 +63,8 @@ class ListenerTest implements ClientListener {
                         "SET OK at the node",
                         "HGET ERROR at the node",
                         "HGET ERROR at the node",
-                        "MULTI OK at the node");
+                        "MULTI OK at the node",
+                        "MULTI ERROR at the node");
     }
 
     @Test
