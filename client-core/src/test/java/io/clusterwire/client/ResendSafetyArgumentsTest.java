@@ -17,6 +17,11 @@ class ResendSafetyArgumentsTest {
             XREAD BLOCK 0 STREAMS $ 0               : SAME_REPLY
             XREAD BLOCK 0 STREAMS + 0               : SAME_REPLY
             XREAD STREAMS block $                   : SAME_REPLY
+            TS.READ s $ BLOCK 0 1                   : ALWAYS
+            ts.read s + block 0 2                   : ALWAYS
+            TS.READ s 1700 BLOCK 0 1                : SAME_REPLY
+            TS.READ $ - BLOCK 0 1                   : SAME_REPLY
+            TS.READ s +                             : SAME_REPLY
             XADD s * f 1                            : ALWAYS
             XADD s 5-* f 1                          : ALWAYS
             XADD s * idmp v                         : ALWAYS
