@@ -44,6 +44,27 @@ class FaultReportsTest {
         assertThat(recoveries).doesNotHaveDuplicates().anyMatch(text -> text.startsWith(task));
     }
 
+    @ParameterizedTest
+    @CsvSource({"denied", "wrong password", "frozen", "unreachable"})
+    void neitherAwaitsNorReportsAReplicaThatLacksASubscriptionToExpiries(String fault) {
+        String channel = "__keyevent@0__:expired";
+        String command = "SUBSCRIBE " + channel;
+        scenario.nodes.answerWith("PING", "+PONG");
+        scenario.nodes.answerWith(command, ">3|+subscribe|+" + channel + "|:1");
+        switch (fault) {
+            case "denied" -> scenario.nodes.answerWith("A2: " + command, "-NOPERM x");
+            case "wrong password" -> scenario.nodes.answerWith("A2: HELLO 3", "-WRONGPASS x");
+            case "frozen" -> scenario.nodes.answerWith("A2: HELLO 3", "later");
+            default -> scenario.refusing.add("A2");
+        }
+        scenario.call(command, CallOptions.DEFAULT);
+        assertThat(scenario.takeDecisions()).contains(command + " = [subscribe, " + channel + ", :1]");
+        await();
+        assertThat(scenario.takeDecisions()).noneMatch(decision -> decision.startsWith("push"));
+        // Queries for the topology report their own faults, for any client.
+        assertThat(failures).noneMatch(text -> text.contains("subscri"));
+    }
+
     @Test
     void reportsRefusedCredentialsWithoutThePassword() {
         scenario.nodes.answerWith("AUTH app secret", "-ERR unknown command, with args beginning with: secret");

@@ -5,6 +5,7 @@ import io.clusterwire.client.internal.state.CoreCall;
 import io.clusterwire.client.internal.state.Node;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,10 @@ import java.util.Set;
  *
  * <p>Such a channel has one {@link Subscription} at each primary, and none at a replica, which repeats some events of
  * its primary and lacks others, such as {@code expired}.
+ *
+ * <p>A channel of only expiries also has a <em>standby</em> at each other member. A promoted replica publishes the
+ * expiries of the whole outage before a client can notice the failover. Until then it publishes none, so none comes
+ * twice. No call waits for a standby, and the driver learns nothing of it.
  */
 final class KeyspaceEvents {
     /** The unanswered requests whose first node has confirmed a channel. */
@@ -36,6 +41,7 @@ final class KeyspaceEvents {
     private final Cluster cluster;
     private final Map<Channel, Waiting> waiting = new HashMap<>();
     private final Map<EventRequest, Progress> progress = new HashMap<>();
+    private final Set<Subscription> standbys = new HashSet<>();
 
     KeyspaceEvents(Subscriptions subscriptions, Cluster cluster) {
         this.subscriptions = subscriptions;
@@ -56,7 +62,7 @@ final class KeyspaceEvents {
     /** Subscribes at the other nodes to a channel that its first node has confirmed. */
     void spread(Channel channel) {
         follow(channel, cluster.shards());
-        unconfirmed(channel).forEach(Subscription::renew);
+        perNode(channel).stream().filter(one -> one.link() == null).toList().forEach(Subscription::renew);
     }
 
     /** Adapts all channels to the topology. The new subscriptions have to be renewed. */
@@ -76,11 +82,30 @@ final class KeyspaceEvents {
         if (primaries.isEmpty()) {
             return;
         }
-        Set<InetSocketAddress> wanted = new LinkedHashSet<>();
-        primaries.forEach(primary -> wanted.add(primary.address()));
+        Set<InetSocketAddress> publishers = new LinkedHashSet<>();
+        primaries.forEach(primary -> publishers.add(primary.address()));
+        Set<InetSocketAddress> wanted = new LinkedHashSet<>(publishers);
+        if (channel.hasOnlyExpiries()) {
+            cluster.members().forEach(member -> wanted.add(member.address()));
+        }
         subscriptions.cancel(channel, one -> one.isPerNode && !wanted.contains(one.named), null);
         perNode(channel).forEach(one -> wanted.remove(one.named));
         wanted.forEach(address -> subscriptions.add(channel, address, CoreCall.NO_SLOT, true));
+        for (Subscription one : perNode(channel)) {
+            if (!publishers.contains(one.named)) {
+                standbys.add(one);
+            } else if (standbys.remove(one)) {
+                one.renew(); // Its push tells the driver that the last messages of the former primary may be lost.
+            }
+        }
+    }
+
+    boolean isStandby(Subscription subscription) {
+        return standbys.contains(subscription);
+    }
+
+    void cancelled(Subscription subscription) {
+        standbys.remove(subscription);
     }
 
     private List<Subscription> perNode(Channel channel) {
@@ -89,7 +114,9 @@ final class KeyspaceEvents {
 
     /** {@return the subscriptions of a channel that their primaries have not confirmed} */
     private List<Subscription> unconfirmed(Channel channel) {
-        return perNode(channel).stream().filter(one -> one.link() == null).toList();
+        return perNode(channel).stream()
+                .filter(one -> one.link() == null && !isStandby(one))
+                .toList();
     }
 
     /** {@return the subscriptions for which a request waits} */
@@ -110,7 +137,7 @@ final class KeyspaceEvents {
     /** {@return whether the driver must not see the confirmation of a subscription, because it is no renewal} */
     boolean isUnannounced(Subscription subscription) {
         Waiting ofChannel = waiting.get(subscription.channel);
-        return subscription.isPerNode && ofChannel != null && ofChannel.isProvisional;
+        return isStandby(subscription) || (subscription.isPerNode && ofChannel != null && ofChannel.isProvisional);
     }
 
     /** A caller has got its confirmation, so the subscription stays whatever becomes of the requests. */
