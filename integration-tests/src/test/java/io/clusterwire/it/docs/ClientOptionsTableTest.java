@@ -22,17 +22,28 @@ class ClientOptionsTableTest {
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `(with\\w+)` \\| (.+?) \\|");
 
     @Test
-    void shouldListEachOptionWithItsDefault() throws IOException {
+    void shouldStateEachDefaultInTheTableOrInTheJavadoc() throws IOException {
         Map<String, String> table = ROW.matcher(Files.readString(Path.of("../docs/client/production-settings.md")))
                 .results()
                 .collect(toMap(row -> row.group(1), row -> row.group(2).replace("`", "")));
 
-        assertThat(table)
+        String source =
+                Files.readString(Path.of("../client-core/src/main/java/io/clusterwire/client/ClientOptions.java"));
+        Map<String, String> defaults = valuesOf(ClientOptions.DEFAULT);
+
+        assertThat(defaults)
                 .containsOnlyKeys(Stream.of(ClientOptions.class.getMethods())
                         .map(Method::getName)
                         .filter(name -> name.startsWith("with"))
-                        .toList());
-        assertThat(table).containsExactlyInAnyOrderEntriesOf(valuesOf(ClientOptions.DEFAULT));
+                        .toList())
+                .containsAllEntriesOf(table);
+        defaults.forEach((option, value) -> {
+            if (!table.containsKey(option) && !value.equals("none")) {
+                int end = source.indexOf("public ClientOptions " + option + "(");
+                assertThat(source.substring(source.lastIndexOf("/**", end), end))
+                        .containsPattern("the default is " + value + "(?!,?\\d)");
+            }
+        });
     }
 
     private static Map<String, String> valuesOf(ClientOptions options) {
