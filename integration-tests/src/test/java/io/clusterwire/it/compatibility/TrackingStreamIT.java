@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A client-side cache on a blocking socket, as in <em>Read and write RESP</em>. */
+/** Polling for invalidations on a blocking socket. */
 @Live
 class TrackingStreamIT {
     @BeforeAll
@@ -66,6 +66,9 @@ class TrackingStreamIT {
                 cluster.node(0).text("SET", key, "2");
                 if (tls) {
                     poll(replies, invalidate);
+                    if (seen.isEmpty()) {
+                        assertThatThrownBy(replies::pollPush).isInstanceOf(IllegalStateException.class);
+                    }
                     client.call("PING");
                 } else {
                     cluster.await("the invalidation", () -> {
