@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterwire.resp.ReplyStream;
+import io.clusterwire.resp.RespScalar;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
 import java.io.ByteArrayInputStream;
@@ -56,7 +57,7 @@ class RespGuideCacheTest {
                 () -> miss("b", "_ "),
                 () -> hit("a", RespText.bulk("1"), INVALIDATE_A),
                 () -> miss("a", "$1 2 "),
-                () -> hit("b", RespValue.parse("_"), ">2 $10 invalidate _ "),
+                () -> hit("b", RespScalar.NULL, ">2 $10 invalidate _ "),
                 () -> miss("a", ":1 "),
                 () -> miss("b", ":1 "));
     }
