@@ -269,7 +269,8 @@ public class ReadTrafficBenchmark extends TrafficTiming {
         return collect(children.size(), at -> content(children.get(at)).toString(UTF_8));
     }
 
-    private static Object owned(Object reply) {
+    /** Returns a message of Netty's codec with copies of its strings. */
+    static Object owned(Object reply) {
         if (reply instanceof ArrayRedisMessage array) {
             List<Object> children = new ArrayList<>(array.children().size());
             array.children().forEach(child -> children.add(owned(child)));

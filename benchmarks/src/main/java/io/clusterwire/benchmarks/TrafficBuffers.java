@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -65,6 +66,21 @@ final class TrafficBuffers {
     /** Makes {@link #next} return the first buffer. */
     void rewind() {
         turn = -1;
+    }
+
+    /** Returns a stream that appends to the current buffer. */
+    OutputStream sink() {
+        return new OutputStream() {
+            @Override
+            public void write(int b) {
+                current().writeByte(b);
+            }
+
+            @Override
+            public void write(byte[] bytes, int from, int length) {
+                current().writeBytes(bytes, from, length);
+            }
+        };
     }
 
     /** Returns a stream that reads the current buffer. */

@@ -18,7 +18,6 @@ import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.impl.RequestImpl;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -63,17 +62,7 @@ public class WriteTrafficBenchmark extends TrafficTiming {
     private ByteBuf out;
     private final RespWriter writer = new RespWriter();
     private final NettyEncoder netty = new NettyEncoder();
-    private final RedisOutputStream jedis = new RedisOutputStream(new OutputStream() {
-        @Override
-        public void write(int b) {
-            out.writeByte(b);
-        }
-
-        @Override
-        public void write(byte[] bytes, int from, int length) {
-            out.writeBytes(bytes, from, length);
-        }
-    });
+    private RedisOutputStream jedis;
 
     @Override
     String kind() {
@@ -88,6 +77,7 @@ public class WriteTrafficBenchmark extends TrafficTiming {
         commands = input.commands;
         encodedCommands = input.encodedCommands;
         buffers = input.buffers;
+        jedis = new RedisOutputStream(buffers.sink());
         rewind();
     }
 

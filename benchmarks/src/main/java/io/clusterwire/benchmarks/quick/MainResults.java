@@ -24,8 +24,10 @@ final class MainResults {
     /** The time of a library for an operation, and half of its confidence interval, in nanoseconds. */
     record Time(String library, double nanoseconds, double error) {}
 
+    /** The topic of results that are not drawn. */
+    static final String NO_CHART = "";
+
     private static final String HASHING = "hashing";
-    private static final String NO_CHART = "";
     private static final String TOPOLOGY = "topology";
 
     private static final List<Operation> OPERATIONS = List.of(
@@ -112,8 +114,8 @@ final class MainResults {
         Map<String, Map<String, List<Time>>> topics = new LinkedHashMap<>();
         results.forEach((operation, all) -> topics.computeIfAbsent(operation.topic, topic -> new LinkedHashMap<>())
                 .put(operation.label, times(all)));
-        topics.remove(NO_CHART);
         topics.putAll(traffic.charts());
+        topics.remove(NO_CHART);
         Map<String, List<Time>> overview = new LinkedHashMap<>();
         topics.values().forEach(overview::putAll);
         overview.keySet().retainAll(OVERVIEW);

@@ -16,17 +16,23 @@ import org.jspecify.annotations.NullMarked;
 final class TrafficResults {
     /** Kinds that have a mean in common. */
     private enum Group {
-        READING,
-        WRITING,
+        READING("ReadTrafficBenchmark", "reading"),
+        WRITING("WriteTrafficBenchmark", "writing"),
         /** We create no values, whereas the peers must. The work is not equal, so these kinds have no mean. */
-        READING_IN_PLACE
-    }
+        READING_IN_PLACE("ReadTrafficBenchmark", "reading"),
+        REQUESTS("ReadRequestTrafficBenchmark", MainResults.NO_CHART),
+        REPLIES("WriteReplyTrafficBenchmark", MainResults.NO_CHART);
 
-    private record Kind(Group group, String name, String label) {
-        boolean isReading() {
-            return group != Group.WRITING;
+        private final String benchmark;
+        private final String chart;
+
+        Group(String benchmark, String chart) {
+            this.benchmark = benchmark;
+            this.chart = chart;
         }
     }
+
+    private record Kind(Group group, String name, String label) {}
 
     /** The scores of a kind: ours, then those of all peers, fastest first. The mix {@code direct} may be missing. */
     private record Row(Kind kind, List<Score> direct, List<Score> client) {}
@@ -51,7 +57,18 @@ final class TrafficResults {
             new Kind(Group.WRITING, "large", "write SET, 50 to 150 kB of ASCII"),
             new Kind(Group.WRITING, "getBytes", "write GET from byte[]"),
             new Kind(Group.WRITING, "setBytes", "write SET, 4 to 200 bytes from byte[]"),
-            new Kind(Group.WRITING, "mediumBytes", "write SET, 1 to 5 kB from byte[]"));
+            new Kind(Group.WRITING, "mediumBytes", "write SET, 1 to 5 kB from byte[]"),
+            new Kind(Group.REQUESTS, "set", "read a SET request, 4 to 200 bytes"),
+            new Kind(Group.REQUESTS, "mset", "read an MSET request, 5 to 15 pairs"),
+            new Kind(Group.REPLIES, "status", "write a status"),
+            new Kind(Group.REPLIES, "integer", "write an integer, 1 to 7 digits"),
+            new Kind(Group.REPLIES, "error", "write an error, MOVED"),
+            new Kind(Group.REPLIES, "bytes", "write a string, 4 to 200 bytes"),
+            new Kind(Group.REPLIES, "array", "write a list, 5 to 15 strings"),
+            new Kind(Group.REPLIES, "valueShort", "write a RespValue: status, integer or string"),
+            new Kind(Group.REPLIES, "valueList", "write a RespValue: list, 5 to 15 strings"),
+            new Kind(Group.REPLIES, "valueScan", "write a RespValue: SCAN, 5 to 15 keys"),
+            new Kind(Group.REPLIES, "valueRange", "write a RespValue: XRANGE, 20 entries"));
 
     /** The number of kinds. */
     static final int SIZE = KINDS.size();
@@ -69,7 +86,7 @@ final class TrafficResults {
 
     private static List<Score> scores(QuickReport report, Kind kind, String buffer) {
         return report.scores().stream()
-                .filter(score -> score.benchmark().equals((kind.isReading() ? "Read" : "Write") + "TrafficBenchmark")
+                .filter(score -> score.benchmark().equals(kind.group.benchmark)
                         && score.method().equals("ours")
                         && score.parameters().equals(List.of("buffer=" + buffer, "kind=" + kind.name)))
                 .flatMap(ours -> Stream.concat(Stream.of(ours), report.rivals(ours)))
@@ -132,11 +149,11 @@ final class TrafficResults {
         return "**" + mean + "** (ties: " + ties + " of " + members.size() + ")";
     }
 
-    /** Returns the times of each kind for the topics {@code reading} and {@code writing}. */
+    /** Returns the times of each kind by the topic of its chart. */
     Map<String, Map<String, List<Time>>> charts() {
         Map<String, Map<String, List<Time>>> topics = new LinkedHashMap<>();
         rows.forEach(row -> topics.computeIfAbsent(
-                        row.kind.isReading() ? "reading" : "writing", topic -> new LinkedHashMap<>())
+                        row.kind.group.chart, topic -> new LinkedHashMap<>())
                 .put(row.kind.label, MainResults.times(row.client)));
         return topics;
     }

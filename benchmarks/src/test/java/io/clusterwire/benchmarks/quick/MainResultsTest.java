@@ -70,6 +70,24 @@ class MainResultsTest {
     }
 
     @Test
+    void keepsTheWorkOfAServerApartFromKindsOfTheSameName() {
+        measured("ReadTrafficBenchmark.ours", "buffer=client,kind=status", 10);
+        measured("ReadTrafficBenchmark.jedis", "buffer=client,kind=status", 40);
+        measured("WriteReplyTrafficBenchmark.ours", "buffer=client,kind=status", 80);
+        measured("WriteReplyTrafficBenchmark.jedisWithLoop", "buffer=client,kind=status", 40);
+        measured("ReadRequestTrafficBenchmark.ours", "buffer=client,kind=set", 20);
+        measured("ReadRequestTrafficBenchmark.jedis", "buffer=client,kind=set", 40);
+
+        assertThat(new MainResults(report).markdown())
+                .containsSubsequence(
+                        "| **reading, geometric mean** |  | **4.0** (ties: 0 of 1) |",
+                        "| **requests, geometric mean** |  | **2.0** (ties: 0 of 1) |",
+                        "| write a status |  | 0.50 ± ",
+                        " | Jedis | 80 ns |",
+                        "| **replies, geometric mean** |  | **0.50** (ties: 0 of 1) |");
+    }
+
+    @Test
     void showsTrafficThatWasMeasuredOnlyWithTheMixOfAClient() {
         measured("ReadTrafficBenchmark.ours", "buffer=client,kind=scan", 20);
         measured("ReadTrafficBenchmark.jedis", "buffer=client,kind=scan", 40);
@@ -110,7 +128,7 @@ class MainResultsTest {
 
         new MainResults(report).writeCharts(folder);
 
-        assertThat(new MainResults(report).markdown().lines()).hasSize(5 + TrafficResults.SIZE + 2 + MainResults.SIZE);
+        assertThat(new MainResults(report).markdown().lines()).hasSize(7 + TrafficResults.SIZE + 2 + MainResults.SIZE);
         try (var charts = Files.list(folder)) {
             assertThat(charts).hasSize(5);
         }
