@@ -20,6 +20,26 @@ class TextEncodingProperties {
 
     private static final String CHARACTERS = "\u007f\u0080\u07ff\u0800\ud7ff\uffff\ud800\udbff\udc00\udfff";
 
+    /** The path of a key depends on the alphabets of the texts before it. */
+    @Property(tries = 50, seed = "1", shrinking = ShrinkingMode.OFF)
+    void keysGiveTheBytesOfTheJdkInAnyOrder(@ForAll Random random) {
+        ByteBuf expected = Unpooled.buffer();
+        ByteBuf out = random.nextBoolean() ? Unpooled.buffer() : Unpooled.directBuffer();
+        RespWriter ofBytes = new RespWriter().wrap(expected);
+        RespWriter ofText = new RespWriter().wrap(out);
+        for (int i = 0; i < 200; i++) {
+            char[] chars = "k".repeat(random.nextInt(28, 68)).toCharArray();
+            if (random.nextInt(10) == 0) {
+                chars[random.nextInt(chars.length)] = CHARACTERS.charAt(random.nextInt(CHARACTERS.length()));
+            }
+            String key = new String(chars);
+            ofBytes.command(key.getBytes(UTF_8));
+            ofText.command(key);
+        }
+        assertThat(ByteBufUtil.getBytes(out)).isEqualTo(ByteBufUtil.getBytes(expected));
+        out.release();
+    }
+
     @SuppressWarnings("UnnecessaryStringBuilder") // The encoder has a path for this class.
     @Property(tries = 600, seed = "1", shrinking = ShrinkingMode.OFF)
     void textGivesTheBytesOfTheJdk(@ForAll Random random) {
