@@ -130,8 +130,13 @@ final class Traffic {
             case "bytes" -> bytes(ascii(4, 200));
             case "array", "valueList" -> several(random.nextInt(5, 16), () -> bytes(ascii(4, 40)));
             case "valueShort" -> result(new String[] {"status", "integer", "bytes"}[random.nextInt(3)]);
-            case "valueScan" -> new Object[] {bytes("" + random.nextInt(1 << 20)), several(random.nextInt(5, 16), () -> bytes(key()))};
-            case "valueRange" -> several(20, () -> new Object[] {bytes(ascii(15, 15)), several(2 * random.nextInt(3, 8), () -> bytes(ascii(4, 40)))});
+            case "valueScan" ->
+                new Object[] {bytes("" + random.nextInt(1 << 20)), several(random.nextInt(5, 16), () -> bytes(key()))};
+            case "valueRange" ->
+                several(
+                        20, () -> new Object[] {
+                            bytes(ascii(15, 15)), several(2 * random.nextInt(3, 8), () -> bytes(ascii(4, 40)))
+                        });
             default -> throw new IllegalArgumentException("kind of result: " + kind);
         };
     }

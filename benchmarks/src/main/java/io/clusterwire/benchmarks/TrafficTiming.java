@@ -64,7 +64,11 @@ public abstract class TrafficTiming {
 
     private void warmUp() throws Exception {
         List<Work> all = new ArrayList<>();
-        for (Class<? extends TrafficTiming> type : List.of(ReadTrafficBenchmark.class, WriteTrafficBenchmark.class, ReadRequestTrafficBenchmark.class, WriteReplyTrafficBenchmark.class)) {
+        for (Class<? extends TrafficTiming> type : List.of(
+                ReadTrafficBenchmark.class,
+                WriteTrafficBenchmark.class,
+                ReadRequestTrafficBenchmark.class,
+                WriteReplyTrafficBenchmark.class)) {
             for (String kind : choices(type, "kind")) {
                 TrafficTiming state = type.getConstructor().newInstance();
                 state.buffer = buffer;

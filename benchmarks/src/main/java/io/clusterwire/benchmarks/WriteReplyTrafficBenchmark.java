@@ -88,19 +88,26 @@ public class WriteReplyTrafficBenchmark extends TrafficTiming {
 
     private static int maxLength(Object result) {
         if (result instanceof Object[] children) {
-            return FRAMING + Stream.of(children).mapToInt(WriteReplyTrafficBenchmark::maxLength).sum();
+            return FRAMING
+                    + Stream.of(children)
+                            .mapToInt(WriteReplyTrafficBenchmark::maxLength)
+                            .sum();
         }
-        return FRAMING + (result instanceof byte[] bytes ? bytes.length : result instanceof String error ? error.length() : 0);
+        return FRAMING
+                + (result instanceof byte[] bytes ? bytes.length : result instanceof String error ? error.length() : 0);
     }
 
     private static RespValue value(Object result) {
         if (result instanceof Object[] children) {
-            return RespAggregate.array(Stream.of(children).map(WriteReplyTrafficBenchmark::value).toArray(RespValue[]::new));
+            return RespAggregate.array(
+                    Stream.of(children).map(WriteReplyTrafficBenchmark::value).toArray(RespValue[]::new));
         }
         if (result instanceof byte[] bytes) {
             return RespText.bulk(bytes);
         }
-        return result instanceof Status status ? RespText.simple(status.name()) : RespScalar.of(((Integer) result).longValue());
+        return result instanceof Status status
+                ? RespText.simple(status.name())
+                : RespScalar.of(((Integer) result).longValue());
     }
 
     @Override
@@ -217,6 +224,8 @@ public class WriteReplyTrafficBenchmark extends TrafficTiming {
         if (result instanceof Integer number) {
             return new IntegerRedisMessage(number);
         }
-        return result instanceof Status status ? new SimpleStringRedisMessage(status.name()) : new ErrorRedisMessage((String) result);
+        return result instanceof Status status
+                ? new SimpleStringRedisMessage(status.name())
+                : new ErrorRedisMessage((String) result);
     }
 }

@@ -69,8 +69,12 @@ class TrafficBenchmarksTest {
             benchmark.prepare(kind);
             List<String> ours = batches(benchmark, () -> benchmark.ours().toString(ISO_8859_1));
             assertThat(ours).as(kind).allMatch(batch -> batch.endsWith("\r\n"));
-            assertThat(batches(benchmark, () -> benchmark.jedisWithLoop().toString(ISO_8859_1))).as(kind).isEqualTo(ours);
-            assertThat(batches(benchmark, () -> benchmark.nettyCodecRedis().toString(ISO_8859_1))).as(kind).isEqualTo(ours);
+            assertThat(batches(benchmark, () -> benchmark.jedisWithLoop().toString(ISO_8859_1)))
+                    .as(kind)
+                    .isEqualTo(ours);
+            assertThat(batches(benchmark, () -> benchmark.nettyCodecRedis().toString(ISO_8859_1)))
+                    .as(kind)
+                    .isEqualTo(ours);
         }
     }
 
@@ -82,8 +86,14 @@ class TrafficBenchmarksTest {
             List<Object[]> ours = batches(benchmark, benchmark::ours);
             assertThat(((byte[][]) ours.get(0)[0])[0]).asString(ISO_8859_1).isEqualToIgnoringCase(kind);
             for (Callable<Object[]> peer : List.<Callable<Object[]>>of(benchmark::jedis, benchmark::nettyCodecRedis)) {
-                List<Object[]> theirs = batches(benchmark, () -> Stream.of(peer.call()).map(list -> ((List<?>) list).toArray()).toArray());
-                assertThat(Arrays.deepToString(theirs.toArray())).as(kind).isEqualTo(Arrays.deepToString(ours.toArray()));
+                List<Object[]> theirs = batches(
+                        benchmark,
+                        () -> Stream.of(peer.call())
+                                .map(list -> ((List<?>) list).toArray())
+                                .toArray());
+                assertThat(Arrays.deepToString(theirs.toArray()))
+                        .as(kind)
+                        .isEqualTo(Arrays.deepToString(ours.toArray()));
             }
         }
     }
@@ -100,7 +110,10 @@ class TrafficBenchmarksTest {
 
     @Test
     void shouldHaveKeysOfUpToSixtyCharacters() {
-        IntSummaryStatistics lengths = Stream.generate(new Traffic()::key).limit(10_000).mapToInt(String::length).summaryStatistics();
+        IntSummaryStatistics lengths = Stream.generate(new Traffic()::key)
+                .limit(10_000)
+                .mapToInt(String::length)
+                .summaryStatistics();
         assertThat(lengths.getMin()).isBetween(9, 14);
         assertThat(lengths.getMax()).isEqualTo(60);
     }

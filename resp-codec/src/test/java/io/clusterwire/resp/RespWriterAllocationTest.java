@@ -139,8 +139,10 @@ class RespWriterAllocationTest {
     @MethodSource("destinations")
     void nestedValues(ByteBuf out) {
         RespWriter writer = new RespWriter();
-        RespValue entries = RespValue.parse("*[" + "*[$\"1-0\", %{+\"field\" => *[:1, $\"value\"]}], ".repeat(20) + "nil]");
-        assertThat(Allocation.bytesPerCall(() -> writer.wrap(out.clear()).value(entries))).isZero();
+        RespValue entries =
+                RespValue.parse("*[" + "*[$\"1-0\", %{+\"field\" => *[:1, $\"value\"]}], ".repeat(20) + "nil]");
+        assertThat(Allocation.bytesPerCall(() -> writer.wrap(out.clear()).value(entries)))
+                .isZero();
     }
 
     static final int[] PROTOCOLS = {2, 3};

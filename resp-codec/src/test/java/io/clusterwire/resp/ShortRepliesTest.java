@@ -40,8 +40,14 @@ class ShortRepliesTest {
                 }
                 for (char c : "\r\n".toCharArray()) {
                     String line = "a".repeat(at) + c + "z".repeat(length - at - 1);
-                    assertWrites(out, writer -> assertThatIllegalArgumentException().isThrownBy(() -> writer.simpleString(line)), "");
-                    assertWrites(out, writer -> writer.error(line), "-" + line.replace(c, ' ').stripTrailing() + "\r\n");
+                    assertWrites(
+                            out,
+                            writer -> assertThatIllegalArgumentException().isThrownBy(() -> writer.simpleString(line)),
+                            "");
+                    assertWrites(
+                            out,
+                            writer -> writer.error(line),
+                            "-" + line.replace(c, ' ').stripTrailing() + "\r\n");
                 }
             }
         }
@@ -68,7 +74,8 @@ class ShortRepliesTest {
         for (int length : new int[] {0, 2, 5, 6, 10, 100, 1000, 1024}) {
             String text = "x".repeat(length);
             assertNeedsOnlyItsLength(writer -> writer.simpleString(text), "+" + text + "\r\n");
-            assertNeedsOnlyItsLength(writer -> writer.bulkString(text.getBytes(UTF_8)), "$" + length + "\r\n" + text + "\r\n");
+            assertNeedsOnlyItsLength(
+                    writer -> writer.bulkString(text.getBytes(UTF_8)), "$" + length + "\r\n" + text + "\r\n");
         }
     }
 
@@ -79,7 +86,8 @@ class ShortRepliesTest {
             if (spare >= 0) {
                 assertWrites(out, reply, expected);
             } else {
-                assertThatExceptionOfType(IndexOutOfBoundsException.class).isThrownBy(() -> assertWrites(out, reply, expected));
+                assertThatExceptionOfType(IndexOutOfBoundsException.class)
+                        .isThrownBy(() -> assertWrites(out, reply, expected));
                 assertThat(out.toString(ISO_8859_1)).isEqualTo("#");
             }
             out.release();

@@ -32,7 +32,8 @@ class ValueWriterTest {
                 nested(status, 20),
                 RespAttributed.of(List.of(attribute), VALID),
                 RespAttributed.of(List.of(RespAggregate.attribute()), status))) {
-            RespValue many = RespAggregate.of(RespType.SET, false, Collections.nCopies(100, RespText.bulk("0123456789")));
+            RespValue many =
+                    RespAggregate.of(RespType.SET, false, Collections.nCopies(100, RespText.bulk("0123456789")));
             all.add(RespAggregate.array(invalid));
             all.add(RespAggregate.array(many, invalid));
             all.add(RespAggregate.map(RespText.bulk("x".repeat(1500)), invalid));
@@ -85,8 +86,10 @@ class ValueWriterTest {
         for (RespValue value : refused()) {
             for (int room : new int[] {0, 1, VALID_BYTES.length(), 100, 512, 1000, 1600, 1800}) {
                 for (int capacity : new int[] {1, 1 + room}) {
-                    ByteBuf out = direct ? Unpooled.directBuffer(capacity, 1 + room) : Unpooled.buffer(capacity, 1 + room);
-                    RespWriter writer = new RespWriter().wrap(out.writeByte('#')).protocol(3);
+                    ByteBuf out =
+                            direct ? Unpooled.directBuffer(capacity, 1 + room) : Unpooled.buffer(capacity, 1 + room);
+                    RespWriter writer =
+                            new RespWriter().wrap(out.writeByte('#')).protocol(3);
                     assertThatThrownBy(() -> writer.value(value))
                             .isInstanceOfAny(IllegalArgumentException.class, IndexOutOfBoundsException.class);
                     assertThat(out.toString(ISO_8859_1)).isEqualTo("#");

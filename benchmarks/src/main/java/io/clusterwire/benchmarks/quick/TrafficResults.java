@@ -152,8 +152,7 @@ final class TrafficResults {
     /** Returns the times of each kind by the topic of its chart. */
     Map<String, Map<String, List<Time>>> charts() {
         Map<String, Map<String, List<Time>>> topics = new LinkedHashMap<>();
-        rows.forEach(row -> topics.computeIfAbsent(
-                        row.kind.group.chart, topic -> new LinkedHashMap<>())
+        rows.forEach(row -> topics.computeIfAbsent(row.kind.group.chart, topic -> new LinkedHashMap<>())
                 .put(row.kind.label, MainResults.times(row.client)));
         return topics;
     }
