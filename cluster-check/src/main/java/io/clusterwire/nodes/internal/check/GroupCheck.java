@@ -88,7 +88,19 @@ public final class GroupCheck {
 
     /**
      * Runs the checks, once, and adds the state of the cluster to a summary. If {@code named}, findings have the name
-     * of their view.
+     * of their view. These steps depend on their order:
+     *
+     * <ol>
+     *   <li>Each view is checked alone. That creates its {@link Findings}, to which the later rules add.
+     *   <li>A line that reports trouble becomes a finding after the other rules, and only if none of their findings
+     *       explains it.
+     *   <li>The repair of the placement is planned next, because other findings can forbid it.
+     *   <li>Refused writes are checked after these two steps. They must explain no line of trouble, and forbid no
+     *       repair.
+     *   <li>{@link StateSummary} takes the findings once they are complete.
+     *   <li>Findings about several views get their repairs first. The repair of a stray node replaces the failover
+     *       that a single view suggests.
+     * </ol>
      */
     public Result run(Map<String, String> zones, boolean named, StateSummary summary) {
         ServiceCheck service = new ServiceCheck(group, changes.slots);
@@ -103,12 +115,10 @@ public final class GroupCheck {
         }
         addUnexplainedTroubles();
         Repairs repairs = new Repairs(group, collected, replication, changes, spreading(placement));
-        // Last, because refused writes explain no line of trouble and prevent no repair.
         Stream.concat(group.current.stream(), group.gone.stream())
                 .distinct()
                 .forEach(facts -> service.checkWrites(facts, findings(facts)));
         addTo(summary, disowned);
-        // First, because the repair of a stray node replaces the failover that a single view suggests.
         List<Finding> viewChecks = between.sorted().stream().map(repairs::addTo).toList();
         List<Finding> checks = checks(repairs, named);
         return new Result(checks, viewChecks, repairs.actions());
