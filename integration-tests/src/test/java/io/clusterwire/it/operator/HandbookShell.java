@@ -26,6 +26,7 @@ public final class HandbookShell {
     public static final String ADD_SLOTS = "add the slots one by one";
     public static final String EDIT_NODES_CONF = "delete the IMPORTING states";
     public static final String CAPTURE = "Record the traffic";
+    private static final String AWAIT = "the function `await`";
 
     /** The exit status of a block, and all that it printed. */
     public record Outcome(int status, String output) {}
@@ -97,7 +98,8 @@ public final class HandbookShell {
         Files.deleteIfExists(status);
         Files.writeString(
                 folder.resolve("pasted"),
-                "options=$-\n" + block(words) + "\necho $? > status\n[ \"$-\" = \"$options\" ]\n");
+                "options=$-\n" + block(AWAIT) + block(words)
+                        + "\necho $? > status\n[ \"$-\" = \"$options\" ]\n");
         ProcessBuilder builder = new ProcessBuilder("sh", "pasted")
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
