@@ -21,7 +21,11 @@ import java.util.stream.Stream;
 
 /**
  * Lets nodes meet. Primaries meet first: a replica that reaches a majority before its primary does can be elected, even
- * with old data.
+ * with old data. So each MEET by or with a replica follows those between primaries. A primary that has missed its own
+ * replacement counts as a replica.
+ *
+ * <p>The order alone is not enough, because primaries that have met flag the others as failed for up to two node
+ * timeouts. The script waits after each MEET until that flag is gone.
  */
 final class MeetRepair {
     private final Collection<ViewFacts> views;

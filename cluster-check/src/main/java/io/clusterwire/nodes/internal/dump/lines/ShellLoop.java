@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Follows the commands of a text, joins the lines of a loop, and knows the filter of the current output.
+ * It is in this package because the replies of a loop can have the prefixes of different hosts.
  *
  * <pre>
  * $ for h in a b c; do

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * Otherwise, the division with the fewest {@linkplain Part#oddities oddities} is chosen. If several are equally good,
  * the doubtful lines go to the larger view, and are reported. If those lines own slots, a wrong guess would show an
  * outage, so the two views stay joined. A listing that is less odd as a whole is one damaged view.
+ *
+ * <p>It also undoes a cut at a stray line, and recognises lines that were pasted twice. Without either rule, such text
+ * can hide an outage.
  */
 final class JoinedViews {
     /** The search ends after so many steps, plus {@link #STEPS_PER_NODE}; the views then stay joined. */
