@@ -98,8 +98,7 @@ public final class HandbookShell {
         Files.deleteIfExists(status);
         Files.writeString(
                 folder.resolve("pasted"),
-                "options=$-\n" + block(AWAIT) + block(words)
-                        + "\necho $? > status\n[ \"$-\" = \"$options\" ]\n");
+                "options=$-\n" + block(AWAIT) + block(words) + "\necho $? > status\n[ \"$-\" = \"$options\" ]\n");
         ProcessBuilder builder = new ProcessBuilder("sh", "pasted")
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
