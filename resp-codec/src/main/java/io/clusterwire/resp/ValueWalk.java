@@ -19,6 +19,14 @@ final class ValueWalk {
         current = root;
     }
 
+    /** Starts a finished walk again, at another root. */
+    ValueWalk restart(RespValue root) {
+        current = root;
+        started = false;
+        end = false;
+        return this;
+    }
+
     /** {@return the current value} */
     RespValue value() {
         return current;

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nothing is allocated per command or reply, on buffers of every kind; run a second time without escape analysis. */
 class RespWriterAllocationTest {
@@ -143,6 +144,17 @@ class RespWriterAllocationTest {
                 RespValue.parse("*[" + "*[$\"1-0\", %{+\"field\" => *[:1, $\"value\"]}], ".repeat(20) + "nil]");
         assertThat(Allocation.bytesPerCall(() -> writer.wrap(out.clear()).value(entries)))
                 .isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"|{+\"ttl\" => :1} $\"value\"", "*[*[*[*[*[*[*[*[:1]]]]]]]]"})
+    void shouldAllocateNoMoreForManyAttributedOrDeepChildrenThanForOne(String child) {
+        ByteBuf out = Unpooled.buffer(CAPACITY);
+        RespWriter writer = new RespWriter().protocol(3);
+        RespValue many = RespValue.parse("*[" + (child + ", ").repeat(100) + "nil]");
+        assertThat(Allocation.bytesPerCall(() -> writer.wrap(out.clear()).value(many)))
+                .isLessThan(200);
+        assertThat(new RespValueReader(push -> {}).next(out)).isEqualTo(many);
     }
 
     static final int[] PROTOCOLS = {2, 3};
