@@ -56,6 +56,16 @@ class StreamBufferChannelTest {
         assertThat(buffer.capacity()).isLessThanOrEqualTo(64 << 10);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3, 16 << 10, 500_000})
+    void shouldFreeALongMessageWithoutAFillAndKeepTheUnreadBytes(int unread) {
+        byte[] rest = random(unread);
+        buffer.writeZero(1_000_000).skipBytes(1_000_000).writeBytes(rest);
+        buffer.discardSomeReadBytes();
+        assertThat(ByteBufUtil.getBytes(buffer)).isEqualTo(rest);
+        assertThat(buffer.capacity() <= 64 << 10).isEqualTo(unread <= 16 << 10);
+    }
+
     /** The backlog of 4 MiB passes 16 times through the buffer. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
