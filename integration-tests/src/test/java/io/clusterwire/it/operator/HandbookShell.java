@@ -26,7 +26,6 @@ public final class HandbookShell {
     public static final String ADD_SLOTS = "add the slots one by one";
     public static final String EDIT_NODES_CONF = "delete the IMPORTING states";
     public static final String CAPTURE = "Record the traffic";
-    private static final String AWAIT = "the function `await`";
 
     /** The exit status of a block, and all that it printed. */
     public record Outcome(int status, String output) {}
@@ -59,6 +58,13 @@ public final class HandbookShell {
             text.append(Files.readString(Path.of("../docs/operations", name + ".md")));
         }
         return text.toString();
+    }
+
+    /** Returns the definition that one block has, and that another needs. */
+    private static String awaitFunction() throws IOException {
+        String page = page();
+        int start = page.indexOf("await() {");
+        return page.substring(start, page.indexOf("\n}\n", start) + 3);
     }
 
     /** Returns the ACL permissions that the handbook names. */
@@ -98,7 +104,7 @@ public final class HandbookShell {
         Files.deleteIfExists(status);
         Files.writeString(
                 folder.resolve("pasted"),
-                "options=$-\n" + block(AWAIT) + block(words) + "\necho $? > status\n[ \"$-\" = \"$options\" ]\n");
+                "options=$-\n" + awaitFunction() + block(words) + "\necho $? > status\n[ \"$-\" = \"$options\" ]\n");
         ProcessBuilder builder = new ProcessBuilder("sh", "pasted")
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
