@@ -1,11 +1,8 @@
 package io.clusterwire.cli;
 
-import io.clusterwire.cli.console.Output;
 import io.clusterwire.cli.console.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -25,15 +22,10 @@ public record CliRun(int status, String out, String err) {
     public static CliRun with(byte[] input, String... args) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        Terminal terminal = plain(new ByteArrayInputStream(input), out, err);
+        Terminal terminal = Terminal.plain(new ByteArrayInputStream(input), out, err);
         int status = Main.run(args, terminal);
         terminal.err().flush();
         return new CliRun(status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
-    }
-
-    /** Returns streams that are not a terminal. */
-    public static Terminal plain(InputStream in, OutputStream out, OutputStream err) {
-        return new Terminal(in, new Output(out), Output.ofComplaints(err), false, false, () -> 0);
     }
 
     /** Runs {@code clusterwire args...} on {@code terminal} and returns the exit status. */

@@ -51,7 +51,7 @@ class MainTest {
             }
         };
 
-        int status = CliRun.on(CliRun.plain(broken, new ByteArrayOutputStream(), err), "resp");
+        int status = CliRun.on(Terminal.plain(broken, new ByteArrayOutputStream(), err), "resp");
 
         assertThat(status).isEqualTo(ExitStatus.UNREADABLE);
         assertThat(err.toString(StandardCharsets.UTF_8).lines())
@@ -159,7 +159,7 @@ class MainTest {
 
     @Test
     void shouldGiveAnExampleInEveryHelp() {
-        assertEveryHelp(Main.commands(CliRun.plain(
+        assertEveryHelp(Main.commands(Terminal.plain(
                 new ByteArrayInputStream(new byte[0]), new ByteArrayOutputStream(), new ByteArrayOutputStream())));
     }
 
@@ -239,7 +239,7 @@ class MainTest {
     @ValueSource(strings = {"Broken pipe", "The pipe has been ended"})
     void shouldEndQuietlyWhenTheReaderGoesAway(String reason) {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        Terminal terminal = CliRun.plain(new ByteArrayInputStream(new byte[0]), failing(reason), err);
+        Terminal terminal = Terminal.plain(new ByteArrayInputStream(new byte[0]), failing(reason), err);
 
         assertThat(Main.run(new String[] {"completion", "bash"}, terminal)).isZero();
         assertThat(err.toString(StandardCharsets.UTF_8)).isEmpty();
@@ -257,7 +257,7 @@ class MainTest {
     void shouldSayThatTheOutputCannotBeWritten(String command) {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Terminal terminal =
-                CliRun.plain(new ByteArrayInputStream(new byte[0]), failing("No space left on device"), err);
+                Terminal.plain(new ByteArrayInputStream(new byte[0]), failing("No space left on device"), err);
 
         assertThat(Main.run(command.split(" "), terminal)).isEqualTo(ExitStatus.UNREADABLE);
         assertThat(err.toString(StandardCharsets.UTF_8))
@@ -267,7 +267,7 @@ class MainTest {
     @Test
     void shouldKeepItsStatusWhenNobodyReadsComplaints() {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Terminal terminal = CliRun.plain(new ByteArrayInputStream(new byte[0]), out, failing("Broken pipe"));
+        Terminal terminal = Terminal.plain(new ByteArrayInputStream(new byte[0]), out, failing("Broken pipe"));
 
         assertThat(Main.run(new String[] {"slot", "--nope"}, terminal)).isEqualTo(ExitStatus.USAGE);
         assertThat(Main.run(new String[] {"resp", "no such file"}, terminal)).isEqualTo(ExitStatus.UNREADABLE);
@@ -291,7 +291,7 @@ class MainTest {
             }
         };
 
-        assertThat(Main.run(command.split(" "), CliRun.plain(endless, out, err)))
+        assertThat(Main.run(command.split(" "), Terminal.plain(endless, out, err)))
                 .isEqualTo(ExitStatus.UNREADABLE);
         assertThat(out.toString(StandardCharsets.UTF_8)).isEmpty();
         assertThat(err.toString(StandardCharsets.UTF_8))

@@ -23,6 +23,11 @@ public record Terminal(
         InputStream in, Output out, Output err, boolean colour, boolean interactive, IntSupplier columns) {
     private static final int DEFAULT_COLUMNS = 80;
 
+    /** Returns streams that are not a terminal. */
+    public static Terminal plain(InputStream in, OutputStream out, OutputStream err) {
+        return new Terminal(in, new Output(out), Output.ofComplaints(err), false, false, () -> 0);
+    }
+
     /** Returns the streams of this process. */
     public static Terminal ofProcess(
             InputStream in, OutputStream out, OutputStream err, Map<String, String> environment) {

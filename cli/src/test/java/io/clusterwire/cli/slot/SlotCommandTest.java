@@ -265,7 +265,7 @@ class SlotCommandTest {
             }
         };
         byte[] keys = "key\n".repeat(20_000).getBytes(UTF_8);
-        Terminal terminal = CliRun.plain(new ByteArrayInputStream(keys), closed, err);
+        Terminal terminal = Terminal.plain(new ByteArrayInputStream(keys), closed, err);
         assertThat(CliRun.on(terminal, "slot")).isZero();
         assertThat(err.toString(UTF_8)).isEmpty();
     }

@@ -3,9 +3,9 @@ package io.clusterwire.it.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.cli.console.Terminal;
 import io.clusterwire.cli.nodes.NodesCommand;
 import io.clusterwire.examples.store.ReplicatedStore;
-import io.clusterwire.it.operator.Terminals;
 import io.clusterwire.netty.node.NettyNode;
 import io.clusterwire.node.NodeOptions;
 import io.clusterwire.nodes.ServerVersion;
@@ -199,7 +199,7 @@ class StoreToolsIT {
     /** Runs {@code clusterwire nodes} on the last dump. */
     private String nodes(String arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        int status = NodesCommand.of(Terminals.plain(new ByteArrayInputStream(dump.getBytes(UTF_8)), out, System.err))
+        int status = NodesCommand.of(Terminal.plain(new ByteArrayInputStream(dump.getBytes(UTF_8)), out, System.err))
                 .execute(Stream.concat(Stream.of(arguments.split(" ")), Stream.of("--cli", cli))
                         .toArray(String[]::new));
         assertThat(status).as("%s%n%s", arguments, dump).isLessThan(2);

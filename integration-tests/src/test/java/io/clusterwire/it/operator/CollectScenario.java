@@ -7,6 +7,7 @@ import static io.clusterwire.it.operator.SmallCluster.Member.SMALL;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.cli.console.Terminal;
 import io.clusterwire.cli.nodes.NodesCommand;
 import io.clusterwire.it.operator.SmallCluster.Member;
 import io.clusterwire.testing.Await;
@@ -158,7 +159,7 @@ record CollectScenario(CollectEvent event, List<Member> order, Point point, Memb
     static Handbook.Result nodes(String input, String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int status = NodesCommand.of(Terminals.plain(new ByteArrayInputStream(input.getBytes(UTF_8)), out, err))
+        int status = NodesCommand.of(Terminal.plain(new ByteArrayInputStream(input.getBytes(UTF_8)), out, err))
                 .execute(arguments);
         return new Handbook.Result(status, out.toString(UTF_8), err.toString(UTF_8));
     }

@@ -3,6 +3,7 @@ package io.clusterwire.it.operator;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.cli.console.Terminal;
 import io.clusterwire.cli.nodes.NodesCommand;
 import io.clusterwire.testkit.TestNode;
 import java.io.ByteArrayInputStream;
@@ -73,7 +74,7 @@ final class Handbook {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         String input = hidesLoopback ? dump.replace("127.0.0.", "192.0.2.") : dump;
-        int status = NodesCommand.of(Terminals.plain(new ByteArrayInputStream(input.getBytes(UTF_8)), out, err))
+        int status = NodesCommand.of(Terminal.plain(new ByteArrayInputStream(input.getBytes(UTF_8)), out, err))
                 .execute(Stream.concat(Stream.of(arguments.split(" ")), Stream.of("--cli", cli))
                         .toArray(String[]::new));
         assertThat(status).as("%s%n%s%n%s", arguments, err, dump).isLessThan(2);

@@ -192,7 +192,7 @@ final class Operator implements AutoCloseable {
     /** Runs {@code clusterwire nodes} on the last dump. */
     String nodes(String arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Terminal terminal = Terminals.plain(
+        Terminal terminal = Terminal.plain(
                 new ByteArrayInputStream(dump.getBytes(StandardCharsets.UTF_8)), out, OutputStream.nullOutputStream());
         int status = NodesCommand.of(terminal)
                 .execute(Stream.concat(Stream.of(arguments.split(" ")), Stream.of("--cli", cli))
