@@ -21,14 +21,6 @@ updates:
       # The libraries are compiled against Netty 4.1, and tested on 4.2 too. Each version stays in its line.
       - dependency-name: io.netty:*
         update-types: [version-update:semver-major, version-update:semver-minor]
-      # Later versions do not run on JDK 17.
-      - dependency-name: com.google.errorprone:error_prone_core
-        versions: ["(2.42.0,)"]
-      # Later versions need Maven 3.9.
-      - dependency-name: org.codehaus.mojo:flatten-maven-plugin
-        versions: ["[1.9,)"]
-      - dependency-name: org.codehaus.mojo:exec-maven-plugin
-        versions: ["[3.7,)"]
       # The engine of 1.10 prints a text of its own into every log.
       - dependency-name: net.jqwik:jqwik
         versions: ["[1.10,1.11)"]

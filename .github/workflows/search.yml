@@ -14,8 +14,10 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
+      # The runner's own Maven can be too old.
+      - run: ./mvnw -B -v | sed -n 's|^Maven home: \(.*\)|\1/bin|p' >> "$GITHUB_PATH"
       - run: .ci/fuzz 120
       - uses: actions/upload-artifact@v7
         if: failure()
@@ -31,8 +33,10 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
+      # The runner's own Maven can be too old.
+      - run: ./mvnw -B -v | sed -n 's|^Maven home: \(.*\)|\1/bin|p' >> "$GITHUB_PATH"
       - run: .ci/mutation
       - uses: actions/upload-artifact@v7
         if: always()
@@ -54,7 +58,9 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
+      # The runner's own Maven can be too old.
+      - run: ./mvnw -B -v | sed -n 's|^Maven home: \(.*\)|\1/bin|p' >> "$GITHUB_PATH"
       - uses: mamba-org/setup-micromamba@v3
       - run: .ci/long-run 15 "$(.ci/programs ${{ matrix.server }})"

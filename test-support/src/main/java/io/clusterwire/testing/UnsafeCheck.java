@@ -7,7 +7,7 @@ import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 
 /**
- * Keeps Netty 4.2 without Unsafe on JDK 25 and later, and fails the tests of a module if Netty has used Unsafe there.
+ * Keeps Netty 4.2 without Unsafe, and fails the tests of a module if Netty has used Unsafe.
  *
  * <p>The build passes {@code --sun-misc-unsafe-memory-access=allow}, because the JVM otherwise warns about Netty 4.1.
  * Netty 4.2 would take that option as a request to use Unsafe. The JVM reads the option at its start, and Netty reads a
@@ -33,13 +33,13 @@ public final class UnsafeCheck implements LauncherSessionListener {
 
     @Override
     public void launcherSessionClosed(LauncherSession session) {
-        if (!ENABLED || Runtime.version().feature() < 25 || System.getProperty("io.netty.noUnsafe") != null) {
+        if (!ENABLED || System.getProperty("io.netty.noUnsafe") != null) {
             return;
         }
         Version netty = Version.identify(Version.class.getClassLoader()).get("netty-common");
         boolean lowestLine = netty != null && netty.artifactVersion().startsWith("4.1.");
         if (!lowestLine && Unpooled.buffer(1) instanceof UnpooledUnsafeHeapByteBuf) {
-            throw new AssertionError("The tests ran with Unsafe, which Netty 4.2 does not use on this JDK by default. "
+            throw new AssertionError("The tests ran with Unsafe, which Netty 4.2 does not use by default. "
                     + "UnsafeCheck must remove the property " + MEMORY_ACCESS + " before Netty is initialized.");
         }
     }
