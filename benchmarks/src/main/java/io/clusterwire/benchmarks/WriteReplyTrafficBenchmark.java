@@ -136,6 +136,7 @@ public class WriteReplyTrafficBenchmark extends TrafficTiming {
         return out;
     }
 
+    @SuppressWarnings("IfChainToSwitch") // The dispatch of a pattern switch would count as time for writing.
     private void writeTokens(Object result) {
         if (result instanceof byte[] bytes) {
             writer.bulkString(bytes);
@@ -163,6 +164,7 @@ public class WriteReplyTrafficBenchmark extends TrafficTiming {
         return out;
     }
 
+    @SuppressWarnings("IfChainToSwitch") // The dispatch of a pattern switch would count as time for writing.
     private void writeToJedis(Object result) throws IOException {
         if (result instanceof byte[] bytes) {
             bulk(bytes);
