@@ -18,7 +18,7 @@ updates:
       plugins:
         patterns: ["*:*-maven-plugin", "org.apache.maven.plugins:*"]
     ignore:
-      # The libraries are compiled against Netty 4.1, and tested on 4.2 too. Each version stays in its line.
+      # The libraries are compiled against Netty 4.2, and tested on 4.1 too. Each version stays in its line.
       - dependency-name: io.netty:*
         update-types: [version-update:semver-major, version-update:semver-minor]
       # The engine of 1.10 prints a text of its own into every log.
