@@ -171,10 +171,9 @@ public final class Endpoint {
             return null;
         }
         try {
-            // Looks up nothing: no host name has these forms. The text is kept as the name, so that none is looked up
-            // for it later.
-            return InetAddress.getByAddress(text, InetAddress.getByName(text).getAddress());
-        } catch (UnknownHostException e) {
+            // The text is kept as the name, so that none is looked up for it later.
+            return InetAddress.getByAddress(text, InetAddress.ofLiteral(text).getAddress());
+        } catch (IllegalArgumentException | UnknownHostException e) {
             return null; // Colons, but no address.
         }
     }

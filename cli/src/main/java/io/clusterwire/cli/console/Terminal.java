@@ -47,18 +47,9 @@ public record Terminal(
         err.flush();
     }
 
-    @SuppressWarnings("SystemConsoleNull") // both meanings of the result are handled
     private static boolean isTerminal() {
         Console console = System.console();
-        if (console == null) {
-            return false;
-        }
-        try {
-            // From Java 22 on there is a console without a terminal too, and this method distinguishes them.
-            return (boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (ReflectiveOperationException e) {
-            return true;
-        }
+        return console != null && console.isTerminal();
     }
 
     /** Asks the program stty, since Java has no method for the size of a terminal. */

@@ -18,7 +18,7 @@ final class CoreLock extends ReentrantLock {
     void acquire() {
         boolean isInterrupted = false;
         while (!tryLock()) {
-            if (!Turns.isVirtual()) {
+            if (!Thread.currentThread().isVirtual()) {
                 lock();
                 break;
             }

@@ -32,11 +32,6 @@ final class Turns {
         this.isInCallback = isInCallback;
     }
 
-    /** Java 17 has no {@code Thread.isVirtual}. */
-    static boolean isVirtual() {
-        return Thread.currentThread().getClass().getName().endsWith("VirtualThread");
-    }
-
     boolean isMine() {
         return Thread.currentThread().equals(waiting.peek());
     }
@@ -69,7 +64,7 @@ final class Turns {
         if (isInCallback.getAsBoolean()) {
             throw new IllegalStateException("waiting in a callback would stop the client; use thenCompose");
         }
-        if (isVirtual()) {
+        if (Thread.currentThread().isVirtual()) {
             return;
         }
         Thread caller = Thread.currentThread();

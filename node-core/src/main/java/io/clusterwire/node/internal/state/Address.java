@@ -1,7 +1,6 @@
 package io.clusterwire.node.internal.state;
 
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 
 /**
  * The address of a node.
@@ -84,9 +83,9 @@ public record Address(String ip, int port, int otherPort, int busPort) {
         int zone = text.indexOf('%');
         InetAddress parsed;
         try {
-            // A text in brackets is never looked up.
-            parsed = InetAddress.getAllByName("[" + (zone < 0 ? text : text.substring(0, zone)) + "]")[0];
-        } catch (UnknownHostException notAnAddress) {
+            // The brackets refuse a text that has brackets of its own.
+            parsed = InetAddress.ofLiteral("[" + (zone < 0 ? text : text.substring(0, zone)) + "]");
+        } catch (IllegalArgumentException notAnAddress) {
             return text;
         }
         if (parsed.getAddress().length == 4) {
