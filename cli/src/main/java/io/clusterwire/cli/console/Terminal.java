@@ -47,6 +47,7 @@ public record Terminal(
         err.flush();
     }
 
+    @SuppressWarnings("SystemConsoleNull") // Java 25 returns null without a terminal.
     private static boolean isTerminal() {
         Console console = System.console();
         return console != null && console.isTerminal();
