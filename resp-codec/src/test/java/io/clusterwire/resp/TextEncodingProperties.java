@@ -2,6 +2,7 @@ package io.clusterwire.resp;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -9,6 +10,7 @@ import io.netty.buffer.Unpooled;
 import java.nio.CharBuffer;
 import java.util.List;
 import java.util.Random;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
@@ -20,23 +22,32 @@ class TextEncodingProperties {
 
     private static final String CHARACTERS = "\u007f\u0080\u07ff\u0800\ud7ff\uffff\ud800\udbff\udc00\udfff";
 
-    /** The path of a key depends on the alphabets of the texts before it. */
-    @Property(tries = 50, seed = "1", shrinking = ShrinkingMode.OFF)
-    void keysGiveTheBytesOfTheJdkInAnyOrder(@ForAll Random random) {
-        ByteBuf expected = Unpooled.buffer();
-        ByteBuf out = random.nextBoolean() ? Unpooled.buffer() : Unpooled.directBuffer();
-        RespWriter ofBytes = new RespWriter().wrap(expected);
-        RespWriter ofText = new RespWriter().wrap(out);
-        for (int i = 0; i < 200; i++) {
-            char[] chars = "k".repeat(random.nextInt(28, 68)).toCharArray();
-            if (random.nextInt(10) == 0) {
-                chars[random.nextInt(chars.length)] = CHARACTERS.charAt(random.nextInt(CHARACTERS.length()));
+    /** Short strings are copied in words that overlap. The low byte of U+0161 is a letter, that of U+010A a line end. */
+    @Example
+    void eachCharacterOfAShortStringIsChecked() {
+        for (int length = 1; length <= 41; length++) {
+            for (int at = 0; at < length; at++) {
+                for (char c : ("\0\t\n\r\016\u0100\u010a\u0161" + CHARACTERS).toCharArray()) {
+                    char[] chars = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNO".toCharArray();
+                    chars[at] = c;
+                    assertWritten(new String(chars, 0, length), Unpooled.buffer());
+                    assertWritten(new String(chars, 0, length), Unpooled.directBuffer());
+                }
             }
-            String key = new String(chars);
-            ofBytes.command(key.getBytes(UTF_8));
-            ofText.command(key);
         }
-        assertThat(ByteBufUtil.getBytes(out)).isEqualTo(ByteBufUtil.getBytes(expected));
+    }
+
+    private static void assertWritten(String text, ByteBuf out) {
+        RespWriter writer = new RespWriter().wrap(out).bulkString(text).error(text);
+        String line = text.replaceAll("[\r\n]\\z", "").replaceAll("[\r\n]", " ");
+        String expected = "$" + text.getBytes(UTF_8).length + "\r\n" + text + "\r\n-" + line + "\r\n";
+        if (line.equals(text)) {
+            writer.simpleString(text);
+            expected += "+" + text + "\r\n";
+        } else {
+            assertThatIllegalArgumentException().isThrownBy(() -> writer.simpleString(text));
+        }
+        assertThat(ByteBufUtil.getBytes(out)).as(text).isEqualTo(expected.getBytes(UTF_8));
         out.release();
     }
 
