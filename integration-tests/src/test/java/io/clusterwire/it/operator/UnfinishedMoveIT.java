@@ -83,6 +83,9 @@ class UnfinishedMoveIT {
             keys.addAll(incidents.fill(1, 2));
             new TargetCrash(true, withKeys, true).happen(incidents, 0, 1);
             incidents.settle();
+            // While a majority runs, a primary that is only suspected gets no repair.
+            incidents.cluster.await(
+                    "the outage", () -> incidents.running().stream().noneMatch(TestNode::isServing));
             Handbook handbook = new Handbook(incidents, folder);
 
             assertThat(handbook.repairForReturn()).as("%s", handbook.transcript).isTrue();
