@@ -22,7 +22,10 @@ class TextEncodingProperties {
 
     private static final String CHARACTERS = "\u007f\u0080\u07ff\u0800\ud7ff\uffff\ud800\udbff\udc00\udfff";
 
-    /** Short strings are copied in words that overlap. The low byte of U+0161 is a letter, that of U+010A a line end. */
+    /**
+     * Short strings are copied in words that overlap.
+     * The low byte of U+0161 is a letter, that of U+010A a line end.
+     */
     @Example
     void eachCharacterOfAShortStringIsChecked() {
         for (int length = 1; length <= 41; length++) {
