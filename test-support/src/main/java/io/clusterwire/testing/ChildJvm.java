@@ -18,8 +18,15 @@ public final class ChildJvm {
     /** Returns what the JVM has printed. Fails unless it ends by itself within a minute, with this exit status. */
     public static String runToExit(int status, Class<?> main, String... arguments)
             throws IOException, InterruptedException {
+        return runToExit(status, List.of(), main, arguments);
+    }
+
+    /** The same, with options for the JVM. */
+    public static String runToExit(int status, List<String> options, Class<?> main, String... arguments)
+            throws IOException, InterruptedException {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         List<String> command = new ArrayList<>(List.of(java, "-cp", classPath(), main.getName()));
+        command.addAll(1, options);
         command.addAll(List.of(arguments));
         Path output = Files.createTempFile("child-jvm", ".log");
         try {
@@ -38,6 +45,19 @@ public final class ChildJvm {
         } finally {
             Files.delete(output);
         }
+    }
+
+    /**
+     * Returns how many blocks of direct memory a program frees with this heap, such as {@code 256m}. The JVM logs a
+     * handshake with all threads for each. Netty 4.1 frees memory without one.
+     */
+    public static long countFreedBlocks(String heap, Class<?> main, String... arguments)
+            throws IOException, InterruptedException {
+        List<String> options = List.of("-Xmx" + heap, "-Xlog:handshake", "-XX:TieredStopAtLevel=1");
+        return runToExit(0, options, main, arguments)
+                .lines()
+                .filter(line -> line.contains("CloseScopedMemory"))
+                .count();
     }
 
     /** Maven can run the tests on the module path, with their classes patched into the module. */
