@@ -8,6 +8,8 @@ import io.clusterwire.slot.SlotHash;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +59,11 @@ public final class MapStore implements MigratingStore {
     @Override
     public void write(byte[] key, StoredValue value) {
         slots.get(SlotHash.slot(key)).put(ByteBuffer.wrap(key), value);
+    }
+
+    @Override
+    public CompletionStage<?> whenDurable() {
+        return CompletableFuture.completedStage(true); // a crash loses all keys anyway
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.clusterwire.netty.node;
 
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,14 @@ public interface MigratingStore extends Store {
      * @param key the key; not to be changed
      */
     void delete(byte[] key);
+
+    /**
+     * {@inheritDoc} There is no default here, because the source deletes its copy of a key after this result. Return a
+     * completed stage only if each change is on disk when it returns, or if a crash loses all keys anyway. Most
+     * embedded databases save their changes later by default.
+     */
+    @Override
+    CompletionStage<?> whenDurable();
 
     /** {@inheritDoc} The default calls {@link #read}: override it if that is expensive or can throw. */
     @Override

@@ -8,6 +8,7 @@ import io.clusterwire.testing.PlainClient;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,11 @@ class MigrateTest extends NodeFixture {
         }
 
         @Override
+        public CompletionStage<?> whenDurable() {
+            return CompletableFuture.completedStage(true);
+        }
+
+        @Override
         public void delete(byte[] key) {
             values.remove(new String(key, UTF_8));
         }
@@ -59,6 +65,13 @@ class MigrateTest extends NodeFixture {
         client = connect(source);
         migrate = "MIGRATE localhost " + target.address().getPort();
         client.call("SET b 1");
+    }
+
+    /** With a default, a store that saves later would compile, and lose keys in a crash. */
+    @Test
+    void shouldMakeEachStoreSayWhenItsKeysAreDurable() throws Exception {
+        assertThat(MigratingStore.class.getMethod("whenDurable").isDefault()).isFalse();
+        assertThat(Store.class.getMethod("whenDurable").isDefault()).isTrue();
     }
 
     @Test

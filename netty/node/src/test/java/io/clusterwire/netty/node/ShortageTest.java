@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
@@ -74,6 +75,11 @@ class ShortageTest extends NodeFixture {
         @Override
         public void write(byte[] key, StoredValue value) {
             values.put(new String(key, UTF_8), value.asString());
+        }
+
+        @Override
+        public CompletionStage<?> whenDurable() {
+            return CompletableFuture.completedStage(true);
         }
 
         @Override

@@ -25,6 +25,7 @@ import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -216,6 +217,11 @@ final class StringStore implements MigratingStore, ReplicatingStore, Transaction
     @Override
     public void write(byte[] key, StoredValue value) {
         data.write(key, value);
+    }
+
+    @Override
+    public CompletionStage<?> whenDurable() {
+        return CompletableFuture.completedStage(true); // as a server without an append-only file
     }
 
     @Override
