@@ -1,5 +1,6 @@
 package io.clusterwire.netty.node.internal.io;
 
+import java.lang.management.ManagementFactory;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ public final class HeapReserve {
 
     private static final long MIN_PAUSE = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int ATTEMPTS_UNTIL_EXHAUSTED = 3;
+    private static final boolean IS_ZGC = usesZgc();
 
     private static volatile SoftReference<List<byte[]>> reserve = new SoftReference<>(new ArrayList<>());
     /** Memory for ending a node after an allocation has failed. */
@@ -28,10 +30,19 @@ public final class HeapReserve {
 
     private HeapReserve() {}
 
+    private static boolean usesZgc() {
+        try {
+            return ManagementFactory.getGarbageCollectorMXBeans().stream()
+                    .anyMatch(collector -> collector.getName().startsWith("ZGC"));
+        } catch (LinkageError e) {
+            return false; // A runtime image without the module java.management.
+        }
+    }
+
     static synchronized void prepare() {
         if (last == null) {
             // At least one region of the G1 collector, which allocates in empty regions only.
-            last = new byte[(int) Math.min(Math.max(Runtime.getRuntime().maxMemory() / 1024, 1 << 20), 32 << 20)];
+            last = new byte[Math.clamp(Runtime.getRuntime().maxMemory() / 1024, 1 << 20, 32 << 20)];
             reserve = new SoftReference<>(new ArrayList<>());
             fill(reserve, CHUNKS);
         }
@@ -42,18 +53,22 @@ public final class HeapReserve {
         last = null;
     }
 
+    /**
+     * The watchdog's {@code get} keeps the JVM from clearing the reserve of an idle node as unused. Under ZGC, it would
+     * also keep it through the last collection before an {@link OutOfMemoryError}.
+     */
     static boolean isLost() {
-        return reserve.get() == null;
+        return IS_ZGC ? reserve.refersTo(null) : reserve.get() == null;
     }
 
     /** Whether the data must not grow. Allocates nothing while there is room. */
     public static boolean isLow() {
-        return isLost() && !renew();
+        return reserve.get() == null && !renew();
     }
 
     /** Whether even the memory of the reserve has been used up. */
     static synchronized boolean isExhausted() {
-        return isLow() && hopelessAttempts >= ATTEMPTS_UNTIL_EXHAUSTED;
+        return isLost() && !renew() && hopelessAttempts >= ATTEMPTS_UNTIL_EXHAUSTED;
     }
 
     /** Succeeds if there is room for the reserve twice. */
