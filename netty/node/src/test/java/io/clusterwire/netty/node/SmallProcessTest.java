@@ -22,14 +22,13 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node in a process with a small heap and few file descriptors. */
+/** A node in a process with little memory and few file descriptors. Netty allocates differently above 512 MB of heap. */
 @Tag("long")
 class SmallProcessTest extends NodeFixture {
     /** More than the buffers of a socket take. */
     private static final int SNAPSHOT_SIZE = 5 << 20;
-
-    private static final List<String> LITTLE_DIRECT_MEMORY = List.of("-Xmx512m", "-XX:MaxDirectMemorySize=10m");
 
     @TempDir
     Path folder;
@@ -115,9 +114,10 @@ class SmallProcessTest extends NodeFixture {
         return client;
     }
 
-    @Test
-    void shouldRefuseWritesWhileTheHeapIsFull() throws Exception {
-        PlainClient client = start();
+    @ParameterizedTest
+    @ValueSource(strings = {"G1", "Serial", "Z"})
+    void shouldRefuseWritesWhileTheHeapIsFull(String collector) throws Exception {
+        PlainClient client = start(List.of("-Xmx32m", "-XX:+Use" + collector + "GC"));
         String reply = "+OK";
         for (int i = 0; reply.equals("+OK"); i++) {
             reply = client.call("SET key" + i + " " + "x".repeat(20_000));
@@ -128,6 +128,29 @@ class SmallProcessTest extends NodeFixture {
         PlainClient.await(() -> client.call("SET first 2").equals("+OK"));
     }
 
+    /** With so many objects, a collection takes longer than a period of the watchdog, which then runs during it. */
+    @ParameterizedTest
+    @ValueSource(strings = {"G1", "Serial", "Z"})
+    void shouldKeepManySmallKeysWhenTheyFillTheHeap(String collector) throws Exception {
+        PlainClient client = start(List.of("-Xmx256m", "-XX:+Use" + collector + "GC", "-XX:ConcGCThreads=1"));
+        int keys = 0;
+        String refusal = null;
+        while (refusal == null) {
+            StringBuilder pipeline = new StringBuilder();
+            for (int i = 0; i < 500; i++) {
+                pipeline.append("SETRANGE key").append(keys++).append(" 40 x\r\n");
+            }
+            client.write(pipeline.toString());
+            for (int i = 0; i < 500; i++) {
+                String reply = client.read();
+                refusal = reply.equals("+OK") ? refusal : reply;
+            }
+        }
+        assertThat(refusal).startsWith("-OOM");
+        assertThat(keys).as("keys before the first refusal").isGreaterThan(1_000_000);
+        assertThat(client.call("GET first")).isEqualTo("1");
+    }
+
     @Test
     void shouldAnswerOrEndIfTheHeapFillsWithoutWrites() throws Exception {
         start().call("LEAK");
@@ -136,11 +159,21 @@ class SmallProcessTest extends NodeFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"10, 100000, 50, 80", "10, 1000000, 16, 8", "10, 12000000, 2, 2", "40, 6000000, 12, 2"})
-    void shouldKeepUnreadRepliesThatExceedTheDirectMemory(int megabytes, int size, int clients, int requests)
-            throws Exception {
+    @CsvSource({
+        "512m, 10, 100000, 50, 80", "512m, 10, 1000000, 16, 8", "512m, 10, 12000000, 2, 2", "512m, 40, 6000000, 12, 2",
+        "1g, 10, 100000, 50, 80", "1g, 10, 1000000, 16, 8", "1g, 10, 12000000, 2, 2", "1g, 40, 6000000, 12, 2"
+    })
+    void shouldKeepUnreadRepliesThatExceedTheDirectMemory(
+            String heap, int megabytes, int size, int clients, int requests) throws Exception {
         assertKeepsReplies(
-                start(List.of("-Xmx512m", "-XX:MaxDirectMemorySize=" + megabytes + "m")), size, clients, requests);
+                start(List.of("-Xmx" + heap, "-XX:MaxDirectMemorySize=" + megabytes + "m")), size, clients, requests);
+    }
+
+    /** Netty 4.2 pools and rounds large buffers only with more than 512 MB of heap. */
+    @ParameterizedTest
+    @CsvSource({"-XX:MaxDirectMemorySize=64m", "-Dio.netty.maxDirectMemory=67108864"})
+    void shouldKeepUnreadRepliesThatTheAllocatorRoundsUp(String limit) throws Exception {
+        assertKeepsReplies(start(List.of("-Xmx1g", limit)), 530_000, 80, 11);
     }
 
     @Test
@@ -172,9 +205,10 @@ class SmallProcessTest extends NodeFixture {
         }
     }
 
-    @Test
-    void shouldSendUnreadRepliesBeforeWhatTheStoreWritesToAReplica() throws Exception {
-        PlainClient replica = start(LITTLE_DIRECT_MEMORY);
+    @ParameterizedTest
+    @ValueSource(strings = {"-Xmx512m", "-Xmx1g"})
+    void shouldSendUnreadRepliesBeforeWhatTheStoreWritesToAReplica(String heap) throws Exception {
+        PlainClient replica = start(List.of(heap, "-XX:MaxDirectMemorySize=10m"));
         replica.write("FEED\r\n");
         assertThat(PlainClient.ask(address, "PING")).isEqualTo("+PONG");
         assertThat(replica.read().length()).isEqualTo(SNAPSHOT_SIZE);

@@ -1,5 +1,6 @@
 package io.clusterwire.testkit.internal.relay;
 
+import io.clusterwire.netty.node.internal.io.ChannelBuffers;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
@@ -43,6 +44,8 @@ final class ProxyLink {
 
     void connect(InetSocketAddress address) {
         proxy.links.add(this);
+        ChannelBuffers.replaceDefault(client);
+        ChannelBuffers.replaceDefault(node);
         client.pipeline().addLast(new Side());
         node.pipeline().addLast(new Side());
         node.config().setAutoClose(false); // After a failed write, the node's last reply is still to be read.

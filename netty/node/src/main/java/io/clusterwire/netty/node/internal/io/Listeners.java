@@ -96,6 +96,7 @@ public final class Listeners {
     }
 
     private void accepted(Channel channel, @Nullable SslContext tls, boolean isBus) {
+        ChannelBuffers.replaceDefault(channel);
         network.add(channel);
         if (isBus) {
             network.addPeer(channel);

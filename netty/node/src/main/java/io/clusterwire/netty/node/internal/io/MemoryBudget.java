@@ -11,9 +11,9 @@ import java.util.concurrent.atomic.AtomicLong;
 /** The memory that some connections may use together. Above the limit, the one that uses most is closed. */
 public final class MemoryBudget {
     private static final int MAX_BUFFER = 1 << 30;
-    /** The option {@code -XX:MaxDirectMemorySize}; 0 if it is not set. */
+    /** The property {@code io.netty.maxDirectMemory}, or else {@code -XX:MaxDirectMemorySize}; 0 without both. */
     private static final long DIRECT_LIMIT = readDirectLimit();
-    /** Netty rounds sizes up by as much as a quarter, and reads and writes need two of its chunks of 4 MiB. */
+    /** {@link ChannelBuffers} rounds sizes up by as much as a quarter, and reads and writes need two chunks of 4 MiB. */
     private static final long DIRECT_SHARE = DIRECT_LIMIT / 5 * 4 - (8 << 20);
     /** The bytes of all paced connections: the clients and buses of a JVM share its direct memory. */
     private static final AtomicLong PACED_BYTES = new AtomicLong();
@@ -27,6 +27,10 @@ public final class MemoryBudget {
     }
 
     private static long readDirectLimit() {
+        long ofNetty = Long.getLong("io.netty.maxDirectMemory", 0);
+        if (ofNetty > 0) {
+            return ofNetty;
+        }
         try {
             return Long.parseLong(ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
                     .getVMOption("MaxDirectMemorySize")
