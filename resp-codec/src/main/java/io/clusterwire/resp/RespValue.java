@@ -63,11 +63,13 @@ public sealed interface RespValue permits RespText, RespScalar, RespAggregate, R
     /**
      * {@return the value of an integer} Attributes are ignored.
      *
-     * @throws IllegalStateException if the value has another type
+     * @throws IllegalStateException if the value has another type; for an error, its cause is an
+     *     {@link ErrorReplyException}
      */
     default long longValue() {
         throw new IllegalStateException(
-                "integer value of " + type() + " (expected: INTEGER)" + (isError() ? ": " + text() : ""));
+                "integer value of " + type() + " (expected: INTEGER)" + (isError() ? ": " + text() : ""),
+                isError() ? new ErrorReplyException(ErrorReply.of(text())) : null);
     }
 
     /** {@return the value in the notation above} */

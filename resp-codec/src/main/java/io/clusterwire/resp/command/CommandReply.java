@@ -1,5 +1,7 @@
 package io.clusterwire.resp.command;
 
+import io.clusterwire.resp.ErrorReply;
+import io.clusterwire.resp.ErrorReplyException;
 import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespType;
 import io.clusterwire.resp.RespValue;
@@ -171,7 +173,10 @@ final class CommandReply {
 
     private IllegalArgumentException bad(String expected, Object found) {
         String shown = found.toString();
-        return new IllegalArgumentException("reply to COMMAND" + place + ": "
-                + (shown.length() <= 64 ? shown : shown.substring(0, 64) + "…") + " (expected: " + expected + ")");
+        ErrorReply error = found instanceof RespValue value ? ErrorReply.of(value) : null;
+        return new IllegalArgumentException(
+                "reply to COMMAND" + place + ": " + (shown.length() <= 64 ? shown : shown.substring(0, 64) + "…")
+                        + " (expected: " + expected + ")",
+                error == null ? null : new ErrorReplyException(error));
     }
 }
