@@ -118,7 +118,7 @@ public final class RespAggregate implements RespValue {
     /**
      * {@return the number of elements of an array, set or push}
      *
-     * @throws IllegalStateException for a map or attribute: take the size of {@link #entries()} or {@link #children()}
+     * @throws IllegalStateException for a map or attribute: take the size of {@link #entries()}, or {@link #childCount()}
      */
     public int size() {
         if (isPairs()) {
@@ -148,7 +148,11 @@ public final class RespAggregate implements RespValue {
         return children[index];
     }
 
-    int childCount() {
+    /**
+     * {@return the bound of {@link #child}: the number of elements, or of keys and values} A map has the same number
+     * as the flat array that replaces it under RESP2.
+     */
+    public int childCount() {
         return children.length;
     }
 

@@ -16,7 +16,6 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -24,6 +23,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.Test;
 class RespGuideCacheTest {
     private static final String INVALIDATE_A = ">2 $10 invalidate *1 $1 a ";
 
-    private final ConcurrentMap<RespValue, RespValue> values = new ConcurrentHashMap<>();
+    private final ConcurrentMap<RespValue, RespGuide.Cached> values = new ConcurrentHashMap<>();
     private ServerSocket listener;
     private Socket socket;
     private RespGuide.Cache cache;
@@ -77,18 +78,31 @@ class RespGuideCacheTest {
         listen(() -> miss("a", "-LOADING "), () -> miss("a", "$1 1 "));
     }
 
+    /** Neither an expired key nor a dead connection causes an invalidation. */
     @Test
-    void shouldForgetAllValuesWhenTheConnectionIsSilent() {
-        Step silence = () -> {
-            assertThat(socket.getSoTimeout()).isPositive();
-            throw new SocketTimeoutException();
+    void shouldAskAgainForAValueAboveTheMaximumAge() {
+        Step aged = () -> {
+            values.computeIfPresent(
+                    RespText.bulk("a"),
+                    (key, cached) ->
+                            new RespGuide.Cached(cached.value(), cached.sentAt() - TimeUnit.SECONDS.toNanos(10)));
+            return miss("a", "_ ");
         };
         listen(
                 () -> miss("a", "$1 1 "),
-                () -> miss("b", "$1"),
-                silence,
-                () -> miss("a", " 2 $1 3 "),
+                () -> miss("b", "$1 2 "),
+                aged,
+                () -> hit("a", RespScalar.NULL, INVALIDATE_A),
                 () -> hit("b", RespText.bulk("2"), INVALIDATE_A));
+    }
+
+    @Test
+    void shouldServeNoValueFromAClosedConnection() {
+        listen(() -> miss("a", "$1 1 "), () -> {
+            socket.close();
+            assertThatIOException().isThrownBy(() -> cache.get("a"));
+            return "";
+        });
     }
 
     @Test
@@ -100,6 +114,9 @@ class RespGuideCacheTest {
         assertThat(waiting).isDone();
         assertThatThrownBy(waiting::get).hasCauseInstanceOf(IOException.class);
         assertThatIOException().isThrownBy(() -> cache.get("a"));
+        assertThat(cache)
+                .extracting("waiting", InstanceOfAssertFactories.COLLECTION)
+                .isEmpty();
     }
 
     private String miss(String key, String next) throws IOException {
