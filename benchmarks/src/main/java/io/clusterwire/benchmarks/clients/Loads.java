@@ -10,8 +10,9 @@ import io.lettuce.core.api.async.RedisStringAsyncCommands;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollEventLoopGroup;
+import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollSocketChannel;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -170,7 +171,7 @@ final class Loads implements AutoCloseable {
     /** The snippet of docs/client/guide.md. */
     private record EpollClient(ClusterClient client, EventLoopGroup group) {
         static EpollClient connect(ClientBuilder builder) {
-            EventLoopGroup group = new EpollEventLoopGroup(1);
+            EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
             builder.transport(new Bootstrap().group(group).channel(EpollSocketChannel.class));
             ClusterClient client = builder.connect();
             return new EpollClient(client, group);
