@@ -2,5 +2,6 @@
 # Compares ClusterClient and the example BlockingClient with Jedis and Lettuce on loopback: CPU time, throughput and latency.
 # Usage: clients.sh [--short] [--gets] [--mixed] [--pipeline] [--connections] SERVER
 # SERVER is the path of valkey-server or redis-server.
+# HEAPS has the sizes of heap to measure with (default: 256m 2g).
 set -eu
-exec "$(dirname "$0")/run-class.sh" io.clusterwire.benchmarks.clients.CompareClients "$@"
+exec "$(dirname "$0")/each-heap.sh" io.clusterwire.benchmarks.clients.CompareClients "$@"

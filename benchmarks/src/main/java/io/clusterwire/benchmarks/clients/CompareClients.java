@@ -34,7 +34,8 @@ final class CompareClients {
               --mixed        calls of several kinds on three primaries
               --pipeline     the codec alone on one socket
               --connections  large and small SETs from 32 threads, with 1 and 8 connections to one primary
-            The default is the first three. They take about five minutes, and --short takes a quarter of the time.""";
+            The default is the first three. They take about five minutes for each heap of HEAPS (default: 256m 2g).
+            --short takes a quarter of the time.""";
 
     private static final int WARM_UPS = 3;
     private static final int SAMPLES = 5;

@@ -16,6 +16,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -35,6 +36,16 @@ final class CompareNodes {
         }
     }
 
+    /** The requests of one sample. 50 connections divide their number. */
+    private record Work(int pipeline, int requests, int keys, int valueBytes) {}
+
+    // The system counts CPU time in steps of 10 ms, so a sample takes about half a second.
+    private static final List<Work> SHORT_VALUES = List.of(
+            new Work(128, 640_000, KEYS, VALUE_BYTES),
+            new Work(16, 640_000, KEYS, VALUE_BYTES),
+            new Work(1, 64_000, KEYS, VALUE_BYTES));
+    private static final Work LONG_VALUES = new Work(1, 8_000, 100, 100_000);
+
     private final Path benchmark;
 
     private CompareNodes(Path benchmark) {
@@ -49,7 +60,8 @@ final class CompareNodes {
             System.err.println("""
                 Usage: node.sh SERVER [STORE...]
                 SERVER is the path of valkey-server or redis-server, with its benchmark program beside it.
-                STORE is MapStore, EmptyStore or DiskStore (default: all). Each takes up to two minutes.""");
+                STORE is MapStore, EmptyStore or DiskStore (default: all). Each takes up to two minutes
+                for each heap of HEAPS (default: 256m 2g).""");
             System.exit(64);
         }
         for (String store : stores) {
@@ -110,16 +122,20 @@ final class CompareNodes {
         System.out.println("CPU time of a command in us: median (range) of " + SAMPLES
                 + " samples. The ratio is the server's time divided by ours.\n");
         System.out.println("| command | pipeline | " + name + " | server | ratio |\n|---|---:|---:|---:|---:|");
-        for (int pipeline : List.of(128, 16, 1)) {
+        List<Work> works = new ArrayList<>(SHORT_VALUES);
+        if (name.equals("MapStore")) {
+            works.add(LONG_VALUES);
+        }
+        for (Work work : works) {
             for (String command : List.of("SET", "GET")) {
                 double[][] samples = new double[3][SAMPLES];
                 for (int pass = -WARM_UPS; pass < SAMPLES; pass++) {
                     int i = Math.max(0, pass);
-                    samples[0][i] = micros(ours, command, pipeline);
-                    samples[1][i] = micros(server, command, pipeline);
+                    samples[0][i] = micros(ours, command, work);
+                    samples[1][i] = micros(server, command, work);
                     samples[2][i] = samples[1][i] / samples[0][i];
                 }
-                printRow(command, pipeline, samples);
+                printRow(command + " " + work.valueBytes() + " B", work.pipeline(), samples);
             }
         }
     }
@@ -148,21 +164,17 @@ final class CompareNodes {
 
     private double thousandsPerSecond(Target target, String command) throws IOException, InterruptedException {
         long before = System.nanoTime();
-        load(target, command, 1, KEYS);
+        load(target, command, new Work(1, KEYS, KEYS, VALUE_BYTES));
         return KEYS * 1e6 / (System.nanoTime() - before);
     }
 
-    private double micros(Target target, String command, int pipeline) throws IOException, InterruptedException {
-        // The system counts CPU time in steps of 10 ms, so a sample takes about half a second. 50 connections divide
-        // these numbers.
-        int requests = pipeline == 1 ? 64_000 : 640_000;
+    private double micros(Target target, String command, Work work) throws IOException, InterruptedException {
         long before = target.cpuNanos();
-        load(target, command, pipeline, requests);
-        return (target.cpuNanos() - before) / 1e3 / requests;
+        load(target, command, work);
+        return (target.cpuNanos() - before) / 1e3 / work.requests();
     }
 
-    private void load(Target target, String command, int pipeline, int requests)
-            throws IOException, InterruptedException {
+    private void load(Target target, String command, Work work) throws IOException, InterruptedException {
         Process load = new ProcessBuilder(
                         benchmark.toString(),
                         "-p",
@@ -170,13 +182,13 @@ final class CompareNodes {
                         "-t",
                         command,
                         "-P",
-                        "" + pipeline,
+                        "" + work.pipeline(),
                         "-n",
-                        "" + requests,
+                        "" + work.requests(),
                         "-r",
-                        "" + KEYS,
+                        "" + work.keys(),
                         "-d",
-                        "" + VALUE_BYTES,
+                        "" + work.valueBytes(),
                         "-q")
                 .redirectErrorStream(true)
                 .start();
