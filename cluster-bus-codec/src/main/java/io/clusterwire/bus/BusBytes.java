@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A node id, text or payload of a {@link BusFrame}, read in place. The view is valid as long as the frame is.
- * Comparing and hashing allocate nothing; the {@code to…}
- * methods copy. Not thread-safe.
+ * {@code matches} and {@link #hash} allocate nothing, and the {@code to…} methods copy. {@code equals} and
+ * {@code hashCode} throw, so use a copy as the key of a map. Not thread-safe.
  */
 public final class BusBytes {
     private final BusFrame frame;
