@@ -13,6 +13,7 @@
   <description>Codec of the gossip frames on the cluster bus of Redis and Valkey.</description>
 
   <properties>
+    <api.breaks>revapi-stable.json</api.breaks>
     <library.rules.skip>false</library.rules.skip>
   </properties>
 

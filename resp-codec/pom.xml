@@ -13,6 +13,7 @@
   <description>Resumable, allocation-free RESP2 and RESP3 codecs for clients and servers of Redis and Valkey.</description>
 
   <properties>
+    <api.breaks>revapi-stable.json</api.breaks>
     <library.rules.skip>false</library.rules.skip>
     <mutation.threshold>88</mutation.threshold>
     <!-- The rest of a parallel build waits for these tests. -->

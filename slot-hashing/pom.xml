@@ -13,6 +13,7 @@
   <description>Hash slots, hash tags, slot sets and slot tables of Redis and Valkey clusters.</description>
 
   <properties>
+    <api.breaks>revapi-stable.json</api.breaks>
     <library.rules.skip>false</library.rules.skip>
     <osgi.netty>optional</osgi.netty>
   </properties>
