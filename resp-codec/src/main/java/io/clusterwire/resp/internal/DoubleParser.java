@@ -125,11 +125,11 @@ public final class DoubleParser {
         }
         int zeros = Long.numberOfLeadingZeros(digits);
         long w = digits << zeros;
-        long upper = unsignedMultiplyHigh(w, Powers.HIGH[power - MIN_POWER]);
+        long upper = Math.unsignedMultiplyHigh(w, Powers.HIGH[power - MIN_POWER]);
         long lower = w * Powers.HIGH[power - MIN_POWER];
         if ((upper & 0x1ff) == 0x1ff) {
             // Only then can the lower half of the power change the 55 bits that count.
-            long more = unsignedMultiplyHigh(w, Powers.LOW[power - MIN_POWER]);
+            long more = Math.unsignedMultiplyHigh(w, Powers.LOW[power - MIN_POWER]);
             lower += more;
             upper += Long.compareUnsigned(lower, more) < 0 ? 1 : 0;
         }
@@ -161,10 +161,6 @@ public final class DoubleParser {
         return binary >= 0x7ff
                 ? Double.POSITIVE_INFINITY
                 : Double.longBitsToDouble((long) binary << 52 | (mantissa & ~(1L << 52)));
-    }
-
-    private static long unsignedMultiplyHigh(long a, long b) {
-        return Math.multiplyHigh(a, b) + (a >> 63 & b) + (b >> 63 & a);
     }
 
     /** The 128 leading bits of every power of five that a double may need, rounded down for positive and up for negative powers. */

@@ -122,7 +122,7 @@ public final class DoublePrinter {
 
     /** The upper 64 bits of the unsigned product, rounded. */
     private static long multiplyHigh(long a, long b) {
-        return Math.multiplyHigh(a, b) + ((a >> 63) & b) + ((b >> 63) & a) + ((a * b) >>> 63);
+        return Math.unsignedMultiplyHigh(a, b) + ((a * b) >>> 63);
     }
 
     /** Digits of {@code upper}, a fixed-point number with {@code point} binary places, until they are within {@code delta} of it. */

@@ -52,15 +52,7 @@ final class TextEncoder {
 
     /** Encodes a chunk into {@link #bytes}, and returns their number. */
     int encode(CharSequence text, int from, int end) {
-        if (text instanceof String string) {
-            string.getChars(from, end, chars, 0);
-        } else if (text instanceof StringBuilder builder) {
-            builder.getChars(from, end, chars, 0);
-        } else {
-            for (int i = from; i < end; i++) {
-                chars[i - from] = text.charAt(i);
-            }
-        }
+        text.getChars(from, end, chars, 0);
         int count = end - from;
         if (count < SHORT_TEXT) {
             return encodeRest(chars, 0, count, bytes);
