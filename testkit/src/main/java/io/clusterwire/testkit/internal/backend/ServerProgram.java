@@ -31,8 +31,8 @@ public record ServerProgram(String version, boolean protectsBus) {
     private static final String REDIS_DEVELOPMENT_BUILD = "Redis server v=255.255.255";
     private static final int OUTPUT_LIMIT_SECONDS = 10;
 
-    /** ETXTBSY in the messages of JDK 17 and 25. The text after the number depends on the locale. */
-    private static final Pattern FILE_BUSY = Pattern.compile("error(=|: )26\\b");
+    /** ETXTBSY in the message of a failed start. The text after the number depends on the locale. */
+    private static final Pattern FILE_BUSY = Pattern.compile("error: 26\\b");
 
     private static final int START_ATTEMPTS = 100;
     private static final int RETRY_MILLIS = 20;
