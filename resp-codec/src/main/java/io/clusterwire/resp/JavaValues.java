@@ -16,13 +16,13 @@ record JavaValues(Object source, RespType type, List<?> children, List<RespValue
         List<JavaValues> path = new ArrayList<>();
         RespValue value = start(root, path);
         while (value == null || !path.isEmpty()) {
-            JavaValues open = path.get(path.size() - 1);
+            JavaValues open = path.getLast();
             if (value != null) {
                 open.done.add(value);
             }
             value = open.done.size() < open.children.size()
                     ? start(open.children.get(open.done.size()), path)
-                    : RespAggregate.of(open.type, false, path.remove(path.size() - 1).done);
+                    : RespAggregate.of(open.type, false, path.removeLast().done);
         }
         return value;
     }

@@ -82,7 +82,7 @@ final class Members {
                     .replicationOffset(node.replicationOffset())
                     .slots(node.slots())
                     .build());
-            epoch = Math.max(epoch, nodes.get(nodes.size() - 1).configEpoch());
+            epoch = Math.max(epoch, nodes.getLast().configEpoch());
         }
         return view(nodes, Math.max(epoch, view.currentEpoch().orElse(0)));
     }

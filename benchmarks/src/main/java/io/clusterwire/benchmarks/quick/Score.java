@@ -127,7 +127,7 @@ record Score(
 
     /** Whether every JVM became faster by a fifth while it was measured. */
     boolean isStillWarming() {
-        return forks.stream().allMatch(times -> times.get(0) > 1.2 * times.get(times.size() - 1));
+        return forks.stream().allMatch(times -> times.get(0) > 1.2 * times.getLast());
     }
 
     double ratio(Score rival) {

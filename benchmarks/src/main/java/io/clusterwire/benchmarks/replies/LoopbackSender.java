@@ -17,9 +17,7 @@ final class LoopbackSender implements Closeable {
             client = new Socket(listener.getInetAddress(), listener.getLocalPort());
             client.setTcpNoDelay(true);
             Socket server = listener.accept();
-            Thread thread = new Thread(() -> serve(server, bytes), "sender");
-            thread.setDaemon(true);
-            thread.start();
+            Thread.ofPlatform().daemon().name("sender").start(() -> serve(server, bytes));
         }
     }
 

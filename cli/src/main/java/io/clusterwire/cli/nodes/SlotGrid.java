@@ -179,7 +179,7 @@ final class SlotGrid {
     /** The owner's number in the middle of the rows that it has to itself, or on its longest run if that is long enough. */
     private void number(SlotMap.Owner owner, int from, int end) {
         String text = String.valueOf(owner.number());
-        int firstRow = (from + SIDE - 1) / SIDE;
+        int firstRow = Math.ceilDiv(from, SIDE);
         int rows = end / SIDE - firstRow;
         if (rows >= 3) {
             int size = Math.min(40, rows * CELL - 8);

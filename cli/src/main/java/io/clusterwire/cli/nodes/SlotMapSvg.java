@@ -60,7 +60,7 @@ final class SlotMapSvg {
         if (!below) {
             lines.addAll(shardLines());
         }
-        int rows = below ? (map.owners().size() + COLUMNS - 1) / COLUMNS : 0;
+        int rows = below ? Math.ceilDiv(map.owners().size(), COLUMNS) : 0;
         int height = HEADER + SlotGrid.HEIGHT + (below ? rows * LINE + 40 : 10);
         out.open(
                 "svg",

@@ -147,7 +147,7 @@ public final class SimulateCommand implements Callable<Integer> {
     /** Fewer runs for large clusters, so that all runs together take about a minute. */
     private int runs(int size) {
         if (wantedRuns == null) {
-            return Math.max(1, Math.min(MAX_DEFAULT_RUNS, NODES_OF_DEFAULT_RUNS / size));
+            return Math.clamp(NODES_OF_DEFAULT_RUNS / size, 1, MAX_DEFAULT_RUNS);
         }
         require(wantedRuns >= 1 && wantedRuns <= 100_000, "--runs: " + wantedRuns, "1..100000");
         return wantedRuns;

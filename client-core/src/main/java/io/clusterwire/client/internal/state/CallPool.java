@@ -59,7 +59,7 @@ final class CallPool {
     private void discard(CoreCall call) {
         bytes -= call.pooledSize;
         timers.cancel(call);
-        CoreCall last = all.remove(all.size() - 1);
+        CoreCall last = all.removeLast();
         if (last != call) {
             last.poolIndex = call.poolIndex;
             all.set(last.poolIndex, last);

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,7 @@ final class ListedIps {
     static final int MOST_IPS = 8;
 
     /** The current IP of each name is its last one. The name that was listed longest ago is the first. */
-    private final Map<InetSocketAddress, Deque<String>> names = new LinkedHashMap<>();
+    private final SequencedMap<InetSocketAddress, Deque<String>> names = new LinkedHashMap<>();
 
     /** Takes the entries of a reply of the own cluster. */
     void learn(List<List<SlotEntry.Node>> entries, InetSocketAddress reportedBy) {
@@ -61,7 +62,7 @@ final class ListedIps {
         }
         names.put(name, ips);
         if (names.size() > MOST_NAMES) {
-            names.remove(names.keySet().iterator().next());
+            names.pollFirstEntry();
         }
     }
 

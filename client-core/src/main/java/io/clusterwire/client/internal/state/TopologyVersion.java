@@ -38,7 +38,7 @@ public final class TopologyVersion {
                 Range range = owner == null
                         ? new Range(slot, null, Set.of())
                         : new Range(slot, owner.primary(), Set.copyOf(owner.replicas()));
-                if (slot == 0 || !range.hasOwnerOf(ranges.get(ranges.size() - 1))) {
+                if (slot == 0 || !range.hasOwnerOf(ranges.getLast())) {
                     ranges.add(range);
                 }
             }

@@ -4,7 +4,7 @@ import java.net.InetSocketAddress;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 
 /** Remembers which addresses of a name have failed, so that the next connection starts with another one. Used on the event loop. */
 final class AddressOrder {
@@ -17,7 +17,7 @@ final class AddressOrder {
 
     private static final Failure NONE = new Failure(0, 0);
 
-    private final Map<InetSocketAddress, Failure> failures = new LinkedHashMap<>();
+    private final SequencedMap<InetSocketAddress, Failure> failures = new LinkedHashMap<>();
     private long count;
 
     /** Returns the addresses without a failure in their order, and then the others, starting with the oldest failure. */
@@ -41,7 +41,7 @@ final class AddressOrder {
         failures.remove(address);
         failures.put(address, new Failure(++count, silences));
         if (failures.size() > MOST_ADDRESSES) {
-            failures.remove(failures.keySet().iterator().next());
+            failures.pollFirstEntry();
         }
     }
 

@@ -64,7 +64,7 @@ final class Readiness extends CancellableFuture<@Nullable Void> {
     private void ping(List<InetSocketAddress> nodes) {
         CallOptions options = CallOptions.DEFAULT
                 .withResendRule(ResendRule.ALWAYS)
-                .withTimeout(Duration.ofMillis(Math.max(1, Math.min(ROUND_MILLIS, deadline - Driver.now()))));
+                .withTimeout(Duration.ofMillis(Math.clamp(deadline - Driver.now(), 1, ROUND_MILLIS)));
         // An error reply, such as NOPERM, also proves that the node has accepted the connection.
         List<CallFuture<Boolean>> pings = nodes.stream()
                 .map(node -> new CallFuture<Boolean>(driver, null, options.withNode(node), PING, core -> true))

@@ -36,7 +36,7 @@ record Tls(@Nullable String serverName, boolean verifyNames, Duration callTimeou
         handler.engine().setSSLParameters(parameters);
         // A server without TLS does not reply. Ending the attempt gives the waiting calls a cause.
         handler.setHandshakeTimeoutMillis(
-                Math.max(SHORTEST_HANDSHAKE, Math.min(LONGEST_HANDSHAKE, callTimeout.toMillis() / 2)));
+                Math.clamp(callTimeout.toMillis() / 2, SHORTEST_HANDSHAKE, LONGEST_HANDSHAKE));
         // Commands must not leave after the core has given up their link. 0 would mean no limit.
         handler.setCloseNotifyFlushTimeoutMillis(1);
         return handler;

@@ -35,7 +35,7 @@ public final class CheckSchedule {
             dueTicks = Arrays.copyOf(dueTicks, 2 * index + 1);
             Arrays.fill(dueTicks, known, dueTicks.length, NEVER);
         }
-        long ticks = time <= nextTick ? 1 : 1 + (time - nextTick + TICK_MILLIS - 1) / TICK_MILLIS;
+        long ticks = time <= nextTick ? 1 : 1 + Math.ceilDiv(time - nextTick, TICK_MILLIS);
         int wanted = (int) Math.min(tick + ticks, NEVER - 1);
         dueTicks[index] = Math.min(dueTicks[index], wanted);
         earliest = Math.min(earliest, wanted);

@@ -5,12 +5,12 @@ import io.clusterwire.slot.NodeId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 
 /** Nodes that an operator removed. Gossip does not add them again until their time is over. */
 public final class ForgottenNodes {
     private final Clock clock;
-    private final Map<NodeId, Long> until = new LinkedHashMap<>();
+    private final SequencedMap<NodeId, Long> until = new LinkedHashMap<>();
 
     /**
      * An entry, as in a ping extension.
@@ -28,7 +28,7 @@ public final class ForgottenNodes {
         until.put(id, clock.now() + millis);
         // Each ping lists all entries, and has room for 65,535 extensions.
         if (until.size() > NodeTable.MAX) {
-            until.remove(until.keySet().iterator().next());
+            until.pollFirstEntry();
         }
     }
 

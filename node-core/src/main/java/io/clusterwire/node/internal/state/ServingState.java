@@ -103,6 +103,6 @@ public final class ServingState {
     }
 
     private long rejoinDelay() {
-        return Math.min(Math.max(settings.nodeTimeout, MIN_REJOIN_DELAY), MAX_REJOIN_DELAY);
+        return Math.clamp(settings.nodeTimeout, MIN_REJOIN_DELAY, MAX_REJOIN_DELAY);
     }
 }

@@ -56,9 +56,7 @@ final class HeldReplication {
                 }
             }
         }
-        Thread watcher = new Thread(held::endAtPromotion, "clusterwire-kit-paused-replica");
-        watcher.setDaemon(true);
-        watcher.start();
+        Thread.ofPlatform().daemon().name("clusterwire-kit-paused-replica").start(held::endAtPromotion);
         return held;
     }
 

@@ -163,8 +163,6 @@ final class InterceptedLink {
                 // One side has closed the connection, and the other side learns of it.
             }
         };
-        Thread thread = new Thread(copy, "clusterwire-kit-link");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().daemon().name("clusterwire-kit-link").start(copy);
     }
 }

@@ -186,6 +186,6 @@ final class StringCommands {
 
     /** A position counted from the end if it is negative, moved into 0 to length. */
     private static int index(long position, int length) {
-        return (int) Math.max(0, Math.min(length, position < 0 ? position + length : position));
+        return Math.clamp(position < 0 ? position + length : position, 0, length);
     }
 }

@@ -175,7 +175,7 @@ public final class ReplicationStream implements Effects {
                 chunks.add(new byte[CHUNK]);
             }
             int part = Math.min(length - done, CHUNK - at);
-            source.getBytes(index + done, chunks.get(chunks.size() - 1), at, part);
+            source.getBytes(index + done, chunks.getLast(), at, part);
             done += part;
             offset += part;
         }

@@ -81,7 +81,7 @@ public record Repair(
                 nodes.stream().map(NodeCli::id).toList(),
                 summary);
         // Views can name different sources for one move, so only the last node identifies the repair.
-        Object subject = List.of(slots, nodes.get(nodes.size() - 1).id());
+        Object subject = List.of(slots, nodes.getLast().id());
         return new Repair(kind, subject, action(kind, risk, batch, slots), batch);
     }
 

@@ -42,7 +42,7 @@ public final class AgreementCheck {
         }
 
         void add(ViewFacts view, ClusterNode node, boolean isComplete) {
-            boolean repeated = !views.isEmpty() && views.get(views.size() - 1).equals(view);
+            boolean repeated = !views.isEmpty() && views.getLast().equals(view);
             views.add(view);
             completeViews += isComplete && !repeated ? 1 : 0;
             differs |= node.role() != first.role()

@@ -30,8 +30,8 @@ public final class TextBlock {
             String text = line.endsWith("  ") ? line.stripTrailing() : line;
             return text.substring(Math.min(indentation, text.length()));
         });
-        while (!texts.isEmpty() && texts.get(texts.size() - 1).isBlank()) {
-            texts.remove(texts.size() - 1);
+        while (!texts.isEmpty() && texts.getLast().isBlank()) {
+            texts.removeLast();
         }
         return this;
     }

@@ -132,9 +132,7 @@ final class NodeObjects {
         }
         for (RespValue each : ranges) {
             List<RespValue> bounds = fields.list(each, "slots");
-            SlotRange range = bounds == null || bounds.isEmpty()
-                    ? null
-                    : fields.slots(bounds.get(0), bounds.get(bounds.size() - 1));
+            SlotRange range = bounds == null || bounds.isEmpty() ? null : fields.slots(bounds.get(0), bounds.getLast());
             if (range != null) {
                 node.addSlots(range.first(), range.last());
             }

@@ -8,7 +8,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.SequencedSet;
 
 /** SCRIPT for a store without scripts. Clients send it to every primary, even if only servers run their scripts. */
 final class ScriptCommands {
@@ -16,7 +16,7 @@ final class ScriptCommands {
     /** A client loads a forgotten script again. */
     private static final int MAX_DIGESTS = 10_000;
 
-    private final Set<String> digests = new LinkedHashSet<>();
+    private final SequencedSet<String> digests = new LinkedHashSet<>();
 
     /** Returns false, without a reply, for another subcommand or a wrong number of arguments. */
     boolean execute(Call request) {
@@ -24,7 +24,7 @@ final class ScriptCommands {
         if (size == 3 && request.word(1).equals("load")) {
             String digest = digest(request.bytes(2));
             if (!digests.remove(digest) && digests.size() == MAX_DIGESTS) {
-                digests.remove(digests.iterator().next());
+                digests.removeFirst();
             }
             digests.add(digest);
             request.reply().bulkString(digest);

@@ -21,10 +21,10 @@ final class Watchdog {
     /** Changes nothing if the thread cannot start. */
     static synchronized void add(Runnable check) {
         if (thread == null) {
-            Thread next = new Thread(Watchdog::run, "clusterwire-node-watchdog");
-            next.setDaemon(true);
-            next.start();
-            thread = next;
+            thread = Thread.ofPlatform()
+                    .daemon()
+                    .name("clusterwire-node-watchdog")
+                    .start(Watchdog::run);
         }
         CHECKS.add(check);
     }

@@ -62,9 +62,7 @@ final class TargetLinks {
 
     /** The common pool would keep a task for which it cannot start a thread, and a lookup would block its users. */
     private static void startThread(Runnable lookUp) {
-        Thread thread = new Thread(lookUp, "clusterwire-node-lookup");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().daemon().name("clusterwire-node-lookup").start(lookUp);
     }
 
     ChannelFuture connect(InetSocketAddress address) {
