@@ -1,5 +1,4 @@
 /** Codec of the gossip frames on the cluster bus. */
-@SuppressWarnings({"requires-automatic", "requires-transitive-automatic"}) // Netty 4.1 jars are automatic modules
 module io.clusterwire.bus {
     requires transitive io.clusterwire.slot;
     requires transitive io.netty.buffer;

@@ -3,7 +3,6 @@
  *
  * <p>Unstable: a release may break this module, with an upgrade step in the changelog.
  */
-@SuppressWarnings({"requires-automatic", "requires-transitive-automatic"}) // Netty 4.1 jars are automatic modules
 module io.clusterwire.node {
     requires transitive io.clusterwire.bus;
     requires transitive io.clusterwire.nodes;

@@ -1,9 +1,5 @@
 /** RESP2 and RESP3 codecs for both sides of a connection. */
-@SuppressWarnings({
-    "requires-automatic", // Netty 4.1 jars are automatic modules
-    "requires-transitive-automatic",
-    "module" // the module that reads the internal package is compiled later
-})
+@SuppressWarnings("module") // the module that reads the internal package is compiled later
 module io.clusterwire.resp {
     requires transitive io.netty.buffer;
     requires transitive io.netty.common;

@@ -3,10 +3,6 @@
  *
  * <p>Unstable: a release may break this module, with an upgrade step in the changelog.
  */
-@SuppressWarnings({
-    "requires-automatic", // Netty 4.1 jars are automatic modules
-    "requires-transitive-automatic"
-})
 module io.clusterwire.netty.client {
     requires transitive io.clusterwire.client;
     requires transitive io.netty.handler;

@@ -3,11 +3,7 @@
  *
  * <p>Unstable: a release may break this module, with an upgrade step in the changelog.
  */
-@SuppressWarnings({
-    "requires-automatic",
-    "requires-transitive-automatic", // Netty 4.1 jars are automatic modules
-    "module" // the test kit, which reads internal packages, is compiled later
-})
+@SuppressWarnings("module") // the test kit, which reads internal packages, is compiled later
 module io.clusterwire.netty.node {
     requires transitive io.clusterwire.node;
     requires transitive io.netty.handler;

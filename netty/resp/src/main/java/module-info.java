@@ -3,10 +3,6 @@
  *
  * <p>Unstable: a release may break this module, with an upgrade step in the changelog.
  */
-@SuppressWarnings({
-    "requires-automatic", // Netty 4.1 jars are automatic modules
-    "requires-transitive-automatic"
-})
 module io.clusterwire.netty.resp {
     requires transitive io.clusterwire.resp;
     requires transitive io.netty.transport;
