@@ -40,13 +40,14 @@ final class Notation {
     }
 
     private static void begin(RespValue value, StringBuilder out) {
-        if (value instanceof RespText text) {
-            text(text, out);
-        } else if (value instanceof RespScalar scalar) {
-            scalar(scalar, out);
-        } else if (value instanceof RespAggregate aggregate) {
-            out.append((char) aggregate.type().wireByte());
-            out.append(aggregate.isStreamed() ? "?" : "").append(aggregate.isPairs() ? '{' : '[');
+        switch (value) {
+            case RespText text -> text(text, out);
+            case RespScalar scalar -> scalar(scalar, out);
+            case RespAggregate aggregate -> {
+                out.append((char) aggregate.type().wireByte());
+                out.append(aggregate.isStreamed() ? "?" : "").append(aggregate.isPairs() ? '{' : '[');
+            }
+            case RespAttributed _ -> {} // The walk visits its attributes and its value.
         }
     }
 

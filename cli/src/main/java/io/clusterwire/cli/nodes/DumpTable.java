@@ -11,22 +11,29 @@ final class DumpTable {
     private DumpTable() {}
 
     static void print(Observation part, Output out) {
-        Dump dump = part.dump();
         TextTable table = new TextTable();
-        if (dump.content() instanceof Dump.Links links) {
-            table.row("DIRECTION", "NODE", "CREATED", "EVENTS", "ALLOCATED", "USED");
-            links.links().forEach(link -> addLink(table, link));
-        } else if (dump.content() instanceof Dump.Info info) {
-            table.row("KEY", "VALUE");
-            info.info().values().forEach(table::row);
-        } else if (!part.replication().isEmpty() || part.keys().isPresent()) {
-            table.row("KEY", "VALUE");
-            part.replication().forEach(table::row);
-            part.keys().ifPresent(keys -> table.row("keys", String.valueOf(keys)));
-        } else {
-            table.row("an empty reply");
+        switch (part.dump().content()) {
+            case Dump.Links(var links) -> {
+                table.row("DIRECTION", "NODE", "CREATED", "EVENTS", "ALLOCATED", "USED");
+                links.forEach(link -> addLink(table, link));
+            }
+            case Dump.Info(var info) -> {
+                table.row("KEY", "VALUE");
+                info.values().forEach(table::row);
+            }
+            case Dump.Nodes _, Dump.Slots _, Dump.Shards _, Dump.Empty _ -> addReplication(table, part);
         }
         table.print(out);
+    }
+
+    private static void addReplication(TextTable table, Observation part) {
+        if (part.replication().isEmpty() && part.keys().isEmpty()) {
+            table.row("an empty reply");
+            return;
+        }
+        table.row("KEY", "VALUE");
+        part.replication().forEach(table::row);
+        part.keys().ifPresent(keys -> table.row("keys", String.valueOf(keys)));
     }
 
     private static void addLink(TextTable table, ClusterLink link) {

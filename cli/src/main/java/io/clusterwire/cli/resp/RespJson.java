@@ -73,29 +73,37 @@ final class RespJson {
 
     private void begin(RespValue value) throws IOException {
         json.writeStartObject();
-        if (value instanceof RespAttributed) {
-            json.writeArrayFieldStart("attributes");
-            List<RespValue> parts = new ArrayList<>(value.attributes());
-            parts.add(value.bare());
-            open.push(new Open(parts, false, true));
-            return;
+        switch (value) {
+            case RespAttributed _ -> {
+                json.writeArrayFieldStart("attributes");
+                List<RespValue> parts = new ArrayList<>(value.attributes());
+                parts.add(value.bare());
+                open.push(new Open(parts, false, true));
+            }
+            case RespAggregate aggregate -> {
+                type(aggregate);
+                if (aggregate.isStreamed()) {
+                    json.writeBooleanField("streamed", true);
+                }
+                json.writeArrayFieldStart(aggregate.isPairs() ? "entries" : "elements");
+                open.push(new Open(aggregate.children(), aggregate.isPairs(), false));
+            }
+            case RespText text -> {
+                type(text);
+                text(text);
+                json.writeEndObject();
+            }
+            case RespScalar scalar -> {
+                type(scalar);
+                scalar(scalar);
+                json.writeEndObject();
+            }
         }
+    }
+
+    private void type(RespValue value) throws IOException {
         json.writeStringField(
                 "type", value.type().name().toLowerCase(Locale.ROOT).replace('_', ' '));
-        if (value instanceof RespAggregate aggregate) {
-            if (aggregate.isStreamed()) {
-                json.writeBooleanField("streamed", true);
-            }
-            json.writeArrayFieldStart(aggregate.isPairs() ? "entries" : "elements");
-            open.push(new Open(aggregate.children(), aggregate.isPairs(), false));
-            return;
-        }
-        if (value instanceof RespText text) {
-            text(text);
-        } else if (value instanceof RespScalar scalar) {
-            scalar(scalar);
-        }
-        json.writeEndObject();
     }
 
     private void text(RespText text) throws IOException {

@@ -32,16 +32,15 @@ final class SlotOwners {
      */
     SlotOwners(String name, Dump dump) {
         SlotTable.Draft<Owner> draft = table.draft();
-        if (dump.content() instanceof Dump.Nodes nodes) {
-            nodes.view().nodes().forEach(node -> assign(draft, node));
-        } else if (dump.content() instanceof Dump.Slots slots) {
-            slots.entries().forEach(entry -> assign(draft, entry));
-        } else if (dump.content() instanceof Dump.Shards shards) {
-            shards.shards().forEach(shard -> assign(draft, shard));
-        } else if (!(dump.content() instanceof Dump.Empty)) {
-            throw CliException.unreadable(EscapedText.show(name) + ": is " + dump.format()
-                    + ", which does not contain the owners of slots (expected: CLUSTER NODES, SLOTS or SHARDS, or nodes.conf)"
-                    + DumpViews.WHAT_TO_COLLECT);
+        switch (dump.content()) {
+            case Dump.Nodes(var view) -> view.nodes().forEach(node -> assign(draft, node));
+            case Dump.Slots(var entries) -> entries.forEach(entry -> assign(draft, entry));
+            case Dump.Shards(var shards) -> shards.forEach(shard -> assign(draft, shard));
+            case Dump.Empty() -> {}
+            case Dump.Links _, Dump.Info _ ->
+                throw CliException.unreadable(EscapedText.show(name) + ": is " + dump.format()
+                        + ", which does not contain the owners of slots (expected: CLUSTER NODES, SLOTS or SHARDS, or nodes.conf)"
+                        + DumpViews.WHAT_TO_COLLECT);
         }
         draft.publish();
     }
