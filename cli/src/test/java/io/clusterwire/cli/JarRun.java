@@ -15,31 +15,37 @@ import java.util.List;
  * @param err standard error
  */
 public record JarRun(int status, String out, String err) {
-    private static final Path JAR = Path.of("target", "clusterwire.jar").toAbsolutePath();
+    private static final String JAVA =
+            Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    private static final String JAR =
+            Path.of("target", "clusterwire.jar").toAbsolutePath().toString();
 
     public static JarRun of(String... args) throws IOException, InterruptedException {
         return with(new byte[0], args);
     }
 
     public static JarRun with(byte[] input, String... args) throws IOException, InterruptedException {
-        return run(List.of(), input, args);
+        return run(List.of(JAVA, "-jar", JAR), input, args);
     }
 
     /** With standard input closed, by a POSIX shell. */
     public static JarRun withoutInput(String... args) throws IOException, InterruptedException {
-        return run(List.of("sh", "-c", "exec \"$0\" \"$@\" <&-"), new byte[0], args);
+        return run(List.of("sh", "-c", "exec \"$0\" \"$@\" <&-", JAVA, "-jar", JAR), new byte[0], args);
     }
 
-    private static JarRun run(List<String> through, byte[] input, String... args)
+    /** Runs a line of a POSIX shell, in which {@code "$JAVA" -jar "$JAR"} is the program. */
+    public static JarRun inShell(String line) throws IOException, InterruptedException {
+        return run(List.of("env", "JAVA=" + JAVA, "JAR=" + JAR, "sh", "-c", line), new byte[0]);
+    }
+
+    private static JarRun run(List<String> program, byte[] input, String... args)
             throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory("clusterwire-it");
         Path in = Files.write(folder.resolve("in"), input);
         Path out = folder.resolve("out");
         Path err = folder.resolve("err");
         try {
-            List<String> command = new ArrayList<>(through);
-            command.addAll(List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-jar", JAR.toString()));
+            List<String> command = new ArrayList<>(program);
             command.addAll(List.of(args));
             ProcessBuilder builder = new ProcessBuilder(command)
                     .redirectInput(in.toFile())

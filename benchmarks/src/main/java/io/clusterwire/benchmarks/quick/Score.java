@@ -1,12 +1,11 @@
 package io.clusterwire.benchmarks.quick;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.openjdk.jmh.util.ListStatistics;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * JMH's result for one method with one choice of parameters.
@@ -38,26 +37,27 @@ record Score(
     }
 
     /** Reads the JSON that JMH writes. */
-    static List<Score> read(String json) throws IOException {
+    static List<Score> read(String json) {
         List<Score> scores = new ArrayList<>();
         for (JsonNode result : new ObjectMapper().readTree(json)) {
-            String[] names = result.path("benchmark").asText().split("\\.", -1);
+            String[] names = result.path("benchmark").asString().split("\\.", -1);
             JsonNode time = result.path("primaryMetric");
             scores.add(new Score(
                     names[names.length - 2],
                     names[names.length - 1],
                     result.path("params")
                             .propertyStream()
-                            .map(each -> each.getKey() + "=" + each.getValue().asText())
+                            .map(each -> each.getKey() + "=" + each.getValue().asString())
                             .toList(),
                     time.path("score").asDouble(),
-                    time.path("scoreError").asDouble(),
+                    // JMH writes the string "NaN" if there are too few iterations.
+                    time.path("scoreError").asDouble(Double.NaN),
                     time.path("rawData")
                             .valueStream()
                             .map(fork ->
                                     fork.valueStream().map(JsonNode::asDouble).toList())
                             .toList(),
-                    result.at("/secondaryMetrics/gc.alloc.rate.norm/score").asDouble()));
+                    result.at("/secondaryMetrics/gc.alloc.rate.norm/score").asDouble(0)));
         }
         return scores;
     }

@@ -2,15 +2,14 @@ package io.clusterwire.benchmarks.quick;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class PairedRoundsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -18,7 +17,7 @@ class PairedRoundsTest {
     private final List<Score> runs = new ArrayList<>();
 
     /** Adds the turns of one JVM, which sends them as JSON. */
-    private void measured(String method, double... times) throws IOException {
+    private void measured(String method, double... times) {
         List<Score> turns = Arrays.stream(times)
                 .mapToObj(time -> new Score("X", method, List.of(), time, Double.NaN, List.of(List.of(time)), 0))
                 .toList();
@@ -26,7 +25,7 @@ class PairedRoundsTest {
     }
 
     @Test
-    void cancelsDriftAndIgnoresADisturbedRound() throws IOException {
+    void cancelsDriftAndIgnoresADisturbedRound() {
         for (double ratio : new double[] {2, 3, 1.5}) {
             measured("ours", 10, 40, 20);
             measured("jedis", 10 * ratio, 40 * ratio, 900);
@@ -43,7 +42,7 @@ class PairedRoundsTest {
 
     @ParameterizedTest
     @CsvSource({"101, 120, false", "100, 120, true", "90, 120, true", "90, 100, true", "90, 99, false"})
-    void isATieExactlyIfTheRangeIncludesOne(double first, double second, boolean isTie) throws IOException {
+    void isATieExactlyIfTheRangeIncludesOne(double first, double second, boolean isTie) {
         for (double time : new double[] {first, second}) {
             measured("ours", 100, 100, 100);
             measured("jedis", time, time, time);
@@ -53,7 +52,7 @@ class PairedRoundsTest {
     }
 
     @Test
-    void choosesOnePeerByItsMedian() throws IOException {
+    void choosesOnePeerByItsMedian() {
         measured("ours", 10, 10, 10);
         measured("jedis", 15, 20, 900);
         measured("lettuce", 30, 30, 11);
@@ -62,7 +61,7 @@ class PairedRoundsTest {
     }
 
     @Test
-    void dividesTheMeansIfAJvmLacksThePeer() throws IOException {
+    void dividesTheMeansIfAJvmLacksThePeer() {
         measured("ours", 10, 10, 10);
         measured("ours", 10, 10, 10);
         measured("jedis", 20, 20, 20);

@@ -3,17 +3,17 @@ package io.clusterwire.benchmarks.quick;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class QuickReportTest {
     /** Ours takes 10 ± 1 ns. */
-    private static QuickReport against(double peer, String iterations) throws IOException {
+    private static QuickReport against(double peer, String iterations) {
         String result = """
             {"benchmark":"a.XBenchmark.%s","params":{"length":"7"},"primaryMetric":{"score":%s,"scoreError":1,"rawData":%s},
              "secondaryMetrics":{"gc.alloc.rate.norm":{"score":24.001}}}""";
@@ -22,7 +22,7 @@ class QuickReportTest {
     }
 
     @Test
-    void printsATieExactlyIfTheIntervalsOverlap() throws IOException {
+    void printsATieExactlyIfTheIntervalsOverlap() {
         assertThat(against(12, "[[12]]").text())
                 .containsPattern("ours +length=7 +10 +± 1 +24 +tie \\(1.2 ± 0.3\\) +jedis");
         assertThat(against(12.1, "[[12]]").text()).contains("1.2 ± 0.3").doesNotContain("tie");
@@ -30,7 +30,7 @@ class QuickReportTest {
     }
 
     @Test
-    void explainsTheRatioOnlyIfItPrintsOne() throws IOException {
+    void explainsTheRatioOnlyIfItPrintsOne() {
         QuickReport report = against(20, "[[20]]");
 
         assertThat(report.text()).contains("2.0 ± ", "peer:this is the time of the fastest peer divided by ours");
@@ -38,7 +38,7 @@ class QuickReportTest {
     }
 
     @Test
-    void warnsOfAPeerThatIsNotWarm() throws IOException {
+    void warnsOfAPeerThatIsNotWarm() {
         assertThat(against(20, "[[30,10],[25,15]]").text()).contains("jedis [length=7] became faster");
         assertThat(against(20, "[[30,10],[20,20]]").text()).doesNotContain("became faster");
     }
@@ -82,11 +82,20 @@ class QuickReportTest {
     }
 
     @Test
-    void keepsTheReleasedJsonMembers() throws IOException {
+    void readsAResultWithoutErrorAndAllocation() {
+        List<Score> scores = Score.read("""
+                [{"benchmark": "a.X.ours", "primaryMetric": {"score": 2.5, "scoreError": "NaN", "rawData": [[2.5]]}}]
+                """);
+
+        assertThat(scores)
+                .containsExactly(new Score("X", "ours", List.of(), 2.5, Double.NaN, List.of(List.of(2.5)), 0));
+    }
+
+    @Test
+    void keepsTheReleasedJsonMembers() {
         JsonNode line =
                 new ObjectMapper().readTree(against(20, "[[20]]").json()).at("/lines/0");
-        assertThat(line.fieldNames())
-                .toIterable()
+        assertThat(line.propertyNames())
                 .contains(
                         "benchmark",
                         "method",

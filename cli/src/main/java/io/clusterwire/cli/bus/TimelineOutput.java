@@ -1,13 +1,11 @@
 package io.clusterwire.cli.bus;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.clusterwire.cli.capture.Stamp;
 import io.clusterwire.cli.console.Counted;
 import io.clusterwire.cli.console.EscapedText;
 import io.clusterwire.cli.console.Input;
 import io.clusterwire.cli.console.Output;
 import io.clusterwire.slot.SlotSet;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -17,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
 
 /** Prints the events of a timeline as sentences or as JSON. */
 final class TimelineOutput {
@@ -157,22 +156,22 @@ final class TimelineOutput {
         return String.format(Locale.ROOT, "%.3f s", nanos / 1e9);
     }
 
-    private void write(Event event, JsonGenerator json) throws IOException {
+    private void write(Event event, JsonGenerator json) {
         json.writeStartObject();
-        json.writeStringField("file", file);
+        json.writeStringProperty("file", file);
         event.stamp.write(json);
-        json.writeStringField("event", code(event.kind));
-        json.writeStringField("text", sentence(event));
+        json.writeStringProperty("event", code(event.kind));
+        json.writeStringProperty("text", sentence(event));
         if (event.node != null) {
-            json.writeFieldName("node");
+            json.writeName("node");
             write(event.node, json);
         }
         if (event.other != null) {
-            json.writeFieldName("other");
+            json.writeName("other");
             write(event.other, json);
         }
         if (!event.by.isEmpty()) {
-            json.writeArrayFieldStart("by");
+            json.writeArrayPropertyStart("by");
             for (Member member : event.by) {
                 write(member, json);
             }
@@ -182,28 +181,28 @@ final class TimelineOutput {
             BusJson.unsigned(json, "epoch", event.epoch);
         }
         if (event.reason != null) {
-            json.writeStringField("reason", event.reason);
+            json.writeStringProperty("reason", event.reason);
         }
         if (!event.slots.isEmpty()) {
-            json.writeStringField("slots", event.slots.toString(","));
+            json.writeStringProperty("slots", event.slots.toString(","));
         }
         if (event.address != null) {
-            json.writeStringField("address", event.address.toString());
+            json.writeStringProperty("address", event.address.toString());
         }
         if (!event.since.isEmpty()) {
-            json.writeObjectFieldStart("microsSince");
+            json.writeObjectPropertyStart("microsSince");
             for (Map.Entry<Event.Kind, Long> step : event.since.entrySet()) {
-                json.writeNumberField(code(step.getKey()), step.getValue() / 1000);
+                json.writeNumberProperty(code(step.getKey()), step.getValue() / 1000);
             }
             json.writeEndObject();
         }
         json.writeEndObject();
     }
 
-    private static void write(Member member, JsonGenerator json) throws IOException {
+    private static void write(Member member, JsonGenerator json) {
         json.writeStartObject();
-        json.writeStringField("id", member.id);
-        json.writeStringField("address", member.name().equals(member.id) ? null : member.name());
+        json.writeStringProperty("id", member.id);
+        json.writeStringProperty("address", member.name().equals(member.id) ? null : member.name());
         json.writeEndObject();
     }
 

@@ -1,7 +1,6 @@
 package io.clusterwire.cli.capture;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
+import tools.jackson.core.JsonGenerator;
 
 /** One direction of a TCP connection. */
 public record Flow(Address from, Address to) implements Comparable<Flow> {
@@ -17,9 +16,9 @@ public record Flow(Address from, Address to) implements Comparable<Flow> {
     }
 
     /** Writes the members {@code from} and {@code to}. */
-    public void write(JsonGenerator json) throws IOException {
-        json.writeStringField("from", from.toString());
-        json.writeStringField("to", to.toString());
+    public void write(JsonGenerator json) {
+        json.writeStringProperty("from", from.toString());
+        json.writeStringProperty("to", to.toString());
     }
 
     @Override

@@ -1,11 +1,10 @@
 package io.clusterwire.cli.capture;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import tools.jackson.core.JsonGenerator;
 
 /**
  * When a packet was captured.
@@ -31,9 +30,9 @@ public record Stamp(long packet, long nanos) {
     }
 
     /** Writes the members {@code time}, as exact as it was captured, and {@code packet}. */
-    public void write(JsonGenerator json) throws IOException {
-        json.writeStringField("time", (nanos % 1000 == 0 ? MICROS : NANOS).format(Instant.ofEpochSecond(0, nanos)));
-        json.writeNumberField("packet", packet);
+    public void write(JsonGenerator json) {
+        json.writeStringProperty("time", (nanos % 1000 == 0 ? MICROS : NANOS).format(Instant.ofEpochSecond(0, nanos)));
+        json.writeNumberProperty("packet", packet);
     }
 
     /** Returns the time in ISO 8601, in UTC, with microseconds. */

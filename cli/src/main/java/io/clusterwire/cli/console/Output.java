@@ -1,18 +1,20 @@
 package io.clusterwire.cli.console;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonFactoryBuilder;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.SerializableString;
-import com.fasterxml.jackson.core.StreamWriteConstraints;
-import com.fasterxml.jackson.core.io.CharacterEscapes;
-import com.fasterxml.jackson.core.io.SerializedString;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.SerializableString;
+import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.io.CharacterEscapes;
+import tools.jackson.core.io.SerializedString;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
 
 /** A buffered stream of UTF-8 lines and JSON values, one value a line. Not thread-safe. */
 public final class Output {
@@ -23,8 +25,12 @@ public final class Output {
         private static final long serialVersionUID = 1L;
 
         /** In this class, so that commands that print text do not initialise Jackson. */
-        static final JsonFactory JSON = new JsonFactoryBuilder()
+        static final JsonFactory JSON = JsonFactory.builder()
                 .characterEscapes(new InvisibleEscapes())
+                .rootValueSeparator("")
+                .disable(StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
+                // Characters above U+FFFF are escaped too, because some of them are invisible.
+                .disable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
                 // A reply may be nested as deeply as its limit allows.
                 .streamWriteConstraints(StreamWriteConstraints.builder()
                         .maxNestingDepth(Integer.MAX_VALUE)
@@ -98,20 +104,13 @@ public final class Output {
 
     /** Writes one JSON value with {@code writer}, and a line end. */
     public Output json(JsonWriter writer) {
-        try {
-            JsonGenerator generator = json;
-            if (generator == null) {
-                generator = InvisibleEscapes.JSON.createGenerator(buffer);
-                generator.setRootValueSeparator(null);
-                generator.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
-                generator.disable(JsonGenerator.Feature.FLUSH_PASSED_TO_STREAM);
-                json = generator;
-            }
-            writer.write(generator);
-            generator.flush();
-        } catch (IOException e) {
-            throw new Failure(e);
+        JsonGenerator generator = json;
+        if (generator == null) {
+            generator = InvisibleEscapes.JSON.createGenerator(ObjectWriteContext.empty(), buffer);
+            json = generator;
         }
+        writer.write(generator);
+        generator.flush();
         buffer.write('\n');
         return this;
     }
@@ -124,7 +123,7 @@ public final class Output {
     /** Writes one JSON value through Jackson. */
     @FunctionalInterface
     public interface JsonWriter {
-        void write(JsonGenerator json) throws IOException;
+        void write(JsonGenerator json);
     }
 
     /** The output cannot be written. No command can continue then. */
@@ -151,7 +150,7 @@ public final class Output {
         }
     }
 
-    /** A buffer whose writes throw unchecked exceptions, since no command can handle them. */
+    /** A buffer whose writes throw {@link Failure}, since no command can handle them. Jackson would wrap an IOException. */
     private static final class Buffer extends FilterOutputStream {
         private final byte[] bytes = new byte[BUFFER_BYTES];
         private int length;

@@ -1,6 +1,5 @@
 package io.clusterwire.cli.nodes;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.clusterwire.cli.console.CliException;
 import io.clusterwire.cli.console.ExitStatus;
 import io.clusterwire.cli.console.Format;
@@ -11,13 +10,13 @@ import io.clusterwire.nodes.ClusterNode;
 import io.clusterwire.nodes.ClusterView;
 import io.clusterwire.nodes.check.ViewDiff;
 import io.clusterwire.slot.NodeId;
-import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.core.JsonGenerator;
 
 /** {@code clusterwire nodes diff}: what changed from one dump to another. */
 @Command(
@@ -116,34 +115,34 @@ final class NodesDiffCommand implements Callable<Integer> {
         return id == null ? "nobody" : NodeNames.name(view, id);
     }
 
-    private static void write(ViewDiff diff, JsonGenerator json) throws IOException {
+    private static void write(ViewDiff diff, JsonGenerator json) {
         json.writeStartObject();
         members("joined", diff.joined(), json);
         members("left", diff.left(), json);
-        json.writeArrayFieldStart("moved");
+        json.writeArrayPropertyStart("moved");
         for (ViewDiff.Moved moved : diff.moved()) {
             json.writeStartObject();
-            json.writeStringField("from", text(moved.from()));
-            json.writeStringField("to", text(moved.to()));
-            json.writeStringField("slots", moved.slots().toString(","));
+            json.writeStringProperty("from", text(moved.from()));
+            json.writeStringProperty("to", text(moved.to()));
+            json.writeStringProperty("slots", moved.slots().toString(","));
             json.writeEndObject();
         }
         json.writeEndArray();
-        json.writeArrayFieldStart("changes");
+        json.writeArrayPropertyStart("changes");
         for (ViewDiff.Change change : diff.changes()) {
             json.writeStartObject();
-            json.writeStringField("node", change.node().toString());
-            json.writeStringField("field", change.field());
-            json.writeStringField("before", change.before());
-            json.writeStringField("after", change.after());
+            json.writeStringProperty("node", change.node().toString());
+            json.writeStringProperty("field", change.field());
+            json.writeStringProperty("before", change.before());
+            json.writeStringProperty("after", change.after());
             json.writeEndObject();
         }
         json.writeEndArray();
         json.writeEndObject();
     }
 
-    private static void members(String name, List<ClusterNode> nodes, JsonGenerator json) throws IOException {
-        json.writeArrayFieldStart(name);
+    private static void members(String name, List<ClusterNode> nodes, JsonGenerator json) {
+        json.writeArrayPropertyStart(name);
         for (ClusterNode node : nodes) {
             json.writeString(node.id().toString());
         }

@@ -1,32 +1,31 @@
 package io.clusterwire.cli.nodes;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.clusterwire.nodes.check.CheckReport;
 import io.clusterwire.nodes.check.Finding;
 import io.clusterwire.nodes.check.Finding.RepairStep;
 import io.clusterwire.slot.NodeId;
-import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
 
 /** Writes a report as one JSON object. */
 final class ReportJson {
     private ReportJson() {}
 
-    static void write(CheckReport report, List<DumpViews.Flaw> problems, JsonGenerator json) throws IOException {
+    static void write(CheckReport report, List<DumpViews.Flaw> problems, JsonGenerator json) {
         json.writeStartObject();
-        json.writeObjectFieldStart("summary");
-        json.writeStringField("state", report.state().name().toLowerCase(Locale.ROOT));
-        json.writeFieldName("slotsNotServed");
+        json.writeObjectPropertyStart("summary");
+        json.writeStringProperty("state", report.state().name().toLowerCase(Locale.ROOT));
+        json.writeName("slotsNotServed");
         if (report.slotsNotServed().isPresent()) {
             json.writeNumber(report.slotsNotServed().getAsInt());
         } else {
             json.writeNull();
         }
-        json.writeNumberField("views", report.views());
+        json.writeNumberProperty("views", report.views());
         json.writeEndObject();
         findings("checks", report.checks(), json);
         findings("viewChecks", report.viewChecks(), json);
@@ -34,23 +33,23 @@ final class ReportJson {
         json.writeEndObject();
     }
 
-    private static void findings(String name, List<Finding> findings, JsonGenerator json) throws IOException {
-        json.writeArrayFieldStart(name);
+    private static void findings(String name, List<Finding> findings, JsonGenerator json) {
+        json.writeArrayPropertyStart(name);
         for (Finding finding : findings) {
             json.writeStartObject();
-            json.writeStringField("code", finding.code());
-            json.writeStringField("severity", finding.severity().name().toLowerCase(Locale.ROOT));
-            json.writeFieldName("nodes");
+            json.writeStringProperty("code", finding.code());
+            json.writeStringProperty("severity", finding.severity().name().toLowerCase(Locale.ROOT));
+            json.writeName("nodes");
             value(finding.nodes(), json);
-            json.writeStringField("slots", finding.slots().toString(","));
-            json.writeStringField("message", (finding.message() + " " + finding.advice()).strip());
-            json.writeFieldName("details");
+            json.writeStringProperty("slots", finding.slots().toString(","));
+            json.writeStringProperty("message", (finding.message() + " " + finding.advice()).strip());
+            json.writeName("details");
             value(finding.details(), json);
-            json.writeArrayFieldStart("repair");
+            json.writeArrayPropertyStart("repair");
             for (RepairStep step : finding.repair()) {
                 json.writeStartObject();
-                json.writeStringField("risk", step.risk().toString());
-                json.writeStringField("note", step.note());
+                json.writeStringProperty("risk", step.risk().toString());
+                json.writeStringProperty("note", step.note());
                 json.writeEndObject();
             }
             json.writeEndArray();
@@ -59,18 +58,18 @@ final class ReportJson {
         json.writeEndArray();
     }
 
-    private static void problems(List<DumpViews.Flaw> flaws, JsonGenerator json) throws IOException {
-        json.writeArrayFieldStart("problems");
+    private static void problems(List<DumpViews.Flaw> flaws, JsonGenerator json) {
+        json.writeArrayPropertyStart("problems");
         for (DumpViews.Flaw flaw : flaws) {
             json.writeStartObject();
-            json.writeStringField("view", flaw.view());
+            json.writeStringProperty("view", flaw.view());
             DumpJson.problemFields(json, flaw.problem());
             json.writeEndObject();
         }
         json.writeEndArray();
     }
 
-    private static void value(@Nullable Object value, JsonGenerator json) throws IOException {
+    private static void value(@Nullable Object value, JsonGenerator json) {
         if (value == null) {
             json.writeNull();
         } else if (value instanceof Long number) {
@@ -88,7 +87,7 @@ final class ReportJson {
         } else if (value instanceof Map<?, ?> map) {
             json.writeStartObject();
             for (Map.Entry<?, ?> each : map.entrySet()) {
-                json.writeFieldName(String.valueOf(each.getKey()));
+                json.writeName(String.valueOf(each.getKey()));
                 value(each.getValue(), json);
             }
             json.writeEndObject();

@@ -1,6 +1,5 @@
 package io.clusterwire.cli.resp;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.clusterwire.cli.capture.Flow;
 import io.clusterwire.cli.capture.Stamp;
 import io.clusterwire.cli.console.Counted;
@@ -8,12 +7,12 @@ import io.clusterwire.cli.console.EscapedText;
 import io.clusterwire.cli.console.Output;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
 
 /** Prints the commands of a capture with their replies, and at the end the redirections. */
 final class ExchangeOutput {
@@ -96,14 +95,14 @@ final class ExchangeOutput {
         json(stamp, flow, json -> {
             writeCommand(json, command);
             if (malformed) {
-                json.writeBooleanField("commandMalformed", true);
+                json.writeBooleanProperty("commandMalformed", true);
             }
             write(json, "reply", reply);
             if (micros != null) {
-                json.writeNumberField("micros", micros);
+                json.writeNumberProperty("micros", micros);
             }
             if (uncertain) {
-                json.writeBooleanField("uncertain", true);
+                json.writeBooleanProperty("uncertain", true);
             }
         });
     }
@@ -141,30 +140,30 @@ final class ExchangeOutput {
         });
     }
 
-    private static void writeCommand(JsonGenerator json, @Nullable Message command) throws IOException {
+    private static void writeCommand(JsonGenerator json, @Nullable Message command) {
         if (command == null) {
-            json.writeNullField("command");
+            json.writeNullProperty("command");
             return;
         }
-        json.writeArrayFieldStart("command");
+        json.writeArrayPropertyStart("command");
         for (RespValue word : command.words()) {
             json.writeString(EscapedText.show(((RespText) word).toByteArray()));
         }
         json.writeEndArray();
         if (!command.whole()) {
-            json.writeBooleanField("commandIncomplete", true);
+            json.writeBooleanProperty("commandIncomplete", true);
         }
     }
 
-    private static void write(JsonGenerator json, String name, @Nullable Message message) throws IOException {
-        json.writeFieldName(name);
+    private static void write(JsonGenerator json, String name, @Nullable Message message) {
+        json.writeName(name);
         if (message != null && message.whole()) {
             RespJson.write(message.value(), json);
             return;
         }
         json.writeNull();
         if (message != null) {
-            json.writeBooleanField(name + "Incomplete", true);
+            json.writeBooleanProperty(name + "Incomplete", true);
         }
     }
 

@@ -113,21 +113,21 @@ final class Redirections {
             out.json(json -> {
                 json.writeStartObject();
                 row.getValue().last.write(json);
-                json.writeStringField("from", key.node.toString());
-                json.writeStringField("to", key.target);
-                json.writeStringField("redirection", key.kind.name().toLowerCase(Locale.ROOT));
+                json.writeStringProperty("from", key.node.toString());
+                json.writeStringProperty("to", key.target);
+                json.writeStringProperty("redirection", key.kind.name().toLowerCase(Locale.ROOT));
                 if (key.slot >= 0) {
-                    json.writeNumberField("slot", key.slot);
+                    json.writeNumberProperty("slot", key.slot);
                 }
-                json.writeNumberField("count", row.getValue().number);
+                json.writeNumberProperty("count", row.getValue().number);
                 json.writeEndObject();
             });
         }
         if (unlisted > 0) {
             out.json(json -> {
                 json.writeStartObject();
-                json.writeStringField("redirection", "unlisted");
-                json.writeNumberField("count", unlisted);
+                json.writeStringProperty("redirection", "unlisted");
+                json.writeNumberProperty("count", unlisted);
                 json.writeEndObject();
             });
         }

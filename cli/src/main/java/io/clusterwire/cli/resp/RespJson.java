@@ -1,18 +1,17 @@
 package io.clusterwire.cli.resp;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.clusterwire.cli.console.EscapedText;
 import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespAttributed;
 import io.clusterwire.resp.RespScalar;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
-import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import tools.jackson.core.JsonGenerator;
 
 /**
  * Writes a reply as JSON: an object with {@code type}, and {@code text} (escaped if necessary) or {@code value}; aggregates
@@ -40,7 +39,7 @@ final class RespJson {
         }
     }
 
-    static void write(RespValue value, JsonGenerator json) throws IOException {
+    static void write(RespValue value, JsonGenerator json) {
         RespJson writer = new RespJson(json);
         writer.begin(value);
         while (!writer.open.isEmpty()) {
@@ -48,7 +47,7 @@ final class RespJson {
         }
     }
 
-    private void step(Open here) throws IOException {
+    private void step(Open here) {
         int place = here.next++;
         if (here.pairs && place > 0 && place % 2 == 0) {
             json.writeEndArray();
@@ -66,16 +65,16 @@ final class RespJson {
         }
         if (here.attributed && place == here.parts.size() - 1) {
             json.writeEndArray();
-            json.writeFieldName("value");
+            json.writeName("value");
         }
         begin(here.parts.get(place));
     }
 
-    private void begin(RespValue value) throws IOException {
+    private void begin(RespValue value) {
         json.writeStartObject();
         switch (value) {
             case RespAttributed _ -> {
-                json.writeArrayFieldStart("attributes");
+                json.writeArrayPropertyStart("attributes");
                 List<RespValue> parts = new ArrayList<>(value.attributes());
                 parts.add(value.bare());
                 open.push(new Open(parts, false, true));
@@ -83,9 +82,9 @@ final class RespJson {
             case RespAggregate aggregate -> {
                 type(aggregate);
                 if (aggregate.isStreamed()) {
-                    json.writeBooleanField("streamed", true);
+                    json.writeBooleanProperty("streamed", true);
                 }
-                json.writeArrayFieldStart(aggregate.isPairs() ? "entries" : "elements");
+                json.writeArrayPropertyStart(aggregate.isPairs() ? "entries" : "elements");
                 open.push(new Open(aggregate.children(), aggregate.isPairs(), false));
             }
             case RespText text -> {
@@ -101,45 +100,45 @@ final class RespJson {
         }
     }
 
-    private void type(RespValue value) throws IOException {
-        json.writeStringField(
+    private void type(RespValue value) {
+        json.writeStringProperty(
                 "type", value.type().name().toLowerCase(Locale.ROOT).replace('_', ' '));
     }
 
-    private void text(RespText text) throws IOException {
+    private void text(RespText text) {
         switch (text.type()) {
             case BIG_NUMBER -> {
                 // The digits are canonical already, and converting them takes quadratic time.
-                json.writeFieldName("value");
+                json.writeName("value");
                 json.writeNumber(text.text());
             }
             case VERBATIM_STRING -> {
-                json.writeStringField("format", text.format());
-                json.writeStringField("text", EscapedText.show(text.toByteArray()));
+                json.writeStringProperty("format", text.format());
+                json.writeStringProperty("text", EscapedText.show(text.toByteArray()));
             }
             default -> {
                 if (text.isStreamed()) {
-                    json.writeBooleanField("streamed", true);
+                    json.writeBooleanProperty("streamed", true);
                 }
-                json.writeStringField("text", EscapedText.show(text.toByteArray()));
+                json.writeStringProperty("text", EscapedText.show(text.toByteArray()));
             }
         }
     }
 
-    private void scalar(RespScalar scalar) throws IOException {
+    private void scalar(RespScalar scalar) {
         switch (scalar.type()) {
-            case INTEGER -> json.writeNumberField("value", scalar.longValue());
-            case BOOLEAN -> json.writeBooleanField("value", scalar.booleanValue());
+            case INTEGER -> json.writeNumberProperty("value", scalar.longValue());
+            case BOOLEAN -> json.writeBooleanProperty("value", scalar.booleanValue());
             case DOUBLE -> {
                 String text = scalar.toString().substring(1);
-                json.writeFieldName("value");
+                json.writeName("value");
                 if (Double.isFinite(scalar.doubleValue())) {
                     json.writeNumber(text);
                 } else {
                     json.writeString(text);
                 }
             }
-            default -> json.writeNullField("value");
+            default -> json.writeNullProperty("value");
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.clusterwire.cli.resp;
 
-import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
 import io.clusterwire.cli.console.Output;
-import java.io.IOException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.util.JsonGeneratorDelegate;
 
 /**
  * Where the output for one input goes.
@@ -21,12 +21,13 @@ record RespOutput(Output text, @Nullable String file) {
                             private boolean named;
 
                             @Override
-                            public void writeStartObject() throws IOException {
+                            public JsonGenerator writeStartObject() {
                                 super.writeStartObject();
                                 if (!named) {
                                     named = true;
-                                    writeStringField("file", file);
+                                    writeStringProperty("file", file);
                                 }
+                                return this;
                             }
                         }));
     }

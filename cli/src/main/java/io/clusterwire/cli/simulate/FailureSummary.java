@@ -1,6 +1,5 @@
 package io.clusterwire.cli.simulate;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.clusterwire.cli.console.Counted;
 import io.clusterwire.cli.console.Output;
 import io.clusterwire.cli.console.TextTable;
@@ -9,7 +8,6 @@ import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.simulation.FailureReport;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotSet;
-import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,6 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
 
 /** Prints the reports of all runs as text or JSON. */
 final class FailureSummary {
@@ -51,23 +50,24 @@ final class FailureSummary {
         }
         out.json(json -> {
             json.writeStartObject();
-            json.writeNumberField("runs", reports.size());
-            json.writeNumberField("recovered", recovered());
+            json.writeNumberProperty("runs", reports.size());
+            json.writeNumberProperty("recovered", recovered());
             range("failAfterMillis", times(FailureReport::failAfterMillis), json);
             range("recoveredAfterMillis", times(FailureReport::recoveredAfterMillis), json);
-            json.writeNumberField("framesPerNodePerSecond", average(FailureReport::framesPerNodePerSecond));
-            json.writeNumberField("bytesPerNodePerSecond", Math.round(average(FailureReport::bytesPerNodePerSecond)));
+            json.writeNumberProperty("framesPerNodePerSecond", average(FailureReport::framesPerNodePerSecond));
+            json.writeNumberProperty(
+                    "bytesPerNodePerSecond", Math.round(average(FailureReport::bytesPerNodePerSecond)));
             json.writeEndObject();
         });
     }
 
-    private void run(long seed, FailureReport report, JsonGenerator json) throws IOException {
+    private void run(long seed, FailureReport report, JsonGenerator json) {
         json.writeStartObject();
-        json.writeNumberField("seed", seed);
+        json.writeNumberProperty("seed", seed);
         time("failAfterMillis", report.failAfterMillis(), json);
         time("recoveredAfterMillis", report.recoveredAfterMillis(), json);
-        json.writeNumberField("slotsDown", report.slotsDown().size());
-        json.writeArrayFieldStart("promoted");
+        json.writeNumberProperty("slotsDown", report.slotsDown().size());
+        json.writeArrayPropertyStart("promoted");
         for (NodeId id : report.promoted()) {
             json.writeString(id.toString());
         }
@@ -75,16 +75,16 @@ final class FailureSummary {
         json.writeEndObject();
     }
 
-    private static void time(String name, OptionalLong time, JsonGenerator json) throws IOException {
+    private static void time(String name, OptionalLong time, JsonGenerator json) {
         if (time.isPresent()) {
-            json.writeNumberField(name, time.getAsLong());
+            json.writeNumberProperty(name, time.getAsLong());
         } else {
-            json.writeNullField(name);
+            json.writeNullProperty(name);
         }
     }
 
-    private static void range(String name, long[] sorted, JsonGenerator json) throws IOException {
-        json.writeObjectFieldStart(name);
+    private static void range(String name, long[] sorted, JsonGenerator json) {
+        json.writeObjectPropertyStart(name);
         int last = sorted.length - 1;
         time("min", last < 0 ? OptionalLong.empty() : OptionalLong.of(sorted[0]), json);
         time("median", last < 0 ? OptionalLong.empty() : OptionalLong.of(median(sorted)), json);

@@ -70,10 +70,10 @@ final class KeyRows {
         int crc = SlotHash.crc16(tag == null ? key : tag);
         out.json(json -> {
             json.writeStartObject();
-            json.writeStringField("key", shown(key, escaped));
-            json.writeStringField("tag", tag == null ? null : shown(tag, escaped));
-            json.writeStringField("crc16", HexFormat.of().toHexDigits((short) crc));
-            json.writeNumberField("slot", crc % SlotHash.SLOT_COUNT);
+            json.writeStringProperty("key", shown(key, escaped));
+            json.writeStringProperty("tag", tag == null ? null : shown(tag, escaped));
+            json.writeStringProperty("crc16", HexFormat.of().toHexDigits((short) crc));
+            json.writeNumberProperty("slot", crc % SlotHash.SLOT_COUNT);
             if (owners != null) {
                 owners.write(crc % SlotHash.SLOT_COUNT, json);
             }

@@ -153,16 +153,16 @@ public final class RedirectCommand implements Callable<Integer> {
     private void json(String result, @Nullable Redirect redirect) {
         terminal.out().json(json -> {
             json.writeStartObject();
-            json.writeStringField("result", result);
-            json.writeFieldName("slot");
+            json.writeStringProperty("result", result);
+            json.writeName("slot");
             if (redirect == null || redirect.slot() < 0) {
                 json.writeNull();
             } else {
                 json.writeNumber(redirect.slot());
             }
-            json.writeStringField("host", redirect == null ? null : host(redirect.target()));
-            json.writeStringField("hostKind", redirect == null ? null : DumpJson.kind(redirect.target()));
-            json.writeFieldName("port");
+            json.writeStringProperty("host", redirect == null ? null : host(redirect.target()));
+            json.writeStringProperty("hostKind", redirect == null ? null : DumpJson.kind(redirect.target()));
+            json.writeName("port");
             if (redirect == null) {
                 json.writeNull();
             } else {

@@ -1,6 +1,5 @@
 package io.clusterwire.cli.slot;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.clusterwire.cli.console.CliException;
 import io.clusterwire.cli.console.EscapedText;
 import io.clusterwire.cli.console.ExitStatus;
@@ -30,6 +29,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.core.JsonGenerator;
 
 /** {@code clusterwire slot}: prints the slots of keys, and tags for slots. */
 @Command(
@@ -200,8 +200,8 @@ public final class SlotCommand implements Callable<Integer> {
             if (format == Format.json) {
                 terminal.out().json(json -> {
                     json.writeStartObject();
-                    json.writeNumberField("slot", slot);
-                    json.writeArrayFieldStart("keys");
+                    json.writeNumberProperty("slot", slot);
+                    json.writeArrayPropertyStart("keys");
                     for (byte[] key : members) {
                         json.writeString(show(key));
                     }
@@ -248,8 +248,8 @@ public final class SlotCommand implements Callable<Integer> {
         if (format == Format.json) {
             terminal.out().json(json -> {
                 json.writeStartObject();
-                json.writeNumberField("slot", slot);
-                json.writeStringField("tag", show(tag));
+                json.writeNumberProperty("slot", slot);
+                json.writeStringProperty("tag", show(tag));
                 json.writeEndObject();
             });
         } else {
@@ -265,7 +265,7 @@ public final class SlotCommand implements Callable<Integer> {
         return owners == null ? "" : owners.columns(slot);
     }
 
-    private void writeOwner(int slot, JsonGenerator json) throws IOException {
+    private void writeOwner(int slot, JsonGenerator json) {
         if (owners != null) {
             owners.write(slot, json);
         }

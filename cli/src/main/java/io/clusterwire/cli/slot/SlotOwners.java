@@ -1,6 +1,5 @@
 package io.clusterwire.cli.slot;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.clusterwire.cli.console.CliException;
 import io.clusterwire.cli.console.EscapedText;
 import io.clusterwire.cli.nodes.DumpViews;
@@ -12,10 +11,10 @@ import io.clusterwire.nodes.dump.Dump;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.slot.SlotRange;
 import io.clusterwire.slot.SlotTable;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
 
 /** Who owns each slot according to a dump. */
 final class SlotOwners {
@@ -81,18 +80,18 @@ final class SlotOwners {
     }
 
     /** Writes the JSON member {@code owner}. */
-    void write(int slot, JsonGenerator json) throws IOException {
+    void write(int slot, JsonGenerator json) {
         Owner owner = table.get(slot);
-        json.writeFieldName("owner");
+        json.writeName("owner");
         if (owner == null) {
             json.writeNull();
             return;
         }
         json.writeStartObject();
-        json.writeStringField(
+        json.writeStringProperty(
                 "id", owner.id() == null ? null : EscapedText.show(owner.id().toString()));
-        json.writeStringField("host", owner.host() == null ? null : EscapedText.show(owner.host()));
-        json.writeNumberField("port", owner.port());
+        json.writeStringProperty("host", owner.host() == null ? null : EscapedText.show(owner.host()));
+        json.writeNumberProperty("port", owner.port());
         json.writeEndObject();
     }
 }

@@ -2,9 +2,6 @@ package io.clusterwire.cli.bus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterwire.cli.CliRun;
 import io.clusterwire.testing.TestData;
 import java.io.ByteArrayOutputStream;
@@ -23,6 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 class BusCommandTest {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -55,7 +55,7 @@ class BusCommandTest {
 
     @ParameterizedTest
     @MethodSource("vectors")
-    void shouldTellEveryFieldOfTheVectorsAsJson(BusVectors.Row row) throws IOException {
+    void shouldTellEveryFieldOfTheVectorsAsJson(BusVectors.Row row) {
         CliRun run = CliRun.with(row.bytes(), row.arguments("--format", "json", "--show-secrets", "-"));
         assertThat(run.lines()).hasSize(1);
         assertThat(JSON.readTree(run.out())).isEqualTo(BusVectors.json(row));
@@ -129,7 +129,7 @@ class BusCommandTest {
     }
 
     @Test
-    void shouldReadCapturedStreams() throws IOException {
+    void shouldReadCapturedStreams() {
         int frames = 0;
         for (String line : new String(STREAMS.get("streams.tsv"), StandardCharsets.US_ASCII)
                 .lines()
@@ -144,9 +144,9 @@ class BusCommandTest {
             for (int i = 0; i < types.length; i++, frames++) {
                 JsonNode json = JSON.readTree(run.lines()[i]);
                 assertThat(json.get("at").asLong()).isEqualTo(at);
-                assertThat(json.get("totlen").asText()).isEqualTo(lengths[i]);
+                assertThat(json.get("totlen").asString()).isEqualTo(lengths[i]);
                 assertThat(json.get("typeName")
-                                .asText()
+                                .asString()
                                 .replace("FAILOVER_", "")
                                 .replace('_', '-'))
                         .isEqualToIgnoringCase(types[i]);
@@ -212,7 +212,7 @@ class BusCommandTest {
         "52436d62ffffffff, '{\"verdict\":\"close-link:length\",\"totlen\":4294967295}'",
         "52436d62ffffffff000100000000, '{\"verdict\":\"close-link:length\",\"layout\":\"V1\",\"totlen\":4294967295}'"
     })
-    void shouldNotWaitForTheRestOfWhatHasAWrongLength(String hex, String told) throws IOException {
+    void shouldNotWaitForTheRestOfWhatHasAWrongLength(String hex, String told) {
         CliRun run = CliRun.with(HexFormat.of().parseHex(hex), "bus", "--format", "json");
         assertThat(run.status()).isEqualTo(2);
         ObjectNode expected = (ObjectNode) JSON.readTree(told);
@@ -221,19 +221,19 @@ class BusCommandTest {
 
     /** For a receiver without light frames bit 15 is a part of the type. */
     @Test
-    void shouldTellTheLayoutThatTheReceiverReads() throws IOException {
+    void shouldTellTheLayoutThatTheReceiverReads() {
         byte[] frame = vector("unknown-type-11").bytes();
         frame[12] = (byte) 0x80;
         JsonNode old = JSON.readTree(CliRun.with(frame, "bus", "--layout", "V1-6.2", "--format", "json")
                 .out());
-        assertThat(old.get("verdict").asText()).isEqualTo("ok");
-        assertThat(old.get("layout").asText()).isEqualTo("V1");
+        assertThat(old.get("verdict").asString()).isEqualTo("ok");
+        assertThat(old.get("layout").asString()).isEqualTo("V1");
         assertThat(old.get("type").asInt()).isEqualTo(0x800b);
         assertThat(old.get("typeName").isNull()).isTrue();
         JsonNode light = JSON.readTree(CliRun.with(frame, "bus", "--layout", "V1-7.0", "--format", "json")
                 .out());
-        assertThat(light.get("verdict").asText()).isEqualTo("drop:type-not-light");
-        assertThat(light.get("layout").asText()).isEqualTo("LIGHT");
+        assertThat(light.get("verdict").asString()).isEqualTo("drop:type-not-light");
+        assertThat(light.get("layout").asString()).isEqualTo("LIGHT");
     }
 
     @Test
@@ -289,7 +289,7 @@ class BusCommandTest {
     }
 
     @Test
-    void shouldReadOnlyTheFieldsOfTheLayout() throws IOException {
+    void shouldReadOnlyTheFieldsOfTheLayout() {
         byte[] frame = vector("fail-v1-7.0").bytes();
         JsonNode json = JSON.readTree(CliRun.with(frame, "bus", "--layout", "V1-4.0", "--format", "json")
                 .out());

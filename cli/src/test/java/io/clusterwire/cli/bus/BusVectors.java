@@ -1,9 +1,5 @@
 package io.clusterwire.cli.bus;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -16,6 +12,10 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The frames of {@code bus-frames.tsv} and the JSON object that each must give, made from the fields there. */
 final class BusVectors {
@@ -167,11 +167,7 @@ final class BusVectors {
     }
 
     private static JsonNode unsigned(String number) {
-        try {
-            return new ObjectMapper().readTree(new BigInteger(number).toString());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new ObjectMapper().readTree(new BigInteger(number).toString());
     }
 
     private static void flags(String fact, ObjectNode json) {

@@ -3,7 +3,6 @@ package io.clusterwire.cli.bus;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterwire.cli.CliRun;
 import io.clusterwire.cli.capture.Recording;
 import java.io.IOException;
@@ -17,6 +16,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 class RealCapturesTest {
     private static List<JsonNode> read(String name, String options) {
@@ -26,7 +26,7 @@ class RealCapturesTest {
 
     private static Map<String, Long> byType(List<JsonNode> frames) {
         return frames.stream()
-                .collect(Collectors.groupingBy(frame -> frame.get("typeName").asText(), Collectors.counting()));
+                .collect(Collectors.groupingBy(frame -> frame.get("typeName").asString(), Collectors.counting()));
     }
 
     @ParameterizedTest
@@ -35,7 +35,7 @@ class RealCapturesTest {
         JsonNode truth = Recording.json(
                         new String(Recording.REAL.get(folder + "/truth.json"), ISO_8859_1).replace(" (light)", ""))
                 .get(0);
-        String file = folder + "/" + truth.get("file").asText();
+        String file = folder + "/" + truth.get("file").asString();
         List<JsonNode> frames = read(file, "");
         assertThat(frames).hasSize(truth.get("frames").asInt());
         assertThat(frames.stream().map(frame -> frame.get("packet").asInt())).isSorted();
@@ -45,17 +45,17 @@ class RealCapturesTest {
                         .isEqualTo(truth.get("framesByType").path(type).asLong()));
 
         Map<String, JsonNode> events = read(file, " --timeline").stream()
-                .collect(Collectors.toMap(event -> event.get("event").asText(), event -> event));
+                .collect(Collectors.toMap(event -> event.get("event").asString(), event -> event));
         assertThat(ports(events.get("votes").get("by")))
                 .isEqualTo(truth.get("voters").toString());
         JsonNode taken = events.get("slots-taken");
-        assertThat(taken.at("/node/address").asText()).isEqualTo("127.0.0.1:" + truth.get("winner"));
-        assertThat(taken.at("/other/address").asText()).isEqualTo("127.0.0.1:" + truth.get("oldPrimary"));
+        assertThat(taken.at("/node/address").asString()).isEqualTo("127.0.0.1:" + truth.get("winner"));
+        assertThat(taken.at("/other/address").asString()).isEqualTo("127.0.0.1:" + truth.get("oldPrimary"));
         assertThat(taken.get("epoch")).isEqualTo(truth.get("epoch"));
         assertThat(taken.get("slots")).isEqualTo(truth.get("slots"));
         long nanos = Long.parseLong(
-                truth.at("/firstFrameOfWinnerAsPrimary/time").asText().replace(".", ""));
-        assertThat(Instant.parse(taken.get("time").asText())).isEqualTo(Instant.ofEpochSecond(0, nanos));
+                truth.at("/firstFrameOfWinnerAsPrimary/time").asString().replace(".", ""));
+        assertThat(Instant.parse(taken.get("time").asString())).isEqualTo(Instant.ofEpochSecond(0, nanos));
         if (truth.get("failed").isEmpty()) {
             assertThat(events)
                     .containsKey("manual-failover")
@@ -72,7 +72,7 @@ class RealCapturesTest {
     }
 
     private static String ports(JsonNode nodes) {
-        return nodes.findValuesAsText("address").stream()
+        return nodes.findValuesAsString("address").stream()
                 .map(address -> address.replace("127.0.0.1:", ""))
                 .sorted()
                 .collect(Collectors.joining(",", "[", "]"));
@@ -105,7 +105,7 @@ class RealCapturesTest {
         String secret = read("redis-crash/bus.pcap", " --show-secrets")
                 .get(0)
                 .at("/ext/1/value")
-                .asText();
+                .asString();
         assertThat(CliRun.with(file, "bus", "--show-secrets").out())
                 .contains("internal-secret " + secret, "fail? 127.0.0.1:21452");
         for (String command : List.of(

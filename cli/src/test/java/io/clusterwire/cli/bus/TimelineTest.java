@@ -93,7 +93,7 @@ class TimelineTest {
         return Recording.json(
                         recording.run("bus", "--timeline", "--format", "json").out())
                 .stream()
-                .map(event -> event.get("text").asText())
+                .map(event -> event.get("text").asString())
                 .toList();
     }
 

@@ -2,15 +2,11 @@ package io.clusterwire.cli.capture;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterwire.cli.CliRun;
 import io.clusterwire.testing.TestData;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -19,6 +15,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Builds captures for tests, and has those of real servers. Packets are one millisecond apart. */
 public final class Recording {
@@ -191,11 +189,7 @@ public final class Recording {
     }
 
     public static List<JsonNode> json(String values) {
-        try {
-            return MAPPER.readerFor(JsonNode.class).<JsonNode>readValues(values).readAll();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return MAPPER.readerFor(JsonNode.class).<JsonNode>readValues(values).readAll();
     }
 
     /** Returns the RESP of a command whose words are separated by spaces. */

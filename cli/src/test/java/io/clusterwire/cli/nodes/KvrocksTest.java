@@ -3,8 +3,6 @@ package io.clusterwire.cli.nodes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterwire.cli.CliRun;
 import io.clusterwire.cli.console.ExitStatus;
 import java.io.IOException;
@@ -17,6 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Replies of Kvrocks 2.14: three primaries, of which one has a replica. The dump is of format 3. */
 class KvrocksTest {
@@ -29,7 +29,7 @@ class KvrocksTest {
 
         assertThat(report.get("problems")).isEmpty();
         assertThat(report.at("/summary/slotsNotServed").asInt(-1)).isZero();
-        assertThat(report.findValuesAsText("code")).containsOnly("no-replica", "loopback-address");
+        assertThat(report.findValuesAsString("code")).containsOnly("no-replica", "loopback-address");
     }
 
     @ParameterizedTest
@@ -38,15 +38,15 @@ class KvrocksTest {
         JsonNode report = check(Files.readAllBytes(Path.of(FOLDER, name + ".bin")));
 
         assertThat(report.get("problems")).isEmpty();
-        assertThat(report.at("/summary/state").asText()).isEqualTo("ok");
+        assertThat(report.at("/summary/state").asString()).isEqualTo("ok");
     }
 
     @Test
     void shouldReportAMigratingRange() throws IOException {
         JsonNode report = check(Files.readAllBytes(Path.of(FOLDER, "nodes-migrating.bin")));
 
-        assertThat(report.findValuesAsText("code")).contains("open-slot");
-        assertThat(report.findValuesAsText("slots")).contains("0-2000");
+        assertThat(report.findValuesAsString("code")).contains("open-slot");
+        assertThat(report.findValuesAsString("slots")).contains("0-2000");
     }
 
     @Test
@@ -54,14 +54,14 @@ class KvrocksTest {
         JsonNode report = check(Files.readAllBytes(Path.of(FOLDER, "collect-healthy.txt")));
 
         assertThat(report.get("problems")).isEmpty();
-        assertThat(report.findValuesAsText("code")).containsOnly("no-replica", "loopback-address", "not-checked");
+        assertThat(report.findValuesAsString("code")).containsOnly("no-replica", "loopback-address", "not-checked");
     }
 
     @Test
     void shouldCountTheKeysBetweenTheOtherFieldsOfInfoKeyspace() throws IOException {
         String dump = Files.readString(Path.of(FOLDER, "collect-healthy.txt")).replaceFirst("keys=0", "keys=7");
 
-        assertThat(check(dump.getBytes(UTF_8)).findValuesAsText("message"))
+        assertThat(check(dump.getBytes(UTF_8)).findValuesAsString("message"))
                 .anyMatch(message -> message.contains("has no keys: its primary has 7 keys."));
     }
 
@@ -113,11 +113,11 @@ class KvrocksTest {
 
         assertThat(report.get("problems")).isEmpty();
         assertThat(report.at("/summary/views").asInt()).isEqualTo(2);
-        assertThat(report.at("/summary/state").asText()).as(report.toString()).isEqualTo("ok");
+        assertThat(report.at("/summary/state").asString()).as(report.toString()).isEqualTo("ok");
         assertThat(report.toString()).doesNotContain("memory");
     }
 
-    private static JsonNode check(byte[] text) throws IOException {
+    private static JsonNode check(byte[] text) {
         CliRun run = CliRun.with(text, "nodes", "check", "--format", "json");
         assertThat(run.status()).as(run.out() + run.err()).isEqualTo(run.out().contains("\"unknown\"") ? 3 : 0);
         return new ObjectMapper().readTree(run.out());

@@ -3,8 +3,6 @@ package io.clusterwire.cli.nodes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterwire.cli.CliRun;
 import io.clusterwire.cli.console.ExitStatus;
 import io.clusterwire.cli.console.Output;
@@ -24,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class NodesCheckTest {
     private static final Path VECTORS = Path.of("../nodes-parser/src/test/resources/io/clusterwire/nodes/vectors");
@@ -135,7 +135,7 @@ class NodesCheckTest {
     }
 
     @Test
-    void shouldPrintOneJsonObjectOverAllViews() throws IOException {
+    void shouldPrintOneJsonObjectOverAllViews() {
         CliRun run = CliRun.of(
                 "nodes",
                 "check",
@@ -149,35 +149,35 @@ class NodesCheckTest {
         assertThat(all.get("problems")).isEmpty();
         assertThat(all.get("viewChecks")).hasSize(5);
         JsonNode owner = all.get("viewChecks").get(0);
-        assertThat(owner.get("code").asText()).isEqualTo("slot-owner-differs");
-        assertThat(owner.get("severity").asText()).isEqualTo("error");
-        assertThat(owner.get("slots").asText()).isEqualTo("0-16383");
+        assertThat(owner.get("code").asString()).isEqualTo("slot-owner-differs");
+        assertThat(owner.get("severity").asString()).isEqualTo("error");
+        assertThat(owner.get("slots").asString()).isEqualTo("0-16383");
         assertThat(owner.get("details")
                         .get("owners")
                         .get("views-role-and-member.a")
-                        .asText())
+                        .asString())
                 .startsWith("54bbde0d");
-        assertThat(owner.get("details").get("newest").asText()).startsWith("edf516bf");
+        assertThat(owner.get("details").get("newest").asString()).startsWith("edf516bf");
         all.get("checks")
                 .forEach(check ->
-                        assertThat(check.get("details").get("view").asText()).startsWith("views-role-and-member."));
+                        assertThat(check.get("details").get("view").asString()).startsWith("views-role-and-member."));
     }
 
     @Test
-    void shouldGiveProblemsInJson() throws IOException {
+    void shouldGiveProblemsInJson() {
         CliRun run = CliRun.of("nodes", "check", "--format", "json", vector("nodes-out-of-range.txt"));
 
         JsonNode problems = JSON.readTree(run.out()).get("problems");
         assertThat(problems).hasSize(3);
-        assertThat(problems.get(0).get("code").asText()).isEqualTo("slot-out-of-range");
+        assertThat(problems.get(0).get("code").asString()).isEqualTo("slot-out-of-range");
         assertThat(problems.get(0).get("line").asInt()).isEqualTo(1);
-        assertThat(problems.get(0).get("view").asText()).isEqualTo("nodes-out-of-range");
+        assertThat(problems.get(0).get("view").asString()).isEqualTo("nodes-out-of-range");
         assertThat(run.err()).isEmpty();
     }
 
     /** As {@code show} does; views go by a shorter name. */
     @Test
-    void shouldNameDumpsAsTheyWereGiven() throws IOException {
+    void shouldNameDumpsAsTheyWereGiven() {
         String crlf = vector("nodes-crlf.txt");
 
         for (String command : List.of("show", "check", "plan --rebalance --threshold 100")) {
@@ -195,7 +195,7 @@ class NodesCheckTest {
                 .containsExactly(crlf, vector("nodes-quoted.txt"));
         JsonNode json = JSON.readTree(
                 CliRun.of("nodes", "check", "--format", "json", crlf).out());
-        assertThat(json.get("problems").get(0).get("view").asText()).isEqualTo("nodes-crlf");
+        assertThat(json.get("problems").get(0).get("view").asString()).isEqualTo("nodes-crlf");
     }
 
     @Test

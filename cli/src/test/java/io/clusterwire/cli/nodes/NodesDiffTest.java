@@ -2,13 +2,12 @@ package io.clusterwire.cli.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterwire.cli.CliRun;
 import io.clusterwire.cli.console.ExitStatus;
-import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class NodesDiffTest {
     private static final Path VECTORS = Path.of("../nodes-parser/src/test/resources/io/clusterwire/nodes/vectors");
@@ -29,14 +28,14 @@ class NodesDiffTest {
     }
 
     @Test
-    void shouldSayItInJson() throws IOException {
+    void shouldSayItInJson() {
         JsonNode diff = new ObjectMapper()
                 .readTree(CliRun.of("nodes", "diff", "--format", "json", B, A).out());
 
         assertThat(diff.get("joined")).isEmpty();
-        assertThat(diff.get("left").get(0).asText()).startsWith("3cdb2ac9");
-        assertThat(diff.get("moved").get(0).get("slots").asText()).isEqualTo("0-16383");
-        assertThat(diff.get("moved").get(0).get("from").asText()).startsWith("edf516bf");
+        assertThat(diff.get("left").get(0).asString()).startsWith("3cdb2ac9");
+        assertThat(diff.get("moved").get(0).get("slots").asString()).isEqualTo("0-16383");
+        assertThat(diff.get("moved").get(0).get("from").asString()).startsWith("edf516bf");
         assertThat(diff.get("changes")).hasSize(5);
     }
 

@@ -2,8 +2,6 @@ package io.clusterwire.cli.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterwire.cli.CliRun;
 import io.clusterwire.cli.console.ExitStatus;
 import java.io.IOException;
@@ -15,6 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class NodesPlanTest {
     private static final String HEALTHY = "src/test/resources/io/clusterwire/cli/nodes/healthy.txt";
@@ -24,15 +24,15 @@ class NodesPlanTest {
     private Path folder;
 
     @Test
-    void shouldMoveTheNumberOfSlotsAskedFor() throws IOException {
+    void shouldMoveTheNumberOfSlotsAskedFor() {
         CliRun run = CliRun.of("nodes", "plan", HEALTHY, "--to", "af4a77f7", "--slots", "1001", "--format", "json");
 
         assertThat(run.status()).isZero();
         assertThat(run.lines()).hasSize(2);
         JsonNode first = new ObjectMapper().readTree(run.lines()[0]);
-        assertThat(first.get("slots").asText()).isEqualTo("0-499");
-        assertThat(first.get("from").asText()).startsWith("a2328a02");
-        assertThat(new ObjectMapper().readTree(run.lines()[1]).get("slots").asText())
+        assertThat(first.get("slots").asString()).isEqualTo("0-499");
+        assertThat(first.get("from").asString()).startsWith("a2328a02");
+        assertThat(new ObjectMapper().readTree(run.lines()[1]).get("slots").asString())
                 .isEqualTo("5461-5961");
     }
 

@@ -2,8 +2,6 @@ package io.clusterwire.cli.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterwire.cli.CliRun;
 import io.clusterwire.cli.console.ExitStatus;
 import io.clusterwire.slot.SlotSet;
@@ -18,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Texts as people paste them into public issues, with what {@code nodes check} must and must not report. */
 class ReportsTest {
@@ -52,11 +52,11 @@ class ReportsTest {
         }
     }
 
-    private static List<Object> verdict(String text) throws IOException {
+    private static List<Object> verdict(String text) {
         CliRun run = CliRun.with(text.getBytes(StandardCharsets.UTF_8), "nodes", "check", "--format", "json");
         JsonNode report = JSON.readTree(run.out());
         return List.of(
-                run.status(), report.path("summary"), report.path("checks").findValuesAsText("code"));
+                run.status(), report.path("summary"), report.path("checks").findValuesAsString("code"));
     }
 
     @ParameterizedTest
@@ -84,12 +84,12 @@ class ReportsTest {
 
     @ParameterizedTest
     @MethodSource("reports")
-    void shouldPromiseOnlyStepsThatTheScriptHasAndNameNothingNull(String name) throws IOException {
+    void shouldPromiseOnlyStepsThatTheScriptHasAndNameNothingNull(String name) {
         String file = REPORTS.resolve(name + ".txt").toString();
         CliRun json = CliRun.of("nodes", "check", "--format", "json", file);
 
         for (JsonNode finding : json.out().isEmpty() ? List.<JsonNode>of() : findings(JSON.readTree(json.out()))) {
-            if (finding.get("message").asText().contains("--repair")) {
+            if (finding.get("message").asString().contains("--repair")) {
                 assertThat(finding.get("repair")).as(finding.toString()).isNotEmpty();
                 assertThat(CliRun.of("nodes", "check", "--repair", file).out()).contains("\nstep ");
             }
@@ -119,7 +119,7 @@ class ReportsTest {
     }
 
     private static void checkSummary(JsonNode summary, JsonNode expected) {
-        assertThat(texts(expected.get("state"))).contains(summary.get("state").asText());
+        assertThat(texts(expected.get("state"))).contains(summary.get("state").asString());
         if (expected.has("slotsNotServed")) {
             assertThat(summary.get("slotsNotServed")).isEqualTo(expected.get("slotsNotServed"));
         }
@@ -138,13 +138,13 @@ class ReportsTest {
             assertThat(found).as("%s among %s", must, findings).isNotEmpty();
             if (must.has("slots")) {
                 SlotSet slots = found.stream()
-                        .map(finding -> SlotSet.parse(finding.get("slots").asText()))
+                        .map(finding -> SlotSet.parse(finding.get("slots").asString()))
                         .reduce(SlotSet.EMPTY, SlotSet::union);
-                assertThat(slots.toString(",")).isEqualTo(must.get("slots").asText());
+                assertThat(slots.toString(",")).isEqualTo(must.get("slots").asString());
             }
         }
         assertThat(findings)
-                .extracting(finding -> finding.get("code").asText())
+                .extracting(finding -> finding.get("code").asString())
                 .noneMatch(texts(expected.get("mustNot"))::contains);
     }
 
@@ -157,7 +157,7 @@ class ReportsTest {
 
     private static List<String> texts(JsonNode array) {
         List<String> texts = new ArrayList<>();
-        array.forEach(each -> texts.add(each.asText()));
+        array.forEach(each -> texts.add(each.asString()));
         return texts;
     }
 

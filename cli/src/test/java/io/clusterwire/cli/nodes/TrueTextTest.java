@@ -3,8 +3,6 @@ package io.clusterwire.cli.nodes;
 import static io.clusterwire.cli.nodes.SixNodes.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +14,8 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Two rules for every stored report, also if it is pasted twice. No text says that a slot is served unless the input
@@ -52,7 +52,7 @@ class TrueTextTest {
                 .toList();
     }
 
-    private static JsonNode json(String input) throws IOException {
+    private static JsonNode json(String input) {
         return JSON.readTree(nodes(input, "check", "--format", "json").out());
     }
 
@@ -67,10 +67,10 @@ class TrueTextTest {
     @MethodSource("inputs")
     void shouldCallSlotsServedOnlyIfTheInputShowsIt(String input) throws IOException {
         JsonNode report = json(input);
-        List<String> codes = report.path("checks").findValuesAsText("code");
-        boolean shown = switch (report.at("/summary/state").asText()) {
+        List<String> codes = report.path("checks").findValuesAsString("code");
+        boolean shown = switch (report.at("/summary/state").asString()) {
             case "ok" -> true;
-            case "degraded" -> !report.findValuesAsText("severity").contains("error");
+            case "degraded" -> !report.findValuesAsString("severity").contains("error");
             case "down" ->
                 input.contains("cluster_state:ok") && !codes.contains("keys-refused") && !codes.contains("quorum-lost");
             default -> false;

@@ -232,7 +232,7 @@ class DamagedConnectionTest {
         assertThat(text.err()).contains(cut + ": incomplete", "missing: no such file");
         assertThat(text.status()).isEqualTo(2);
         assertThat(Recording.json(json.out()))
-                .map(line -> line.findValuesAsText("file"))
+                .map(line -> line.findValuesAsString("file"))
                 .containsExactly(List.of(capture), List.of(cut), List.of(raw));
         assertThat(json.status()).isEqualTo(3);
     }

@@ -4,7 +4,6 @@ import static io.clusterwire.cli.capture.Recording.command;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterwire.cli.CliRun;
 import io.clusterwire.cli.capture.Recording;
 import java.util.Collections;
@@ -14,6 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 class RespCaptureTest {
     private final Recording recording = new Recording();
@@ -39,16 +39,16 @@ class RespCaptureTest {
         CliRun run = CliRun.with(Recording.REAL.get("valkey-redirects/clients.pcap"), "resp", "--format", "json");
         List<JsonNode> lines = Recording.json(run.out());
         assertThat(lines.stream()
-                        .filter(line ->
-                                line.has("micros") && !line.get("from").asText().endsWith(":41592")))
+                        .filter(line -> line.has("micros")
+                                && !line.get("from").asString().endsWith(":41592")))
                 .hasSize(23);
         assertThat(lines.get(1).toString())
                 .contains("[\"SET\",\"{42}a\",\"1\"]", "MOVED 8000 127.0.0.1:21441", "\"micros\":4569");
         assertThat(lines.stream()
                         .filter(line -> line.has("count"))
                         .map(line -> line.get("count") + " "
-                                + line.get("redirection").asText() + " " + line.get("slot") + " "
-                                + line.get("from").asText()))
+                                + line.get("redirection").asString() + " " + line.get("slot") + " "
+                                + line.get("from").asString()))
                 .containsExactly(
                         "2 ask 8000 127.0.0.1:21441",
                         "2 moved 8000 127.0.0.1:21441",

@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterwire.cli.CliRun;
 import io.clusterwire.resp.RespValue;
 import java.io.ByteArrayOutputStream;
@@ -23,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class RespCommandTest {
     private static final int VECTORS = 183;
@@ -84,7 +84,7 @@ class RespCommandTest {
 
     @ParameterizedTest
     @MethodSource("vectors")
-    void shouldPrintJsonObjectPerItem(List<String> vector) throws IOException {
+    void shouldPrintJsonObjectPerItem(List<String> vector) {
         List<String> options = new ArrayList<>(List.of("resp", "--format", "json", "--protocol", vector.get(1)));
         if (vector.get(2).equals("request")) {
             options.add("--request");
@@ -99,7 +99,7 @@ class RespCommandTest {
     }
 
     @Test
-    void shouldPrintJsonWithTypesAttributesAndPairs() throws IOException {
+    void shouldPrintJsonWithTypesAttributesAndPairs() {
         String stream = String.join("\r\n", "|1 +a :1 %2 $1 k *2 ,1.5 _ +x #t $? ;2 a\" ;0".split(" ", -1))
                 .concat("\r\n(18446744073709551616\r\n,inf\r\n=7\r\ntxt:abc\r\n$1\r\n\1\r\n");
         CliRun run = CliRun.with(stream.getBytes(US_ASCII), "resp", "--format", "json");

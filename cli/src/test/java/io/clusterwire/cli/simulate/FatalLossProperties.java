@@ -3,13 +3,10 @@ package io.clusterwire.cli.simulate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterwire.cli.CliRun;
 import io.clusterwire.cli.console.ExitStatus;
 import io.clusterwire.nodes.check.Finding;
 import io.clusterwire.testing.Repetitions;
-import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -17,6 +14,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** {@code nodes check} counts, {@code simulate} runs the protocol: both must name the same hosts and zones as fatal. */
 class FatalLossProperties {
@@ -28,7 +27,7 @@ class FatalLossProperties {
             Finding.QUORUM_IN_ONE_ZONE);
 
     @Test
-    void shouldAgreeOnWhichLossesAreFatal() throws IOException {
+    void shouldAgreeOnWhichLossesAreFatal() {
         Set<Boolean> outcomes = new HashSet<>();
         for (int seed = 0; seed < SEEDS; seed++) {
             Set<String> places = new TreeSet<>();
@@ -57,13 +56,13 @@ class FatalLossProperties {
         assertThat(outcomes).containsExactlyInAnyOrder(true, false);
     }
 
-    private static Set<String> fatalPlaces(String dump) throws IOException {
+    private static Set<String> fatalPlaces(String dump) {
         JsonNode report = new ObjectMapper()
                 .readTree(CliRun.with(dump.getBytes(UTF_8), "nodes", "check", "--format", "json")
                         .out());
         return report.findParents("code").stream()
-                .filter(finding -> FATAL.contains(finding.get("code").asText()))
-                .map(finding -> finding.get("details").get(Finding.DETAIL_PLACE).asText())
+                .filter(finding -> FATAL.contains(finding.get("code").asString()))
+                .map(finding -> finding.get("details").get(Finding.DETAIL_PLACE).asString())
                 .collect(Collectors.toSet());
     }
 

@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterwire.cli.CliRun;
 import io.clusterwire.cli.console.ExitStatus;
 import io.clusterwire.cli.console.Output;
@@ -26,6 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class SimulateCommandTest {
     private static final String PRIMARY = "07c37dfeb235213a872192d90877d0cd55635b91";
@@ -72,7 +72,7 @@ class SimulateCommandTest {
                 .isGreaterThanOrEqualTo(first.get("failAfterMillis").asInt());
         assertThat(first.get("slotsDown").asInt()).isZero();
         assertThat(first.get("promoted")).hasSize(1);
-        assertThat(first.get("promoted").get(0).asText()).isEqualTo(REPLICA);
+        assertThat(first.get("promoted").get(0).asString()).isEqualTo(REPLICA);
         JsonNode summary = new ObjectMapper().readTree(run.lines()[3]);
         assertThat(summary.get("runs").asInt()).isEqualTo(3);
         assertThat(summary.get("recovered").asInt()).isEqualTo(3);
@@ -83,7 +83,7 @@ class SimulateCommandTest {
     }
 
     @Test
-    void shouldPrintTheMedianOfAnEvenNumberOfRuns() throws IOException {
+    void shouldPrintTheMedianOfAnEvenNumberOfRuns() {
         CliRun run = CliRun.of(
                 "simulate",
                 "--primaries",

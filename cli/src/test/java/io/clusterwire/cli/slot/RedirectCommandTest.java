@@ -2,8 +2,6 @@ package io.clusterwire.cli.slot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterwire.cli.CliRun;
 import io.clusterwire.cli.console.ExitStatus;
 import io.clusterwire.nodes.Endpoint;
@@ -17,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class RedirectCommandTest {
     private static final Path VECTORS =
@@ -36,14 +36,18 @@ class RedirectCommandTest {
         for (String[] vector : vectors()) {
             CliRun run = CliRun.of("redirect", "--escaped", "--format", "json", vector[0]);
             JsonNode json = JSON.readTree(run.out());
-            assertThat(json.get("result").asText()).as(vector[0]).isEqualTo(vector[2]);
-            assertThat(json.get("slot").asText()).as(vector[0]).isEqualTo(vector[3].equals("-") ? "null" : vector[3]);
-            assertThat(json.get("port").asText()).as(vector[0]).isEqualTo(vector[5].equals("-") ? "null" : vector[5]);
+            assertThat(json.get("result").asString()).as(vector[0]).isEqualTo(vector[2]);
+            assertThat(json.get("slot").asString("null"))
+                    .as(vector[0])
+                    .isEqualTo(vector[3].equals("-") ? "null" : vector[3]);
+            assertThat(json.get("port").asString("null"))
+                    .as(vector[0])
+                    .isEqualTo(vector[5].equals("-") ? "null" : vector[5]);
             String kind =
                     vector[4].equals("-") ? "null" : vector[4].startsWith("@") ? vector[4].substring(1) : "address";
-            assertThat(json.get("hostKind").asText()).as(vector[0]).isEqualTo(kind);
+            assertThat(json.get("hostKind").asString("null")).as(vector[0]).isEqualTo(kind);
             String host = vector[4].startsWith("\"") ? vector[4].substring(1, vector[4].length() - 1) : "null";
-            assertThat(json.get("host").asText()).as(vector[0]).isEqualTo(host);
+            assertThat(json.get("host").asString("null")).as(vector[0]).isEqualTo(host);
             assertThat(run.status()).as(vector[0]).isEqualTo(vector[2].equals("malformed") ? 1 : 0);
             assertThat(run.err()).isEmpty();
         }

@@ -3,13 +3,13 @@ package io.clusterwire.cli.slot;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Keys whose slots real servers were asked for, in escaped text as {@code clusterwire slot --escaped} takes and prints it. */
 final class SlotVectors {
@@ -50,15 +50,15 @@ final class SlotVectors {
     }
 
     /** Asserts that {@code lines} are the output of {@code slot --escaped --format json} for {@link #input}. */
-    static void assertJson(String[] lines) throws IOException {
+    static void assertJson(String[] lines) {
         List<String[]> rows = rows();
         assertThat(lines).hasSize(ROWS);
         for (int i = 0; i < ROWS; i++) {
             JsonNode json = JSON.readTree(lines[i]);
             String[] row = rows.get(i);
-            assertThat(json.get("key").textValue()).isEqualTo(row[0]);
-            assertThat(json.get("tag").textValue()).isEqualTo(row[1].equals("-") ? null : row[1]);
-            assertThat(json.get("crc16").textValue()).isEqualTo(row[2]);
+            assertThat(json.get("key").stringValue()).isEqualTo(row[0]);
+            assertThat(json.get("tag").stringValue()).isEqualTo(row[1].equals("-") ? null : row[1]);
+            assertThat(json.get("crc16").stringValue()).isEqualTo(row[2]);
             assertThat(json.get("slot").intValue()).isEqualTo(Integer.parseInt(row[3]));
             assertThat(json).hasSize(4);
         }
