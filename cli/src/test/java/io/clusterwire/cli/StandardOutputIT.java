@@ -1,17 +1,27 @@
 package io.clusterwire.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterwire.cli.console.ExitStatus;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The jar with a real pipe or device as its standard output. */
+/** The jar with a real pipe, device or terminal as its standard output. */
 @EnabledOnOs(OS.LINUX)
 class StandardOutputIT {
     private static final String PROGRAM = "\"$JAVA\" -jar \"$JAR\" ";
+    private static final String CHECK = PROGRAM + "nodes check ";
+    private static final String COLOUR = "\033[";
+    private static final int COLUMNS = 60;
+
+    @TempDir
+    private Path folder;
 
     /** The input has no end, so only the closed pipe ends the command. */
     @ParameterizedTest
@@ -38,5 +48,47 @@ class StandardOutputIT {
 
         assertThat(run.status()).isEqualTo(ExitStatus.UNREADABLE);
         assertThat(run.err()).isEqualTo("clusterwire: standard output cannot be written: No space left on device\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {CHECK + "dump", CHECK + "< dump", "cat dump | " + CHECK})
+    void shouldColourAndWrapForATerminal(String line) throws Exception {
+        String shown = onTerminal(line);
+
+        assertThat(shown).contains(COLOUR);
+        assertThat(withoutColour(shown)).isEqualTo(onTerminal("export COLUMNS=" + COLUMNS + "; " + line + " | cat"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {CHECK + "dump | cat", "cat dump | " + CHECK + "> report; cat report"})
+    void shouldNeitherColourNorWrapForAPipeOrAFile(String line) throws Exception {
+        String shown = onTerminal(line);
+
+        assertThat(shown).doesNotContain(COLOUR).isEqualTo(onTerminal("export COLUMNS=9999; " + line));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"NO_COLOR=1 ", "TERM=dumb "})
+    void shouldOnlyWrapIfColourIsUnwanted(String setting) throws Exception {
+        assertThat(onTerminal("cat dump | " + setting + CHECK))
+                .isEqualTo(onTerminal("cat dump | COLUMNS=" + COLUMNS + " " + CHECK + "| cat"));
+    }
+
+    /** Returns what a terminal shows. The file {@code dump} has a cluster that serves half of the slots. */
+    private String onTerminal(String line) throws Exception {
+        assumeTrue(JarRun.inShell("script --version").status() == 0, "the program script of util-linux");
+        Files.writeString(
+                folder.resolve("dump"),
+                "a".repeat(40) + " 192.0.2.1:6379@16379 myself,master - 0 0 1 connected 0-8191\n");
+        Files.writeString(folder.resolve("session"), "stty cols " + COLUMNS + "\n" + line + "\n");
+        String shown = JarRun.inShell("cd '" + folder + "' && unset COLUMNS NO_COLOR"
+                        + " && SHELL=/bin/sh TERM=xterm script -qc 'sh session' /dev/null")
+                .out();
+        assertThat(shown).contains("8192-16383");
+        return shown;
+    }
+
+    private static String withoutColour(String text) {
+        return text.replaceAll("\\e\\[[0-9;]*m", "");
     }
 }

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.IntSupplier;
 
@@ -15,7 +17,7 @@ import java.util.function.IntSupplier;
  * @param in standard input
  * @param out results and findings
  * @param err error messages and hints
- * @param colour whether results may be coloured: only on a terminal, and never with {@code NO_COLOR}
+ * @param colour whether results may be coloured: only if standard output is a terminal, and never with {@code NO_COLOR}
  * @param interactive whether standard input and output are a terminal
  * @param columns returns the number of columns to which sentences are wrapped, 0 for no limit
  */
@@ -31,14 +33,15 @@ public record Terminal(
     /** Returns the streams of this process. */
     public static Terminal ofProcess(
             InputStream in, OutputStream out, OutputStream err, Map<String, String> environment) {
-        boolean terminal = isTerminal();
+        boolean interactive = isInteractive();
+        boolean terminal = interactive || isOutputATerminal();
         String noColor = environment.get("NO_COLOR");
         boolean colour = terminal && (noColor == null || noColor.isEmpty()) && !"dumb".equals(environment.get("TERM"));
         String setting = environment.getOrDefault("COLUMNS", "");
         IntSupplier columns = setting.matches("[1-9][0-9]{0,3}")
                 ? () -> Integer.parseInt(setting)
                 : () -> terminal ? askTerminal() : 0;
-        return new Terminal(in, new Output(out), Output.ofComplaints(err), colour, terminal, columns);
+        return new Terminal(in, new Output(out), Output.ofComplaints(err), colour, interactive, columns);
     }
 
     /** Writes one message on standard error, as one line. */
@@ -48,9 +51,31 @@ public record Terminal(
     }
 
     @SuppressWarnings("SystemConsoleNull") // Java 25 returns null without a terminal.
-    private static boolean isTerminal() {
+    private static boolean isInteractive() {
         Console console = System.console();
         return console != null && console.isTerminal();
+    }
+
+    /**
+     * Asks the program test, since {@link System#console} needs standard input to be a terminal too. Starting a program
+     * is slow, so files and pipes, which have no device number, and {@code /dev/null} are ruled out first.
+     */
+    private static boolean isOutputATerminal() {
+        try {
+            long device = deviceNumber("/dev/stdout");
+            return device != 0
+                    && device != deviceNumber("/dev/null")
+                    && new ProcessBuilder("test", "-t", "1").inheritIO().start().waitFor() == 0;
+        } catch (IOException | UnsupportedOperationException notPosix) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private static long deviceNumber(String file) throws IOException {
+        return (long) Files.getAttribute(Path.of(file), "unix:rdev");
     }
 
     /** Asks the program stty, since Java has no method for the size of a terminal. */
