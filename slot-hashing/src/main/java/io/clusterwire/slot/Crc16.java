@@ -11,13 +11,13 @@ import io.clusterwire.slot.internal.Words;
  * a polynomial over GF(2) doubles every exponent, so {@code P} also divides {@code x^32 + x^24 + x^10 + 1} and so on:
  * for each power of two {@code n},
  *
- * <pre>{@code
+ * <pre>
  * x^16n = x^12n + x^5n + 1  (mod P)     n     distances in bits
  *                                       16    64, 176, 256      words of 64 bits fold into a window of four
  *                                        8    32,  88, 128      four words fold into two
  *                                        4    16,  44,  64      two into one
  *                                        1     4,  11,  16      one into the CRC
- * }</pre>
+ * </pre>
  *
  * A bit may be moved down by all three distances at once. Eight bytes cost six register operations this way, and eight
  * loads with tables.

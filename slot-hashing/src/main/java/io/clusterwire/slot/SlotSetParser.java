@@ -5,12 +5,12 @@ import io.clusterwire.slot.internal.Escaped;
 /**
  * Parses the text form of a slot set.
  *
- * <pre>{@code
+ * <pre>
  * set       = *separator [ item *( 1*separator item ) *separator ]
  * item      = slot / slot "-" slot          ; the second not below the first
  * slot      = 1*DIGIT                       ; 0..16383
  * separator = " " / ","
- * }</pre>
+ * </pre>
  */
 final class SlotSetParser {
     private static final String SLOT = "a slot, 0..16383";

@@ -126,7 +126,7 @@ class DocumentationTest {
     }
 
     /** The text without white space: the formatter breaks lines where a page does not. */
-    private static String dense(String text) {
+    static String dense(String text) {
         return text.replaceAll("\\s+", "");
     }
 }
