@@ -105,6 +105,29 @@ class StreamBufferShrinkTest {
     }
 
     @Test
+    void shouldKeepTheBufferOfAReplyStreamWhoseLongStringsEndInAShortRead() throws IOException {
+        String reply = bulk(200_000);
+        List<String> reads = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            reads.addAll(List.of(reply.substring(0, 199_990), reply.substring(199_990), bulk(1), bulk(1)));
+        }
+        List<Integer> capacities = new ArrayList<>();
+        ReplyStream replies = new ReplyStream(new SequenceInputStream(inReads(reads), InputStream.nullInputStream()) {
+            @Override
+            public int read(byte[] target, int at, int length) throws IOException {
+                capacities.add(target.length);
+                return super.read(target, at, length);
+            }
+        });
+        for (int i = 0; i < 60; i++) {
+            assertThat(replies.read(ReplyDecoder.STRING)).hasSize(i % 3 == 0 ? 200_000 : 1);
+        }
+        assertThat(capacities.stream().dropWhile(capacity -> capacity <= PIECE))
+                .isNotEmpty()
+                .allMatch(capacity -> capacity > PIECE);
+    }
+
+    @Test
     void shouldCopyToTheHeap() {
         ByteBuf copy = buffer.writeBytes(new byte[10]).readBytes(4);
         assertThat(copy.isDirect()).isFalse();
