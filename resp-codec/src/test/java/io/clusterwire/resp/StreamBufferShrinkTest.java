@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.SequenceInputStream;
-import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.nio.channels.Channels;
 import java.util.ArrayList;
@@ -61,7 +60,7 @@ class StreamBufferShrinkTest {
             send(10, false);
         }
         assertThat(isCollected(former)).isTrue();
-        Reference.reachabilityFence(writer);
+        send(10, false); // The writer is still in use.
     }
 
     @ParameterizedTest
