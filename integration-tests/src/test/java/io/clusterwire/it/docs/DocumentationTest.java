@@ -32,7 +32,7 @@ class DocumentationTest {
             Pattern.compile("(?m)^(?:[a-z @-]*(?:class|interface|record|enum) |import [a-z0-9.]+)([A-Z]\\w*)");
 
     /** Names from other projects that no source file imports. */
-    private static final Set<String> FOREIGN = Set.of("Unsafe");
+    private static final Set<String> FOREIGN = Set.of("EpollEventLoopGroup", "Unsafe");
 
     private static final List<String> SOURCES = new ArrayList<>();
     private static final Set<String> CLASSES = new HashSet<>(FOREIGN);
