@@ -85,22 +85,19 @@ class DecisionScenariosTest {
         assertThat(decide(command, error)).as(situation).isEqualTo(expected);
     }
 
-    /**
-     * Whether a command that was written before its connection broke is sent again, by the default rule and by the
-     * others.
-     */
+    /** Whether a command that was written before its connection broke may be sent again. */
     @ParameterizedTest
     @CsvSource({
         "SET a 1, SAME_REPLY",
         "GET a, SAME_REPLY",
         "SET a 1 NX, SAME_DATA",
-        "INCR a, ALWAYS",
-        "BLPOP a 0, ALWAYS",
-        "EXEC, ALWAYS",
+        "INCR a, NONE",
+        "BLPOP a 0, NONE",
+        "EXEC, NONE",
     })
-    void theConnectionBreaksBeforeTheReply(String command, ResendRule firstRule) {
+    void theConnectionBreaksBeforeTheReply(String command, Idempotence expected) {
         commands.route(command);
-        assertThat(commands.routing.resendRule()).isEqualTo(firstRule);
+        assertThat(commands.routing.idempotence()).isEqualTo(expected);
     }
 
     @ParameterizedTest

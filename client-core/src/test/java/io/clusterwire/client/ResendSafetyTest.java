@@ -9,9 +9,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ResendSafetyTest {
     private final Commands commands = new Commands();
 
-    private ResendRule rule(String line) {
+    private Idempotence rule(String line) {
         commands.route(line);
-        return commands.routing.resendRule();
+        return commands.routing.idempotence();
     }
 
     @ParameterizedTest
@@ -39,7 +39,7 @@ class ResendSafetyTest {
                 "XADD s IDMP p 1 * f v"
             })
     void nothing(String line) {
-        assertThat(rule(line)).isEqualTo(ResendRule.SAME_REPLY);
+        assertThat(rule(line)).isEqualTo(Idempotence.SAME_REPLY);
     }
 
     @ParameterizedTest
@@ -69,7 +69,7 @@ class ResendSafetyTest {
                 "XGROUP CREATE s g $"
             })
     void theReply(String line) {
-        assertThat(rule(line)).isEqualTo(ResendRule.SAME_DATA);
+        assertThat(rule(line)).isEqualTo(Idempotence.SAME_DATA);
     }
 
     @ParameterizedTest
@@ -107,6 +107,6 @@ class ResendSafetyTest {
                 "ARSET a 1 v"
             })
     void theData(String line) {
-        assertThat(rule(line)).isEqualTo(ResendRule.ALWAYS);
+        assertThat(rule(line)).isEqualTo(Idempotence.NONE);
     }
 }

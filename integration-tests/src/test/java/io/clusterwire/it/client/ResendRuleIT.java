@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterwire.client.CommandRouting;
-import io.clusterwire.client.ResendRule;
+import io.clusterwire.client.Idempotence;
 import io.clusterwire.it.support.Connection;
 import io.clusterwire.it.support.Live;
 import io.clusterwire.it.support.LiveServers;
@@ -93,22 +93,22 @@ class ResendRuleIT {
             run(server, DATA);
             dump = ((RespText) run(server, List.of("DUMP @k")).get(0)).toByteArray();
             for (String command : COMMANDS.lines().flatMap(ResendRuleIT::expand).toList()) {
-                ResendRule rule = ruleOf(command);
-                if (rule == ResendRule.ALWAYS) {
+                Idempotence rule = ruleOf(command);
+                if (rule == Idempotence.NONE) {
                     continue;
                 }
                 tried.add(command.split(" ", 2)[0]);
                 run(server, DATA);
                 List<RespValue> first = runAndRead(server, command);
                 List<RespValue> second = runAndRead(server, command);
-                int from = rule == ResendRule.SAME_REPLY ? 0 : 1;
+                int from = rule == Idempotence.SAME_REPLY ? 0 : 1;
                 if (!first.subList(from, first.size()).equals(second.subList(from, first.size()))) {
                     wrong.add(rule + " " + command + ": " + first + ", then " + second);
                 }
             }
             for (RespValue name : ((RespAggregate) server.call("ACL", "CAT", "write")).children()) {
                 String word = name.text().toUpperCase(Locale.ROOT);
-                if (!tried.contains(word) && ruleOf(word + " @k 1") != ResendRule.ALWAYS) {
+                if (!tried.contains(word) && ruleOf(word + " @k 1") != Idempotence.NONE) {
                     wrong.add(word + " would be repeated, and is not tried here");
                 }
             }
@@ -125,9 +125,9 @@ class ResendRuleIT {
         return commands.map(String::strip);
     }
 
-    private ResendRule ruleOf(String command) {
+    private Idempotence ruleOf(String command) {
         routing.route(words(command));
-        return routing.resendRule();
+        return routing.idempotence();
     }
 
     /** Returns the reply, then the values of the keys. The dump of a stream also counts refused duplicates. */
