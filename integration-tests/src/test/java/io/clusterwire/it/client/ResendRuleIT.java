@@ -3,8 +3,8 @@ package io.clusterwire.it.client;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.client.CommandRouting;
-import io.clusterwire.client.Idempotence;
+import io.clusterwire.routing.CommandRouting;
+import io.clusterwire.routing.Idempotence;
 import io.clusterwire.it.support.Connection;
 import io.clusterwire.it.support.Live;
 import io.clusterwire.it.support.LiveServers;

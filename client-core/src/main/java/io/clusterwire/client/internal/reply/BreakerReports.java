@@ -1,7 +1,7 @@
 package io.clusterwire.client.internal.reply;
 
 import io.clusterwire.client.ClientOptions;
-import io.clusterwire.client.ErrorDecision;
+import io.clusterwire.routing.ErrorDecision;
 import io.clusterwire.client.internal.state.Circuit.Speed;
 import io.clusterwire.client.internal.state.CircuitBreaker;
 import io.clusterwire.client.internal.state.CoreCall;

@@ -1,10 +1,10 @@
-package io.clusterwire.client;
+package io.clusterwire.routing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.client.CommandRouting.Target;
-import io.clusterwire.client.CommandRouting.Use;
+import io.clusterwire.routing.CommandRouting.Target;
+import io.clusterwire.routing.CommandRouting.Use;
 import io.clusterwire.resp.RespRequestReader;
 import io.clusterwire.resp.command.CommandTable;
 import io.clusterwire.slot.SlotHash;

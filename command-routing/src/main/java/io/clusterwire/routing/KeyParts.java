@@ -1,4 +1,4 @@
-package io.clusterwire.client;
+package io.clusterwire.routing;
 
 import java.util.Arrays;
 import java.util.Objects;

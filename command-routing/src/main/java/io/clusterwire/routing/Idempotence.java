@@ -1,4 +1,4 @@
-package io.clusterwire.client;
+package io.clusterwire.routing;
 
 /**
  * What a second execution of a command does, if no other command has changed its keys since the first. It matters

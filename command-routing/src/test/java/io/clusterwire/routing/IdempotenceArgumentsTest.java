@@ -1,4 +1,4 @@
-package io.clusterwire.client;
+package io.clusterwire.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Data that looks like an option, and options that end early, must not make a write seem safe to repeat. */
-class ResendSafetyArgumentsTest {
+class IdempotenceArgumentsTest {
     @ParameterizedTest
     @CsvSource(delimiter = ':', quoteCharacter = '\'', textBlock = """
             RPUSH l block $                         : NONE

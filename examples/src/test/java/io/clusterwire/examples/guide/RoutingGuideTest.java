@@ -3,10 +3,10 @@ package io.clusterwire.examples.guide;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.client.CommandRouting;
-import io.clusterwire.client.ErrorDecision;
-import io.clusterwire.client.ReplyMerge;
-import io.clusterwire.client.SplitCommand;
+import io.clusterwire.routing.CommandRouting;
+import io.clusterwire.routing.ErrorDecision;
+import io.clusterwire.routing.ReplyMerge;
+import io.clusterwire.routing.SplitCommand;
 import io.clusterwire.netty.resp.RespRequest;
 import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespRequestReader;
@@ -21,8 +21,8 @@ import java.util.Collections;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** The decisions that docs/client/proxies.md shows. */
-class ProxyGuideTest {
+/** The decisions that docs/codecs/routing.md shows. */
+class RoutingGuideTest {
     private final CommandRouting routing = new CommandRouting(CommandTable.builtIn());
 
     @Test

@@ -1,4 +1,4 @@
-package io.clusterwire.client;
+package io.clusterwire.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a second execution of a command changes. */
-class ResendSafetyTest {
+class IdempotenceTest {
     private final Commands commands = new Commands();
 
     private Idempotence rule(String line) {

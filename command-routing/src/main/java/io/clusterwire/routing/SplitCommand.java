@@ -1,4 +1,4 @@
-package io.clusterwire.client;
+package io.clusterwire.routing;
 
 import io.clusterwire.resp.RespWriter;
 import io.clusterwire.resp.command.CommandCursor;

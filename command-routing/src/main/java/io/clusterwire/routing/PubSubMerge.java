@@ -1,4 +1,4 @@
-package io.clusterwire.client.internal.command;
+package io.clusterwire.routing;
 
 import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespScalar;
@@ -9,14 +9,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Merges the replies to PUBSUB. Each node reports only its own subscribers, and COMMAND gives no policy for that. */
-public enum PubSubMerge {
+enum PubSubMerge {
     /** CHANNELS and SHARDCHANNELS: each name once. */
     NAMES,
     /** NUMSUB and SHARDNUMSUB: names with the sums of their counts. */
     COUNTS;
 
     /** {@return the merge for a command; null for any other than the four} */
-    public static @Nullable PubSubMerge of(CommandCursor command) {
+    static @Nullable PubSubMerge of(CommandCursor command) {
         if (command.argumentCount() < 2 || !command.isWord(0, "pubsub")) {
             return null;
         }
@@ -27,7 +27,7 @@ public enum PubSubMerge {
     }
 
     /** {@return one reply, of the joined arrays of a number of nodes} */
-    public RespValue apply(RespValue joined, int nodes) {
+    RespValue apply(RespValue joined, int nodes) {
         if (!(joined instanceof RespAggregate array)) {
             return joined;
         }

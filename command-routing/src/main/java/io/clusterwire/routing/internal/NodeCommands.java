@@ -1,14 +1,13 @@
-package io.clusterwire.client.internal.command;
+package io.clusterwire.routing.internal;
 
 import io.clusterwire.resp.command.CommandCursor;
 import io.clusterwire.resp.command.CommandInfo;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Finds the commands without keys for which the client must not choose a node. */
+/** Finds the commands without keys for which a client must not choose a node. */
 public final class NodeCommands {
     /**
      * The first words of each command that changes one node. LASTSAVE counts as one, because no merged time shows when
@@ -29,14 +28,7 @@ public final class NodeCommands {
     private static final Set<String> FIRST_WORDS =
             Stream.of(CHANGES).map(words -> words[0]).collect(Collectors.toUnmodifiableSet());
 
-    /** How the channels of keyspace events start. */
-    private static final List<String> EVENTS = List.of(
-            "__keyspace@",
-            "__keyevent@",
-            "__subkeyspace@",
-            "__subkeyevent@",
-            "__subkeyspaceitem@",
-            "__subkeyspaceevent@");
+    private static final Set<String> SAVES = Set.of("save", "bgsave", "bgrewriteaof");
 
     private NodeCommands() {}
 
@@ -63,25 +55,8 @@ public final class NodeCommands {
         return false;
     }
 
-    /** {@return whether a command subscribes to keyspace events, which a node publishes only for its own keys} */
-    public static boolean subscribesToEvents(CommandCursor command) {
-        boolean hasPatterns = command.isWord(0, "psubscribe");
-        return (hasPatterns || command.isWord(0, "subscribe"))
-                && IntStream.range(1, command.argumentCount())
-                        .mapToObj(i -> CommandParser.text(command, i))
-                        .anyMatch(name -> namesEvents(name, hasPatterns));
-    }
-
-    /** {@return whether a channel or pattern is one of keyspace events} */
-    public static boolean namesEvents(String name, boolean isPattern) {
-        return EVENTS.stream().anyMatch(name::startsWith) || (isPattern && isAimed(name));
-    }
-
-    /** {@return whether a pattern has the start of an event's channel, up to "key" at least, before its wildcard} */
-    private static boolean isAimed(String pattern) {
-        String[] parts = pattern.split("[*?\\[]", 2);
-        return parts.length == 2
-                && parts[0].contains("key")
-                && EVENTS.stream().anyMatch(start -> start.startsWith(parts[0]));
+    /** {@return whether it is SAVE or the like} Servers give these no policy, but a node saves only its own shard. */
+    public static boolean isAboutSaving(@Nullable CommandInfo info) {
+        return info != null && SAVES.contains(info.name());
     }
 }
