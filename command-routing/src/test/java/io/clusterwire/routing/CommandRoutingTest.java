@@ -3,10 +3,10 @@ package io.clusterwire.routing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.routing.CommandRouting.Target;
-import io.clusterwire.routing.CommandRouting.Use;
 import io.clusterwire.resp.RespRequestReader;
 import io.clusterwire.resp.command.CommandTable;
+import io.clusterwire.routing.CommandRouting.Target;
+import io.clusterwire.routing.CommandRouting.Use;
 import io.clusterwire.slot.SlotHash;
 import io.clusterwire.testing.Allocation;
 import io.netty.buffer.ByteBuf;

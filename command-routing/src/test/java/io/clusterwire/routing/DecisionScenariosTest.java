@@ -2,9 +2,9 @@ package io.clusterwire.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterwire.resp.RespValue;
 import io.clusterwire.routing.CommandRouting.Target;
 import io.clusterwire.routing.CommandRouting.Use;
-import io.clusterwire.resp.RespValue;
 import io.clusterwire.slot.HashTag;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,8 +3,6 @@ package io.clusterwire.it.client;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterwire.routing.CommandRouting;
-import io.clusterwire.routing.Idempotence;
 import io.clusterwire.it.support.Connection;
 import io.clusterwire.it.support.Live;
 import io.clusterwire.it.support.LiveServers;
@@ -12,6 +10,8 @@ import io.clusterwire.resp.RespAggregate;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.command.CommandTable;
+import io.clusterwire.routing.CommandRouting;
+import io.clusterwire.routing.Idempotence;
 import io.clusterwire.testkit.ClusterExtension;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,7 +1,6 @@
 package io.clusterwire.client.internal.reply;
 
 import io.clusterwire.client.ClientOptions;
-import io.clusterwire.routing.ErrorDecision;
 import io.clusterwire.client.internal.state.Circuit.Speed;
 import io.clusterwire.client.internal.state.CircuitBreaker;
 import io.clusterwire.client.internal.state.CoreCall;
@@ -13,6 +12,7 @@ import io.clusterwire.client.internal.state.Timers;
 import io.clusterwire.client.internal.state.Trouble;
 import io.clusterwire.client.internal.wire.ReplyFrame;
 import io.clusterwire.resp.ErrorReply;
+import io.clusterwire.routing.ErrorDecision;
 import java.util.List;
 
 /** Reports to the {@link CircuitBreaker} of a node what its replies show. Inactive unless the client fails fast. */
