@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -16,7 +17,9 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -72,6 +75,41 @@ class BackpressureTest {
                 received.await();
                 sent.join();
             }
+        } finally {
+            group.shutdownGracefully(0, 5, TimeUnit.SECONDS).sync();
+        }
+    }
+
+    /** A worker that ends before the handler returns must not change the state of the running decoder. */
+    @Test
+    @Timeout(60)
+    @SuppressWarnings("deprecation") // The replacement of NioEventLoopGroup is not in Netty 4.1.
+    void shouldQueueTheResumeOfAnotherThread() throws Exception {
+        RespRequestDecoder decoder = new RespRequestDecoder();
+        List<String> events = new CopyOnWriteArrayList<>();
+        CountDownLatch received = new CountDownLatch(2);
+        EventLoopGroup group = new NioEventLoopGroup(1);
+        try {
+            Channel channel = new NioSocketChannel();
+            channel.pipeline().addLast(decoder, new ChannelInboundHandlerAdapter() {
+                @Override
+                public void channelRead(ChannelHandlerContext context, Object message) {
+                    events.add(((RespRequest) message).name());
+                    decoder.pause();
+                    CompletableFuture.runAsync(() -> {
+                                context.executor().execute(() -> {
+                                    events.add("reply");
+                                    received.countDown();
+                                });
+                                decoder.resume();
+                            })
+                            .join();
+                }
+            });
+            group.register(channel).sync();
+            channel.pipeline().fireChannelRead(Unpooled.copiedBuffer("FIRST\r\nSECOND\r\n", US_ASCII));
+            received.await();
+            assertThat(events).containsExactly("FIRST", "reply", "SECOND", "reply");
         } finally {
             group.shutdownGracefully(0, 5, TimeUnit.SECONDS).sync();
         }
