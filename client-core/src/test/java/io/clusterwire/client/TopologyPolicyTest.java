@@ -40,6 +40,14 @@ class TopologyPolicyTest {
         return answer("A", "C", LAST);
     }
 
+    @Test
+    void asksTheTriedNodesAgainWhenTheOthersHaveLeft() {
+        policy.query(List.of("A"), List.of("A", "B"));
+        policy.failed(now);
+        String tried = policy.query(List.of("A"), List.of("A"));
+        assertThat(tried).isEqualTo("A");
+    }
+
     /** Finishes the first refresh, and waits until nothing prevents the next one. */
     private void start() {
         for (int i = 0; i < 3; i++) {
