@@ -102,30 +102,41 @@ public final class SplitCommand {
      */
     public void writeTo(int part, ByteBuf out) {
         routing.requireCurrent(sequence);
+        int start = out.writerIndex();
+        try {
+            writer.reset().wrap(out);
+            writePart(part);
+        } catch (RuntimeException | Error e) {
+            out.writerIndex(start);
+            throw e;
+        }
+    }
+
+    private void writePart(int part) {
         int first = command.keyArgument(0);
         int step = command.keyArgument(1) - first;
         int end = first + parts.keyCount() * step;
         int count = parts.keyCount(part);
-        writer.reset().wrap(out).command(command.argumentCount() - (parts.keyCount() - count) * step);
+        writer.command(command.argumentCount() - (parts.keyCount() - count) * step);
         for (int i = 0; i < first; i++) {
             if (i == command.countArgument()) {
                 writer.argument(count);
             } else {
-                write(i);
+                writeArgument(i);
             }
         }
         for (int i = 0; i < count; i++) {
             int key = command.keyArgument(parts.position(part, i));
             for (int j = key; j < key + step; j++) {
-                write(j);
+                writeArgument(j);
             }
         }
         for (int i = end; i < command.argumentCount(); i++) {
-            write(i);
+            writeArgument(i);
         }
     }
 
-    private void write(int argument) {
+    private void writeArgument(int argument) {
         writer.argument(command.buffer(), command.index(argument), command.length(argument));
     }
 }

@@ -53,6 +53,15 @@ class CommandRoutingTest {
         "PUBSUB NUMSUB c, ALL_NODES",
         "CLUSTER COUNTKEYSINSLOT 16383, SLOT",
         "CLUSTER COUNTKEYSINSLOT 16384, ANY_NODE",
+        "CLUSTER GETKEYSINSLOT 0 10, SLOT",
+        "CLUSTER GETKEYSINSLOT -1 10, ANY_NODE",
+        "CLUSTER COUNTKEYSINSLOT, ANY_NODE",
+        "PUBSUB SHARDCHANNELS, ALL_NODES",
+        "PUBSUB NUMPAT, NAMED_NODE",
+        "PHPATHCOUNT k, SLOT",
+        "PHPATHDEL k p, SLOT",
+        "PHPATHEXISTS k p, SLOT",
+        "PHPATHSCAN k 0, SLOT",
         "CONFIG SET a b, ALL_NODES",
         "SCAN 0, NAMED_NODE",
         "HOTKEYS GET, NAMED_NODE",
@@ -86,6 +95,8 @@ class CommandRoutingTest {
         "CLUSTERSCAN 0, 0",
         "CLUSTERSCAN 0-{06S}-0, 06S",
         "SPUBLISH news m, news",
+        "PUBLISH news m, news",
+        "CLUSTER GETKEYSINSLOT 3300 10, b",
         "XREAD COUNT 1 STREAMS s 0, s",
     })
     void theSlotIsThatOfTheKeys(String line, String key) {
@@ -113,7 +124,7 @@ class CommandRoutingTest {
     @CsvSource({
         "GET k, true", "MGET a b, true", "EVAL_RO s 1 k, true", "PING, true", "CLUSTER SLOTS, true", "DBSIZE, true",
         "SET k v, false", "GETEX k, false", "SORT k, false", "EVAL s 1 k, false", "EVAL s 0, false", "WATCH k, false",
-        "FLUSHALL, false", "NOSUCH, false"
+        "FLUSHALL, false", "NOSUCH, false", "PUBLISH c m, false", "HSCAN h 0, false", "HGET h f, true"
     })
     void replicasExecuteReads(String line, boolean expected) {
         commands.route(line);
@@ -131,6 +142,10 @@ class CommandRoutingTest {
         "BLPOP a 0, BLOCKING",
         "BLMPOP 0 1 a LEFT, BLOCKING",
         "WAIT 1 0, SESSION",
+        "WAITAOF 1 1 0, SESSION",
+        "HIMPORT PREPARE f name, SESSION",
+        "HIMPORT DISCARDALL, SESSION",
+        "HIMPORT SET k f x, SHARED",
         "XREAD BLOCK 0 STREAMS s 0, BLOCKING",
         "XREAD COUNT 1 STREAMS block 0, SHARED",
         "XREADGROUP BLOCK 0 GROUP g c STREAMS s >, BLOCKING",
@@ -188,6 +203,10 @@ class CommandRoutingTest {
                 "XADD s MAXLEN ~ 5 * f v",
                 "BLPOP a 0",
                 "PING",
+                "PUBLISH c m",
+                "PUBSUB NUMSUB c",
+                "CLUSTER COUNTKEYSINSLOT 5",
+                "CLIENT KILL ID 1",
                 "NO"
             })
     void routingAllocatesNothing(String line) {

@@ -1,11 +1,17 @@
 package io.clusterwire.routing;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.clusterwire.resp.RespValue;
+import io.clusterwire.resp.RespRequestReader;
 import io.clusterwire.slot.SlotHash;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import org.junit.jupiter.params.provider.ValueSource;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -143,6 +149,70 @@ class SplitCommandTest {
         SplitCommand split = commands.split("DEL a b");
         commands.route("MGET c d");
         assertThatIllegalStateException().isThrownBy(() -> Commands.line(split, 0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"DEL x y\r\n", "*3\r\n$3\r\nDEL\r\n$1\r\nx\r\n"})
+    void aPartIsNotWrittenFromALaterRequestThatWasOnlyRead(String later) {
+        ByteBuf in = Unpooled.copiedBuffer("MGET a b\r\n" + later, UTF_8);
+        RespRequestReader reader = new RespRequestReader();
+        reader.next(in);
+        commands.routing.route(reader, in);
+        SplitCommand split = new SplitCommand(commands.routing);
+        assertThat(Commands.line(split, 0)).isEqualTo("MGET b");
+
+        reader.next(in);
+        ByteBuf out = Unpooled.buffer();
+        assertThatIllegalStateException().isThrownBy(() -> split.writeTo(0, out));
+        assertThat(out.writerIndex()).isZero();
+        assertThatIllegalStateException().isThrownBy(() -> new SplitCommand(commands.routing));
+        assertThat(split.slot(0)).isEqualTo(3300);
+    }
+
+    @Test
+    void aPartThatDoesNotFitLeavesNothing() {
+        SplitCommand split = commands.split("MSET a 1 b 0123456789");
+        ByteBuf out = Unpooled.buffer(0, 30).writeByte('x');
+        assertThatThrownBy(() -> split.writeTo(0, out)).isInstanceOf(IndexOutOfBoundsException.class);
+        assertThat(out.writerIndex()).isOne();
+        assertThat(Commands.line(split, 0)).isEqualTo("MSET b 0123456789");
+    }
+
+    @Test
+    void aPartKnowsItsNumberOfKeys() {
+        SplitCommand split = commands.split("MSET {a}1 x b y {a}2 z");
+        assertThat(split.keyCount(Commands.partOf(split, "a"))).isEqualTo(2);
+        assertThat(split.keyCount(Commands.partOf(split, "b"))).isOne();
+        assertThatThrownBy(() -> split.keyCount(2)).isInstanceOf(IndexOutOfBoundsException.class);
+    }
+
+    @Test
+    void aNodeCanBeLeftOutButNoSlot() {
+        commands.route("PUBSUB NUMSUB a");
+        ReplyMerge counts = new ReplyMerge(commands.routing, List.of("A", "B", "C"));
+        commands.route("LATENCY LATEST");
+        ReplyMerge reports = new ReplyMerge(commands.routing, List.of("A", "B"));
+        ReplyMerge none = new ReplyMerge(commands.routing, List.of("A"));
+
+        assertThat(counts.skip(0)).isFalse();
+        counts.add(1, RespValue.parse("*[$\"a\", :1]"));
+        counts.add(2, RespValue.parse("*[$\"a\", :2]"));
+        assertThat(counts.reply()).hasToString("*[$\"a\", :3]");
+        reports.add(1, RespValue.parse("*[]"));
+        assertThat(reports.skip(0)).isTrue();
+        assertThat(reports.reply()).hasToString("%{$\"B\" => *[]}");
+        assertThatIllegalStateException().isThrownBy(() -> reports.skip(1));
+        none.skip(0);
+        assertThat(none.reply().isError()).isTrue();
+        ReplyMerge values = new ReplyMerge(commands.split("MGET a b"));
+        assertThatIllegalStateException().isThrownBy(() -> values.skip(0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"MGET a b", "GET a", "TIME", "SCAN 0", "NOSUCH"})
+    void onlyACommandForAllNodesHasAMergeByNode(String line) {
+        commands.route(line);
+        assertThatIllegalArgumentException().isThrownBy(() -> new ReplyMerge(commands.routing, List.of("A", "B")));
     }
 
     @Test
