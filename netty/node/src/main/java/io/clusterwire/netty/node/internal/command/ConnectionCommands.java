@@ -134,6 +134,7 @@ final class ConnectionCommands {
                 .with("mode", "cluster")
                 .with("role", member.isPrimary() ? "master" : "replica")
                 .with("modules", RespAggregate.array())
+                .with("clusterwire_like", version.toString()) // for clients that avoid a bug of that release
                 .writeTo(request.reply());
     }
 
