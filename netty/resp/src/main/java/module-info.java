@@ -1,8 +1,4 @@
-/**
- * RESP2 and RESP3 handlers for Netty pipelines.
- *
- * <p>Unstable: a release may break this module, with an upgrade step in the changelog.
- */
+/** RESP2 and RESP3 handlers for Netty pipelines. */
 module io.clusterwire.netty.resp {
     requires transitive io.clusterwire.resp;
     requires transitive io.netty.transport;

@@ -14,11 +14,14 @@ import java.util.Objects;
  * SplitCommand split = new SplitCommand(routing);
  * ReplyMerge merge = new ReplyMerge(split);
  * for (int part = 0; part < split.size(); part++) {
- *     split.writeTo(part, connectionOf(split.slot(part)));
+ *     ByteBuf command = Unpooled.buffer();
+ *     split.writeTo(part, command);
+ *     send(split.slot(part), command, merge, part);
  * }
  * }</pre>
  *
- * <p>Write all parts before the next request is read, and keep their bytes for a retry. Not thread-safe.
+ * <p>It does not copy the request. So write all parts before the buffer changes and before the next request is read or
+ * routed, and keep their bytes for a retry. The other methods and the {@link ReplyMerge} stay valid. Not thread-safe.
  */
 public final class SplitCommand {
     private final CommandRouting routing;
@@ -31,8 +34,9 @@ public final class SplitCommand {
     /**
      * Splits a command.
      *
-     * @param routing a routing that returned {@link CommandRouting.Target#SLOTS}
+     * @param routing a routing that has just returned {@link CommandRouting.Target#SLOTS}
      * @throws IllegalArgumentException if the command cannot be split
+     * @throws IllegalStateException if another request has been read since
      */
     public SplitCommand(CommandRouting routing) {
         this.routing = routing;
@@ -97,8 +101,9 @@ public final class SplitCommand {
      * Writes the command of a part, with its keys in their original order.
      *
      * @param part 0 to {@code size() - 1}
-     * @param out where to write
-     * @throws IllegalStateException if the routing has routed another command
+     * @param out where to append it. If the call throws, the writer index stays where it was
+     * @throws IllegalStateException if another request has been read or routed since the command was split
+     * @throws IndexOutOfBoundsException if there is no such part, or the buffer has no room
      */
     public void writeTo(int part, ByteBuf out) {
         routing.requireCurrent(sequence);

@@ -57,7 +57,8 @@ class SplitAllocationTest {
         static InFlight of(String line) {
             Commands commands = new Commands();
             ReplyMerge merge = new ReplyMerge(commands.split(line));
-            return new InFlight(merge, new WeakReference<>(commands.routing.command().buffer()));
+            return new InFlight(
+                    merge, new WeakReference<>(commands.routing.command().buffer()));
         }
     }
 }

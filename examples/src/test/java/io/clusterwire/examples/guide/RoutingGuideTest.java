@@ -12,7 +12,10 @@ import io.clusterwire.resp.RespType;
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.resp.command.CommandTable;
 import io.clusterwire.routing.CommandRouting;
+import io.clusterwire.routing.CommandRouting.Target;
+import io.clusterwire.routing.CommandRouting.Use;
 import io.clusterwire.routing.ErrorDecision;
+import io.clusterwire.routing.Idempotence;
 import io.clusterwire.routing.ReplyMerge;
 import io.clusterwire.routing.SplitCommand;
 import io.netty.buffer.ByteBuf;
@@ -23,8 +26,6 @@ import org.junit.jupiter.api.Test;
 
 /** The decisions that docs/codecs/routing.md shows. */
 class RoutingGuideTest {
-    private final CommandRouting routing = new CommandRouting(CommandTable.builtIn());
-
     @Test
     void shouldRouteDeclaredCommands() {
         CommandTable commands = CommandTable.builtIn().declaring("""
@@ -51,37 +52,58 @@ class RoutingGuideTest {
 
     @Test
     void shouldMergeRepliesInTheOrderOfTheKeys() {
-        assertThat(routing.route(RespRequest.of("MGET", "a", "b", "{a}c").arguments()))
-                .isEqualTo(CommandRouting.Target.SLOTS);
+        assertThat(execute("MGET a b {a}c")).hasToString("*[:15495, :3300, :15495]");
+    }
+
+    @Test
+    void shouldRefuseWhatNeedsAConnectionOfItsOwn() {
+        assertThat(execute("WAIT 1 0").text()).contains("a connection of its own");
+    }
+
+    @Test
+    void shouldFollowAskAtOnce() {
+        RespValue reply = RespText.error("ASK 15495 127.0.0.1:7001");
+        SplittableRandom random = new SplittableRandom(1);
+        boolean isScript = false;
+        int errors = 0;
+
+        if (reply.isError()) {
+            ErrorDecision decision = ErrorDecision.of(reply.text(), isScript);
+            long delay = decision.delayMillis(++errors, random);
+            assertThat(decision).isEqualTo(ErrorDecision.FOLLOW_ASKING);
+            assertThat(delay).isZero();
+        }
+        assertThat(errors).isOne();
+    }
+
+    private static RespValue execute(String line) {
+        CommandRouting routing = new CommandRouting(CommandTable.builtIn());
+        ByteBuf in = Unpooled.copiedBuffer(line + "\r\n", UTF_8);
+        RespRequestReader reader = new RespRequestReader();
+        reader.next(in);
+
+        Target target = routing.route(reader, in);
+        if (routing.use() != Use.SHARED) {
+            return RespText.error("ERR this command needs a connection of its own");
+        }
+        boolean isScript = routing.isScript(); // now, because the next route replaces these facts
+        Idempotence idempotence = routing.idempotence();
+        assertThat(target).isEqualTo(Target.SLOTS);
 
         SplitCommand split = new SplitCommand(routing);
         ReplyMerge merge = new ReplyMerge(split);
         for (int part = 0; part < split.size(); part++) {
             ByteBuf command = Unpooled.buffer();
             split.writeTo(part, command);
-            merge.add(part, call(split.slot(part), command));
+            merge.add(part, call(split.slot(part), command, isScript, idempotence));
         }
-        RespValue reply = merge.reply();
-
-        assertThat(reply).hasToString("*[:15495, :3300, :15495]");
-    }
-
-    @Test
-    void shouldFollowAskAtOnce() {
-        routing.route(RespRequest.of("GET", "a").arguments());
-        RespValue reply = RespText.error("ASK 15495 127.0.0.1:7001");
-        SplittableRandom random = new SplittableRandom(1);
-        int errors = 1;
-
-        ErrorDecision decision = ErrorDecision.of(reply.text(), routing.isScript());
-        long delay = decision.delayMillis(errors, random);
-
-        assertThat(decision).isEqualTo(ErrorDecision.FOLLOW_ASKING);
-        assertThat(delay).isZero();
+        return merge.reply();
     }
 
     /** A node on which the value of each key is its slot. */
-    private static RespValue call(int slot, ByteBuf command) {
+    private static RespValue call(int slot, ByteBuf command, boolean isScript, Idempotence idempotence) {
+        assertThat(isScript).isFalse();
+        assertThat(idempotence).isEqualTo(Idempotence.SAME_REPLY);
         int keys = new RespRequestReader().next(command) - 1;
         return RespAggregate.of(RespType.ARRAY, false, Collections.nCopies(keys, RespScalar.of(slot)));
     }

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 class MsetexIT {
     @Test
     void shouldConfirmOnlyAWriteThatCanBeRead() {
-        try (TestCluster cluster = LiveServers.builder().primaries(2).replicas(0).start();
+        try (TestCluster cluster =
+                        LiveServers.builder().primaries(2).replicas(0).start();
                 ClusterClient client = ClusterClient.connect(cluster.addresses().get(0))) {
             assumeFalse(cluster.node(0).call("MSETEX").text().contains("unknown command"));
             client.call("MSET", "a", "old", "b", "old").join();
@@ -46,7 +47,8 @@ class MsetexIT {
 
     @Test
     void shouldLeaveTheCommandToAJavaNode() {
-        try (TestCluster cluster = TestCluster.builder().primaries(1).replicas(0).start();
+        try (TestCluster cluster =
+                        TestCluster.builder().primaries(1).replicas(0).start();
                 ClusterClient client = ClusterClient.connect(cluster.addresses().get(0))) {
             assertThat(cluster.node(0).call("HELLO").toString()).contains("valkey", "9.1.0");
             assertThat(client.call(VALUE, "MSETEX", "1", "a", "new").join())

@@ -72,8 +72,10 @@ class RoutesIT {
                 continue; // Their nodes depend on the state of the client: a cursor, or its subscriptions.
             }
             List<RecordingCluster.Arrival> arrivals = new RecordingCluster(table).submit(line.split(" ", -1));
-            List<String> nodes =
-                    arrivals.stream().map(RecordingCluster.Arrival::node).sorted().toList();
+            List<String> nodes = arrivals.stream()
+                    .map(RecordingCluster.Arrival::node)
+                    .sorted()
+                    .toList();
             boolean isShared = routing.use() == Use.SHARED;
             if (!allowedNodes(routing, target).contains(nodes)
                     || arrivals.stream().anyMatch(arrival -> arrival.isShared() != isShared)) {

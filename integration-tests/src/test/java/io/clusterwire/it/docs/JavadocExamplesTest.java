@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Each code block in the Javadoc of the four modules is a part of {@link JavadocExamples}, wherever its lines break.
+ * Each code block in the Javadoc of the stable libraries is a part of {@link JavadocExamples}, wherever its lines break.
  * Grammars and tables are in a plain {@code <pre>}.
  */
 class JavadocExamplesTest {
@@ -20,7 +20,15 @@ class JavadocExamplesTest {
     private static final Pattern EXAMPLE = Pattern.compile("(?s)<pre>\\{@code(.*?)}</pre>");
 
     @ParameterizedTest
-    @ValueSource(strings = {"slot-hashing", "resp-codec", "nodes-parser", "cluster-bus-codec"})
+    @ValueSource(
+            strings = {
+                "slot-hashing",
+                "resp-codec",
+                "nodes-parser",
+                "cluster-bus-codec",
+                "command-routing",
+                "netty/resp"
+            })
     void shouldShowCodeThatIsCompiled(String module) throws IOException {
         String compiled = DocumentationTest.dense(Files.readString(COMPILED));
         int count = 0;

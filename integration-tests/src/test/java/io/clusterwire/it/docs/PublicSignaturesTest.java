@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The files in {@code config/api} list the public signatures of the four modules, so that each change of one shows in a
+ * The files in {@code config/api} list the public signatures of the stable libraries, so that each change of one shows in a
  * diff. They have what Revapi does not compare: constants of enums, null marks, varargs and the types of other libraries.
  */
 class PublicSignaturesTest {
@@ -33,19 +33,28 @@ class PublicSignaturesTest {
                     + "| {4,8}org\\.jspecify\\..*");
 
     @ParameterizedTest
-    @ValueSource(strings = {"slot-hashing", "resp-codec", "nodes-parser", "cluster-bus-codec"})
+    @ValueSource(
+            strings = {
+                "slot-hashing",
+                "resp-codec",
+                "nodes-parser",
+                "cluster-bus-codec",
+                "command-routing",
+                "netty/resp"
+            })
     void shouldListTheCurrentSignatures(String module) throws Exception {
         Path classes = Path.of("..", module, "target", "classes");
         StringBuilder listing = new StringBuilder();
         for (String name : visibleTypes(classes)) {
             listing.append(signatures(classes.resolve(name.replace('.', '/') + ".class")));
         }
-        Path current = Files.createDirectories(Path.of("target", "api")).resolve(module + ".api");
+        String file = module.replace('/', '-') + ".api";
+        Path current = Files.createDirectories(Path.of("target", "api")).resolve(file);
         Files.writeString(current, listing);
 
         assertThat(current)
                 .as("If the change is intended, copy integration-tests/target/api/*.api to config/api")
-                .hasSameTextualContentAs(Path.of("..", "config", "api", module + ".api"));
+                .hasSameTextualContentAs(Path.of("..", "config", "api", file));
     }
 
     /** Returns the exported packages, their public types, and the supertypes of the module that those inherit from. */
