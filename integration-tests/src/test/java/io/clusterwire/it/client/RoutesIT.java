@@ -64,6 +64,7 @@ class RoutesIT {
     void shouldSendEachCommandAsTheRoutingSays(boolean isExtended) {
         CommandTable table = isExtended ? CommandTable.builtIn().extendedBy(described()) : CommandTable.builtIn();
         CommandRouting routing = new CommandRouting(table);
+        RecordingCluster cluster = new RecordingCluster(table);
         List<String> differences = new ArrayList<>();
         for (String line : lines()) {
             Target target = route(routing, line);
@@ -71,7 +72,7 @@ class RoutesIT {
             if (line.startsWith("scan ") || endsAll) {
                 continue; // Their nodes depend on the state of the client: a cursor, or its subscriptions.
             }
-            List<RecordingCluster.Arrival> arrivals = new RecordingCluster(table).submit(line.split(" ", -1));
+            List<RecordingCluster.Arrival> arrivals = cluster.submit(line.split(" ", -1));
             List<String> nodes = arrivals.stream()
                     .map(RecordingCluster.Arrival::node)
                     .sorted()
