@@ -5,7 +5,7 @@ package io.clusterwire.routing;
  * after a lost connection, when the first attempt may have been executed. This is a closed set.
  */
 public enum Idempotence {
-    /** It leaves the same data, and returns the same reply: GET, or SET without a condition. A retry is safe. */
+    /** It leaves the same data, and its reply is as valid as the first: GET, or SET without a condition. */
     SAME_REPLY,
     /** It leaves the same data, but may return another reply: a second DEL returns 0, and a second GETDEL null. */
     SAME_DATA,

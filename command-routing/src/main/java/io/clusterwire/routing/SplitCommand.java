@@ -8,7 +8,7 @@ import java.util.Objects;
 
 /**
  * A command for several slots, such as MGET, as one command for each slot. The parts are not atomic: each succeeds or
- * fails alone.
+ * fails alone. Their order is unspecified.
  *
  * <pre>{@code
  * SplitCommand split = new SplitCommand(routing);

@@ -2,6 +2,7 @@ package io.clusterwire.routing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.clusterwire.resp.RespRequestReader;
 import io.clusterwire.resp.command.CommandTable;
@@ -187,6 +188,23 @@ class CommandRoutingTest {
         CommandRouting routing = new CommandRouting(CommandTable.builtIn().declaring(name + "|" + subcommand + " -2"));
         routing.route(name.getBytes(UTF_8), subcommand.getBytes(UTF_8));
         assertThat(routing.use()).isEqualTo(expected);
+    }
+
+    @Test
+    void noFactIsTakenFromTheArgumentsOfALaterRequest() {
+        ByteBuf in = Unpooled.copiedBuffer("SET a 1 NX\r\nGET b\r\n", UTF_8);
+        RespRequestReader reader = new RespRequestReader();
+        CommandRouting routing = commands.routing;
+        reader.next(in);
+        routing.route(reader, in);
+        assertThat(routing.idempotence()).isEqualTo(Idempotence.SAME_DATA);
+
+        reader.next(in);
+        assertThatIllegalStateException().isThrownBy(routing::idempotence);
+        assertThatIllegalStateException().isThrownBy(routing::use);
+        assertThatIllegalStateException().isThrownBy(routing::isReplicaAllowed);
+        routing.route("GET".getBytes(UTF_8), "c".getBytes(UTF_8));
+        assertThat(routing.idempotence()).isEqualTo(Idempotence.SAME_REPLY);
     }
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
 package io.clusterwire.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.clusterwire.resp.RespValue;
 import io.clusterwire.routing.CommandRouting.Target;
@@ -122,5 +123,15 @@ class DecisionScenariosTest {
         merge.add(Commands.partOf(split, "a"), RespValue.parse("+\"OK\""));
         merge.add(Commands.partOf(split, "b"), RespValue.parse("-\"OOM command not allowed\""));
         assertThat(merge.reply().text()).isEqualTo("OOM command not allowed (succeeded: slot 15495)");
+        assertThat(ErrorDecision.of(merge.reply(), false)).isEqualTo(ErrorDecision.REPORT_MAYBE_EXECUTED);
+        assertThat(ErrorDecision.of("OOM command not allowed (in a script)", false))
+                .isEqualTo(ErrorDecision.REPORT);
+    }
+
+    @Test
+    void aValueLooksLikeAnError() {
+        assertThat(ErrorDecision.of(RespValue.parse("-\"BUSY today\""), false)).isEqualTo(ErrorDecision.RETRY);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> ErrorDecision.of(RespValue.parse("$\"BUSY today\""), false));
     }
 }

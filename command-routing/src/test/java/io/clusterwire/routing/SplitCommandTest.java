@@ -187,7 +187,7 @@ class SplitCommandTest {
     }
 
     @Test
-    void aNodeCanBeLeftOutButNoSlot() {
+    void aReplicaCanBeLeftOutButNoShard() {
         commands.route("PUBSUB NUMSUB a");
         ReplyMerge counts = new ReplyMerge(commands.routing, List.of("A", "B", "C"));
         commands.route("LATENCY LATEST");
@@ -206,6 +206,9 @@ class SplitCommandTest {
         assertThat(none.reply().isError()).isTrue();
         ReplyMerge values = new ReplyMerge(commands.split("MGET a b"));
         assertThatIllegalStateException().isThrownBy(() -> values.skip(0));
+        commands.route("FLUSHALL");
+        ReplyMerge shards = new ReplyMerge(commands.routing, List.of("A", "B"));
+        assertThatIllegalStateException().isThrownBy(() -> shards.skip(0));
     }
 
     @ParameterizedTest

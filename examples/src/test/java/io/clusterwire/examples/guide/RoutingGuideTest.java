@@ -68,7 +68,7 @@ class RoutingGuideTest {
         int errors = 0;
 
         if (reply.isError()) {
-            ErrorDecision decision = ErrorDecision.of(reply.text(), isScript);
+            ErrorDecision decision = ErrorDecision.of(reply, isScript);
             long delay = decision.delayMillis(++errors, random);
             assertThat(decision).isEqualTo(ErrorDecision.FOLLOW_ASKING);
             assertThat(delay).isZero();
@@ -86,16 +86,19 @@ class RoutingGuideTest {
         if (routing.use() != Use.SHARED) {
             return RespText.error("ERR this command needs a connection of its own");
         }
-        boolean isScript = routing.isScript(); // now, because the next route replaces these facts
+        boolean isScript = routing.isScript(); // now: the routing describes only the last request
         Idempotence idempotence = routing.idempotence();
         assertThat(target).isEqualTo(Target.SLOTS);
 
         SplitCommand split = new SplitCommand(routing);
         ReplyMerge merge = new ReplyMerge(split);
-        for (int part = 0; part < split.size(); part++) {
-            ByteBuf command = Unpooled.buffer();
-            split.writeTo(part, command);
-            merge.add(part, call(split.slot(part), command, isScript, idempotence));
+        ByteBuf[] parts = new ByteBuf[split.size()];
+        for (int part = 0; part < parts.length; part++) {
+            parts[part] = Unpooled.buffer();
+            split.writeTo(part, parts[part]);
+        }
+        for (int part = 0; part < parts.length; part++) {
+            merge.add(part, call(split.slot(part), parts[part], isScript, idempotence));
         }
         return merge.reply();
     }
