@@ -1,8 +1,10 @@
 package io.clusterwire.netty.node.internal.io;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslHandler;
 
 /**
  * The allocator that the nodes of a JVM use in place of the default of Netty 4.2. With up to 512 MB of heap, that one
@@ -36,5 +38,26 @@ public final class ChannelBuffers {
     /** To be called before the channel reads or writes. */
     public static void replaceDefault(Channel channel) {
         channel.config().setAllocator(ALLOCATOR);
+    }
+
+    /** To be called for each TLS handler before it reads. Returns the handler. */
+    public static SslHandler receiveOnHeap(SslHandler handler) {
+        handler.setCumulator(ChannelBuffers::joinOnHeap);
+        return handler;
+    }
+
+    /**
+     * Joins an incomplete record and the next read, on the heap. By default, each connection would keep direct memory
+     * meanwhile: the buffers of up to 16 reads, with records that it has already decrypted.
+     */
+    private static ByteBuf joinOnHeap(ByteBufAllocator allocator, ByteBuf kept, ByteBuf read) {
+        try {
+            ByteBuf joined = allocator.heapBuffer(kept.readableBytes() + read.readableBytes());
+            joined.writeBytes(kept).writeBytes(read);
+            kept.release();
+            return joined;
+        } finally {
+            read.release();
+        }
     }
 }
