@@ -220,6 +220,30 @@ class ScriptsTest extends MockedScripts {
                 .contains(reason == null ? List.of("ERR atomic") : List.of("key by key: ", reason, "ERR each key"));
     }
 
+    /** A refused MSETEX is listed with no calls. With several databases, Valkey moves key by key. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        redis_version:8.10.1                        | 7 | ERR | key by key: 127.0.0.1:1 has run MSETEX
+        redis_version:8.10.1                        | 0 | ERR | atomic slot migration
+        redis_version:8.12.0                        | 7 | ERR | atomic slot migration
+        valkey_version:9.1.0                        | 7 | ERR | - 127.0.0.1:1 has run MSETEX
+        valkey_version:9.1.4                        | 7 | OK  | - 127.0.0.1:1 has run MSETEX
+        valkey_version:9.1.4                        | 0 | ERR | atomic slot migration
+        valkey_version:9.1.5                        | 7 | ERR | atomic slot migration
+        valkey_version:9.1.10                       | 7 | ERR | atomic slot migration
+        valkey_version:9.1.0 clusterwire_like:9.1.0 | 7 | OK  | key by key
+        """)
+    void shouldPlanNoMoveThatLosesWritesOfMsetex(String release, int calls, String select, String said)
+            throws Exception {
+        String replies = info(1, release) + info(2, release) + "*SELECT\\ 1) echo " + select
+                + ";; *visible*) echo 0,;; 1*commandstats) echo cmdstat_msetex:calls=" + calls + ",usec=5;;";
+
+        CliRun run = run(plan(HEALTHY), HEALTHY, replies, "--dry-run");
+
+        assertThat(run.out()).contains(said);
+        assertThat(run.status()).as(run.out()).isEqualTo(said.startsWith("- ") ? 1 : 0);
+    }
+
     @Test
     void shouldShowItsStepsFirstAndOnlyTheFunctionsThatTheyUse() {
         String script = repair(

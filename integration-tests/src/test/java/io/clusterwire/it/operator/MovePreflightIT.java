@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterwire.it.operator.Handbook.Result;
+import io.clusterwire.nodes.ServerVersion;
 import io.clusterwire.slot.HashTag;
 import io.clusterwire.testing.Programs;
 import io.clusterwire.testkit.TestNode;
@@ -75,6 +76,32 @@ class MovePreflightIT {
         assertThat(moved.out()).contains("key by key for slots 0: ");
         assertThat(incidents.unreadable(keys)).isEmpty();
         assertThat(handbook.check().out()).doesNotContain("stranded-keys");
+    }
+
+    @Test
+    void aPlanLosesNoWriteOfMsetex() throws Exception {
+        start(false);
+        ServerVersion version = source.version();
+        assumeTrue(version.isRedis(8, 4) || version.isValkey(9, 1), "needs MSETEX");
+        List<String> keys = incidents.write(0, 0, 1, 0);
+        source.call("MSETEX", "1", keys.getFirst(), source.text("GET", keys.getFirst()), "KEEPTTL");
+        handbook.check();
+
+        Result moved = handbook.move(source, target, 1);
+
+        if (version.isValkey(9, 1) && !version.isAtLeast(9, 1, 5)) {
+            assertThat(moved.status()).isNotZero();
+            assertThat(moved.all()).contains("has run MSETEX", "CONFIG RESETSTAT");
+            assertThat(source.slots().contains(0)).isTrue();
+            source.text("CONFIG", "RESETSTAT");
+            moved = handbook.move(source, target, 1);
+        }
+        assertThat(moved.status()).as(moved.all()).isZero();
+        assertThat(moved.out().contains("key by key: " + source + " has run MSETEX"))
+                .as(moved.all())
+                .isEqualTo(version.isRedis(8, 4) && !version.isRedis(8, 12));
+        assertThat(target.slots().contains(0)).isTrue();
+        assertThat(incidents.unreadable(keys)).isEmpty();
     }
 
     @Test

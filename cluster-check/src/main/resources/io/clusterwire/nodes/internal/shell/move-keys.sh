@@ -84,6 +84,7 @@ require_no_stranded_keys() {
 
 # rehearse_each_key SOURCE TARGET SLOTS: checks all that move_each_key needs, except memory.
 rehearse_each_key() {
+    require_redirections "$1"
     rehearse_migration "$@"
     rehearse "$2" 'CLUSTER SETSLOT'
     require_functions "$1" "$2"

@@ -74,6 +74,24 @@ require_acknowledgements() {
         || obstacle "replica $silent does not acknowledge, so ${1#*@} refuses CLUSTER SETSLOT. Restart or stop that replica"
 }
 
+# has_run_msetex NODE: since its start, or since CONFIG RESETSTAT. A replica counts the calls that it has copied.
+has_run_msetex() {
+    ask "$1" INFO commandstats
+    say "$reply" | grep -q '^cmdstat_msetex:calls=[1-9]'
+}
+
+# require_redirections SOURCE: Valkey 9.1.0 to 9.1.4 executes MSETEX without MOVED or ASK, also in a slot that has left.
+require_redirections() {
+    inspect "$1"
+    case $server$version in
+        Valkey9.1.[0-4]) ;;
+        *) return 0 ;;
+    esac
+    [ -z "$(value clusterwire_like)" ] && has_run_msetex "$1" || return 0
+    obstacle "${1#*@} has run MSETEX, whose writes any move loses on Valkey $version." \
+        "Upgrade to 9.1.5, or replace MSETEX in all clients and then send CONFIG RESETSTAT to that node"
+}
+
 # require_functions SOURCE TARGET: MIGRATE moves no function libraries, and FCALL follows its keys.
 require_functions() {
     [ "${IGNORE_FUNCTIONS-}" != 1 ] || return 0
