@@ -13,6 +13,7 @@ import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -71,6 +72,27 @@ class RespGuideCacheTest {
                 () -> miss("a", INVALIDATE_A + "$1 2 "),
                 () -> hit("a", RespText.bulk("2"), INVALIDATE_A));
         assertThat(overtaken.get()).isEqualTo(RespText.bulk("1"));
+    }
+
+    /** A request that stayed in the queue would get the value of the next key. */
+    @Test
+    void shouldCloseAfterAnErrorInAWrite() throws IOException {
+        try (Socket failing = new Socket() {
+            @Override
+            public OutputStream getOutputStream() throws IOException {
+                if (!isClosed()) {
+                    throw new OutOfMemoryError("for the command");
+                }
+                return super.getOutputStream();
+            }
+        }) {
+            RespGuide.Cache broken = new RespGuide.Cache(failing, values);
+
+            assertThatThrownBy(() -> broken.get("a")).isInstanceOf(OutOfMemoryError.class);
+
+            assertThat(failing.isClosed()).isTrue();
+            assertThatIOException().isThrownBy(() -> broken.get("b"));
+        }
     }
 
     @Test
