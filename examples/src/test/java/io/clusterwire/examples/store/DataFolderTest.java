@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,19 @@ class DataFolderTest {
     void shouldOpenTheSavedSample() throws IOException {
         assertOpensAsSample(folder);
         assertThat(Folders.files(folder)).containsOnlyKeys("data.db", "data.version");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void shouldRefuseALinkIntoAVolumeUntilItIsMounted() throws IOException {
+        Path volume = other.resolve("volume");
+        Path link = Files.createSymbolicLink(other.resolve("data.db"), volume.resolve("data.db"));
+
+        assertThatThrownBy(new DataFolder(other)::open).hasMessageContaining("Mount its volume");
+
+        assertThat(link).isSymbolicLink();
+        Files.createSymbolicLink(volume, folder);
+        assertOpensAsSample(other);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.clusterwire.netty.node.internal.io;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.clusterwire.slot.SlotSet;
 import java.io.FileInputStream;
@@ -14,6 +15,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +47,27 @@ class NodeFolderTest {
         assertThatThrownBy(() -> folder.saveKept(SlotSet.of(1))).hasMessageContaining("cannot write");
         assertThatThrownBy(() -> folder.saveEmptyReplicas(Set.of())).hasMessageContaining("cannot write");
         assertThat(path.toFile().list()).containsOnly("kept-slots", "empty-replicas", "nodes.lock");
+    }
+
+    @ParameterizedTest
+    @DisabledOnOs(OS.WINDOWS)
+    @ValueSource(strings = {"nodes.conf", "kept-slots", "empty-replicas"})
+    void shouldRefuseALinkIntoAMissingFolder(String name) throws IOException {
+        Files.createSymbolicLink(path.resolve(name), Path.of("second-link"));
+        Files.createSymbolicLink(path.resolve("second-link"), Path.of("volume", name));
+
+        assertThatThrownBy(this::assertFirstStart)
+                .isInstanceOf(IOException.class)
+                .hasMessageContainingAll("volume/" + name, "Mount its volume");
+
+        Files.createDirectory(path.resolve("volume"));
+        assertFirstStart();
+    }
+
+    private void assertFirstStart() throws IOException {
+        assertThat(folder.restore(view -> fail("there is no file"))).isNull();
+        assertThat(folder.kept()).isEqualTo(SlotSet.EMPTY);
+        assertThat(folder.emptyReplicas()).isEmpty();
     }
 
     @Test
