@@ -3,14 +3,18 @@ package io.clusterwire.netty.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterwire.netty.node.internal.io.HeapReserve;
 import io.clusterwire.nodes.text.NodesTextReader;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.testing.PlainClient;
 import java.lang.System.Logger;
+import java.lang.ref.Reference;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -89,6 +93,25 @@ class ThrowingCodeTest extends NodeFixture {
         trap.set(new Trap(method, node::view));
         assertThat(client.call(request)).doesNotContain("failed");
         assertThat(trap).hasValue(null);
+    }
+
+    /** Generational Shenandoah can leave that to the node. */
+    @Test
+    void aFailedAllocationReleasesTheReserveOfTheHeap() throws Exception {
+        PlainClient client = start();
+        Field field = HeapReserve.class.getDeclaredField("reserve");
+        field.setAccessible(true);
+        PlainClient.await(() -> !HeapReserve.isLow());
+        Reference<?> reserve = (Reference<?>) field.get(null);
+
+        throwIn("execute", new IllegalStateException("bug"));
+        assertThat(client.call("GET a")).startsWith("-ERR");
+        assertThat(reserve.refersTo(null)).isFalse();
+
+        throwIn("execute", new OutOfMemoryError("Java heap space"));
+        assertThat(client.call("GET a")).startsWith("-ERR");
+        assertThat(reserve.refersTo(null)).isTrue();
+        assertThat(client.call("SET c 1")).isEqualTo("+OK");
     }
 
     @ParameterizedTest
