@@ -8,15 +8,18 @@ import io.clusterwire.examples.proxy.ClusterProxy;
 import io.clusterwire.examples.store.ReplicatedStore;
 import io.clusterwire.it.support.Live;
 import io.clusterwire.it.support.LiveServers;
+import io.clusterwire.it.support.NeedsNetty42;
 import io.clusterwire.netty.client.ClusterClient;
 import io.clusterwire.netty.node.NettyNode;
 import io.clusterwire.testing.ChildJvm;
 import io.clusterwire.testing.PlainClient;
 import io.clusterwire.testkit.ClusterExtension;
 import io.clusterwire.testkit.TestCluster;
+import io.netty.buffer.ByteBufAllocator;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +48,21 @@ class BufferReuseIT {
         String server = LIVE.cluster().node(0).toString();
         assertThat(ChildJvm.countFreedBlocks(heap, Program.class, program, server))
                 .isLessThan(ROUNDS / 4);
+    }
+
+    /** The control for all tests that expect few blocks: the log of the JVM still names them. */
+    @Test
+    @NeedsNetty42
+    void shouldCountEachBlockThatIsFreed() throws Exception {
+        assertThat(ChildJvm.countFreedBlocks("256m", DefaultAllocation.class)).isGreaterThanOrEqualTo(ROUNDS);
+    }
+
+    static final class DefaultAllocation {
+        public static void main(String[] arguments) {
+            for (int i = 0; i < ROUNDS; i++) {
+                ByteBufAllocator.DEFAULT.directBuffer(VALUE.length()).release();
+            }
+        }
     }
 
     static final class Program {

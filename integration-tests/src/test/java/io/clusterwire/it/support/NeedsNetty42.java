@@ -6,10 +6,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.condition.EnabledIf;
 
-/** Marks a test with Lettuce, which runs on Netty 4.2 and later alone: it is left out where {@code -Dnetty.version} says 4.1. */
+/** Marks a test that needs Netty 4.2 or later, as Lettuce does: it is left out where {@code -Dnetty.version} says 4.1. */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
-@EnabledIf(value = "io.clusterwire.it.support.NeedsNetty42$Condition#holds", disabledReason = "Lettuce needs Netty 4.2")
+@EnabledIf(value = "io.clusterwire.it.support.NeedsNetty42$Condition#holds", disabledReason = "needs Netty 4.2")
 public @interface NeedsNetty42 {
 
     /** Whether a class is there that Netty has had since 4.2. */
