@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -169,6 +170,13 @@ public final class Main implements Runnable {
                 && !called.positionalParameters().isEmpty()) {
             String operand = called.positionalParameters().get(0).paramLabel();
             terminal.complain("put -- before a " + operand + " that starts with a hyphen");
+        }
+        if (!unknown.isEmpty()) {
+            called.subcommands().values().stream()
+                    .map(group -> group.getSubcommands().get(unknown.getFirst()))
+                    .filter(Objects::nonNull)
+                    .forEach(meant -> terminal.complain(
+                            "did you mean '" + meant.getCommandSpec().qualifiedName() + "'?"));
         }
         if (first != e) {
             terminal.complain(String.valueOf(e.getMessage()));

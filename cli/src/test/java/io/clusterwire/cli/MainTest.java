@@ -36,6 +36,16 @@ class MainTest {
         assertThat(run.err()).contains("expected a command").contains("clusterwire --help");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"collect", "show", "check", "diff", "map", "plan"})
+    void shouldSuggestTheGroupOfASubcommand(String name) {
+        CliRun run = CliRun.of(name, "dump.txt", "--format", "json");
+
+        assertThat(run.status()).isEqualTo(ExitStatus.USAGE);
+        assertThat(run.err()).contains("did you mean 'clusterwire nodes " + name + "'?");
+        assertThat(CliRun.of(name + "x", "dump.txt").err()).doesNotContain("did you mean");
+    }
+
     @Test
     void shouldReportABugWithoutStackTrace() {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
