@@ -35,18 +35,16 @@ class TlsMemoryTest {
     void shouldConfirmEachWriteWhileAllConnectionsHaveAnIncompleteRecord(String heap, @TempDir Path folder)
             throws Exception {
         List<String> options = List.of(heap, "-XX:MaxDirectMemorySize=10m");
-        assertThat(ChildJvm.runToExit(0, options, Program.class, folder.toString()))
-                .contains(CLIENTS + " writes are confirmed");
+        ChildJvm.runToExit(0, options, Program.class, folder.toString());
     }
 
     static final class Program extends NodeFixture {
-        public static void main(String[] arguments) {
+        public static void main(String[] arguments) throws Exception {
+            Program program = new Program();
             try {
-                new Program().write(Certificates.local(Path.of(arguments[0])));
-            } catch (Exception e) {
-                e.printStackTrace();
+                program.write(Certificates.local(Path.of(arguments[0])));
             } finally {
-                Runtime.getRuntime().halt(0);
+                program.closeAll();
             }
         }
 
@@ -65,11 +63,9 @@ class TlsMemoryTest {
                 clients.add(new Client(node.address(), context.context().getSocketFactory()));
                 clients.getLast().sendAllButOneByte("SET page " + "x".repeat(200_000));
             }
-            int confirmed = 0;
             for (Client client : clients) {
-                confirmed += client.finish().equals("+OK\r\n") ? 1 : 0;
+                assertThat(client.finish()).as("%s", log).isEqualTo("+OK\r\n");
             }
-            System.out.println(confirmed + " writes are confirmed. " + log);
         }
     }
 
