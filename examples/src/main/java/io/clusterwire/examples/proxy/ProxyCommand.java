@@ -30,8 +30,8 @@ public final class ProxyCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         try (ClusterProxy proxy = new ClusterProxy(port, seeds)) {
             spec.commandLine().getOut().println("listens on 127.0.0.1:" + proxy.port());
-            Thread.currentThread().join();
+            proxy.awaitEnd();
         }
-        return 0;
+        throw new IllegalStateException("the proxy has stopped after an internal error");
     }
 }

@@ -9,6 +9,7 @@ import io.clusterwire.examples.proxy.ClusterProxy;
 import io.clusterwire.it.support.Connection;
 import io.clusterwire.it.support.Live;
 import io.clusterwire.it.support.LiveServers;
+import io.clusterwire.it.support.NodeAddresses;
 import io.clusterwire.resp.RespText;
 import io.clusterwire.slot.HashTag;
 import io.clusterwire.slot.SlotSet;
@@ -40,7 +41,6 @@ import redis.clients.jedis.exceptions.JedisDataException;
 /** A client that does not support clusters uses one through the proxy. */
 @Live
 @Tag("long")
-@Tag("valkey-only")
 class ProxyIT {
 
     @AutoClose
@@ -149,6 +149,105 @@ class ProxyIT {
     void connectedClientsAreServedAfterClose() throws IOException {
         proxy.close();
         assertThat(client.incr("a")).isEqualTo(1);
+    }
+
+    @Test
+    void repliesToALongPipelineSurviveItsEnd() throws IOException {
+        StringBuilder requests = new StringBuilder();
+        StringBuilder replies = new StringBuilder();
+        for (int i = 0; i < 2_000; i++) {
+            requests.append("INCR key:" + i % 10 + "\r\n");
+            replies.append(":" + (i / 10 + 1) + "\r\n");
+        }
+        for (String end : List.of("", "*2\r\n$3\r\nGET", "POST / HTTP/1.1\r\nINCR late\r\n")) {
+            assertThat(exchange(requests + end)).isEqualTo(replies.toString());
+            assertThat(client.flushAll()).isEqualTo("OK");
+        }
+        assertThat(exchange(requests + "*x\r\n")).startsWith(replies + "-ERR ").hasLineCount(2_001);
+    }
+
+    @Test
+    void nothingIsExecutedAfterQuitOrHttp() throws IOException {
+        assertThat(exchange("INCR a\r\nQUIT\r\nINCR late\r\n")).isEqualTo(":1\r\n+OK\r\n");
+        assertThat(exchange("*1\r\n$4\r\nPOST\r\nINCR late\r\n")).isEmpty();
+        assertThat(client.exists("late")).isFalse();
+    }
+
+    @Test
+    void inlineRequestsHaveOneSyntaxOnAllServers() throws IOException {
+        assertThat(exchange("\r\nSET \"a b\"c 'x y'\n*0\r\nGET \"a bc\"\r\n")).isEqualTo("+OK\r\n$3\r\nx y\r\n");
+    }
+
+    @Test
+    void theProxyAnswersCommandsAboutTheConnection() throws IOException {
+        assertThat(exchange("INCR a\r\nPING\r\nping hi\r\nSELECT 0\r\nCLIENT SETINFO lib-name x\r\nINCR a\r\n"))
+                .isEqualTo(":1\r\n+PONG\r\n$2\r\nhi\r\n+OK\r\n+OK\r\n:2\r\n");
+        for (String refused : List.of(
+                "PING a b", "SELECT 1", "HELLO 4", "HELLO 3 AUTH a b", "HELLO 3 SETNAME a", "BLPOP a 0", "WAIT 1 0")) {
+            assertThat(exchange("GET none\r\n" + refused + "\r\nGET none\r\n"))
+                    .matches("\\$-1\r\n-(ERR|NOPROTO) .*\r\n\\$-1\r\n");
+        }
+    }
+
+    @Test
+    void eachReplyHasTheShapeOfTheClientsProtocol() throws IOException {
+        String read = "ZRANGE z 0 -1 WITHSCORES\r\nMGET a b\r\n";
+        String resp2 = "*2\r\n$1\r\nm\r\n$3\r\n1.5\r\n*2\r\n$-1\r\n$-1\r\n";
+        String resp3 = "*1\r\n*2\r\n$1\r\nm\r\n,1.5\r\n*2\r\n_\r\n_\r\n";
+        assertThat(exchange("ZADD z 1.5 m\r\n" + read + "HELLO 3\r\n" + read + "HELLO 2\r\n" + read))
+                .startsWith(":1\r\n" + resp2 + "%7\r\n")
+                .contains(resp3 + "*14\r\n")
+                .endsWith(resp2);
+    }
+
+    @Test
+    void reportsAreThoseOfOneServer() {
+        assertThat(client.info()).startsWith("# Server");
+        assertThat(client.memoryDoctor()).isNotEmpty();
+        assertThat(client.latencyDoctor()).isNotEmpty();
+        client.set("a", "in the last shard");
+        assertThat(client.randomKey()).isEqualTo("a");
+    }
+
+    /** The keys a and b belong to different nodes. */
+    @Test
+    void commandsWithKeysRunAtOnceAndOthersAlone() throws IOException {
+        TestNode paused = cluster.primaryOf("b");
+        try (Connection pipeline = connect(proxy)) {
+            for (int i = 0; i < 50; i++) {
+                pipeline.call("GET", "a"); // widens the window
+            }
+            paused.text("CLIENT", "PAUSE", "60000", "WRITE");
+            try {
+                pipeline.send(out -> out.command("INCR", "b")
+                        .command("INCR", "a")
+                        .command("PUBLISH", "a", "done")
+                        .command("INCR", "a"));
+                pipeline.flush();
+                cluster.await("the second command", () -> client.exists("a"));
+                assertThat(client.get("a")).isEqualTo("1");
+                assertThat(cluster.primaryOf("a").text("INFO", "commandstats")).doesNotContain("cmdstat_publish");
+            } finally {
+                paused.text("CLIENT", "UNPAUSE");
+            }
+            for (long expected : new long[] {1, 1, 0, 2}) {
+                assertThat(pipeline.receive().longValue()).isEqualTo(expected);
+            }
+        }
+    }
+
+    @Test
+    void aSeedMayBeANameAndOtherSeedsMayBeDown() throws IOException {
+        TestNode node = cluster.node(0);
+        Address down = new Address("127.0.0.1", NodeAddresses.reserve().getPort());
+        try (ClusterProxy other = new ClusterProxy(0, List.of(down, new Address("localhost", node.port())));
+                Connection connection = connect(other)) {
+            assertThat(connection.text("SET", "a", "1")).isEqualTo("OK");
+        }
+    }
+
+    static Connection connect(ClusterProxy proxy) throws IOException {
+        return new Connection(new Address("127.0.0.1", proxy.port()), Duration.ofMinutes(1));
     }
 
     private String exchange(String requests) throws IOException {

@@ -1,0 +1,203 @@
+package io.clusterwire.it.client;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterwire.examples.Address;
+import io.clusterwire.examples.proxy.ClusterProxy;
+import io.clusterwire.it.support.Connection;
+import io.clusterwire.it.support.Live;
+import io.clusterwire.it.support.LiveServers;
+import io.clusterwire.resp.ReplyStream;
+import io.clusterwire.resp.RespText;
+import io.clusterwire.resp.RespValue;
+import io.clusterwire.resp.RespWriter;
+import io.clusterwire.testing.ChildJvm;
+import io.clusterwire.testing.PlainClient;
+import io.clusterwire.testkit.ClusterExtension;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The example proxy has 64 MB of heap and of direct memory. Each load moves more than that. */
+@Live
+@Tag("long")
+class ProxyMemoryIT {
+    @RegisterExtension
+    static final ClusterExtension LIVE = LiveServers.extension(3, 0);
+
+    enum Load {
+        LARGE_VALUES,
+        UNREAD_REPLIES,
+        SUDDENLY_LARGE_REPLIES,
+        MANY_WRITERS,
+        ALWAYS_A_WAITING_REQUEST,
+        OVERSIZED_REQUEST
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldStayWithinItsMemory(Load load) throws Exception {
+        List<String> options = List.of("-Xmx64m", "-XX:TieredStopAtLevel=1");
+        String owner = LIVE.cluster().primaryOf("a").toString();
+        assertThat(ChildJvm.runToExit(0, options, Program.class, load.name(), owner))
+                .doesNotContain("OutOfMemoryError");
+    }
+
+    static final class Program {
+        private static final int MEGABYTE = 1 << 20;
+
+        private final ClusterProxy proxy;
+
+        private Program(ClusterProxy proxy) {
+            this.proxy = proxy;
+        }
+
+        public static void main(String[] arguments) throws Exception {
+            Address owner = Address.parse(arguments[1]);
+            try (ClusterProxy proxy = new ClusterProxy(0, List.of(owner));
+                    Connection other = ProxyIT.connect(proxy)) {
+                Program program = new Program(proxy);
+                switch (Load.valueOf(arguments[0])) {
+                    case LARGE_VALUES -> program.writeAndReadLargeValues();
+                    case UNREAD_REPLIES -> program.leaveRepliesUnread(other);
+                    case SUDDENLY_LARGE_REPLIES -> program.askForLargeRepliesAfterShortOnes(other);
+                    case MANY_WRITERS -> program.writeToPausedNode(owner);
+                    case ALWAYS_A_WAITING_REQUEST -> program.alternateWritesAndPings();
+                    case OVERSIZED_REQUEST -> program.sendOversizedRequest();
+                }
+                assertThat(other.text("SET", "a", "still served")).isEqualTo("OK");
+            }
+        }
+
+        /** The writes have short replies, which must not widen the window for the reads. */
+        private void writeAndReadLargeValues() throws Exception {
+            String value = "x".repeat(2 * MEGABYTE);
+            List<String[]> commands = new ArrayList<>();
+            for (int i = 0; i < 150; i++) {
+                String key = "key" + i % 10;
+                commands.add(i < 50 ? new String[] {"SET", key, value} : new String[] {"GET", key});
+            }
+            pipeline(commands, words -> words[0].equals("SET") ? "OK" : value);
+        }
+
+        private void leaveRepliesUnread(Connection other) throws IOException {
+            other.call("SETRANGE", "a", "" + (MEGABYTE - 1), "x");
+            try (Connection slow = ProxyIT.connect(proxy)) {
+                for (int i = 0; i < 200; i++) {
+                    slow.send(out -> out.command("INCR", "b").command("GET", "a"));
+                }
+                slow.flush();
+                for (int i = 0; i < 500; i++) {
+                    assertThat(other.call("INCRBY", "b", "0").longValue()).isLessThan(50);
+                }
+                for (int i = 1; i <= 200; i++) {
+                    assertThat(slow.receive().longValue()).isEqualTo(i);
+                    assertThat(((RespText) slow.receive()).length()).isEqualTo(MEGABYTE);
+                }
+            }
+        }
+
+        /** A whole window of replies arrives before the client reads. Those that do not fit become errors. */
+        private void askForLargeRepliesAfterShortOnes(Connection other) throws Exception {
+            other.call("SETRANGE", "a", "" + (3 * MEGABYTE - 1), "x");
+            try (Connection slow = ProxyIT.connect(proxy)) {
+                for (int i = 0; i < 100; i++) {
+                    slow.call("GET", "none");
+                }
+                for (int i = 0; i < 30; i++) {
+                    slow.send(out -> out.command("GET", "a"));
+                }
+                slow.send(out -> out.command("INCR", "{a}last"));
+                slow.flush();
+                PlainClient.await(() -> other.call("EXISTS", "{a}last").longValue() == 1);
+                assertThat(((RespText) other.call("GET", "a")).length()).isEqualTo(3 * MEGABYTE);
+                for (int i = 0; i < 30; i++) {
+                    RespValue reply = slow.receive();
+                    if (i > 0 && reply.isError()) {
+                        assertThat(reply.text()).contains("limit for unread replies");
+                    } else {
+                        assertThat(((RespText) reply).length()).isEqualTo(3 * MEGABYTE);
+                    }
+                }
+                assertThat(slow.receive().longValue()).isEqualTo(1);
+                assertThat(((RespText) slow.call("GET", "a")).length()).isEqualTo(3 * MEGABYTE);
+            }
+        }
+
+        /** The windows of all clients together exceed the core's limit, which must refuse no command. */
+        private void writeToPausedNode(Address owner) throws Exception {
+            List<String[]> commands = Collections.nCopies(70, new String[] {"SET", "a", "x".repeat(30_000)});
+            List<Future<?>> clients = new ArrayList<>();
+            for (int i = 0; i < 40; i++) {
+                clients.add(start(() -> pipeline(commands, _ -> "OK")));
+            }
+            try (Connection node = new Connection(owner, Duration.ofMinutes(1))) {
+                while (!clients.stream().allMatch(Future::isDone)) {
+                    node.text("CLIENT", "PAUSE", "100", "WRITE");
+                    node.text("SET", "a", "after the pause");
+                }
+            }
+            for (Future<?> client : clients) {
+                client.get();
+            }
+        }
+
+        private void alternateWritesAndPings() throws Exception {
+            String[] write = {"SET", "a", "x".repeat(20_000)};
+            List<String[]> commands = new ArrayList<>();
+            for (int i = 0; i < 4_000; i++) {
+                commands.add(write);
+                commands.add(new String[] {"PING"});
+            }
+            pipeline(commands, words -> words[0].equals("SET") ? "OK" : "PONG");
+        }
+
+        /** The proxy must refuse the request at its limit, long before the announced end. */
+        private void sendOversizedRequest() throws IOException {
+            byte[] request = new byte[Math.toIntExact(Runtime.getRuntime().maxMemory() / 16 + 1)];
+            byte[] start = "*2\r\n$3\r\nGET\r\n$100000000\r\n".getBytes(US_ASCII);
+            System.arraycopy(start, 0, request, 0, start.length);
+            try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), proxy.port())) {
+                socket.getOutputStream().write(request);
+                assertThat(new String(socket.getInputStream().readAllBytes(), US_ASCII))
+                        .startsWith("-ERR request exceeds limit");
+            }
+        }
+
+        /** Writes on one thread, and checks the replies on this one. Returns their number. */
+        private int pipeline(List<String[]> commands, Function<String[], String> expected) throws Exception {
+            try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), proxy.port())) {
+                Future<Integer> writer = start(() -> {
+                    for (String[] words : commands) {
+                        RespWriter.writeCommand(socket.getOutputStream(), words);
+                    }
+                    return commands.size();
+                });
+                ReplyStream replies = new ReplyStream(socket.getInputStream());
+                for (String[] words : commands) {
+                    assertThat(replies.read().text()).isEqualTo(expected.apply(words));
+                }
+                return writer.get();
+            }
+        }
+
+        private static Future<Integer> start(Callable<Integer> work) {
+            FutureTask<Integer> task = new FutureTask<>(work);
+            Thread.ofPlatform().daemon().start(task);
+            return task;
+        }
+    }
+}
