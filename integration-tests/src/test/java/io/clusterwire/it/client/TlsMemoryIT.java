@@ -47,22 +47,17 @@ class TlsMemoryIT {
         }
     }
 
-    @SuppressWarnings("deprecation") // NioEventLoopGroup also exists in Netty 4.1.
     static final class Program {
         public static void main(String[] arguments) throws Exception {
             SslContext tls = SslContextBuilder.forClient()
                     .trustManager(new File(arguments[1]))
                     .build();
             ClientOptions patient = ClientOptions.DEFAULT.withTimeout(Duration.ofSeconds(50));
-            // On one event loop, their connections are like those of one client of a large cluster.
-            EventLoopGroup loop = new NioEventLoopGroup(1);
-            Bootstrap transport = new Bootstrap().group(loop).channel(NioSocketChannel.class);
             List<ClusterClient> clients = new ArrayList<>();
             try {
                 for (int i = 0; i < CLIENTS; i++) {
                     clients.add(ClusterClient.builder(arguments[0])
                             .options(patient)
-                            .transport(transport)
                             .tls(tls)
                             .connect());
                     for (int key = 0; key < KEYS; key++) {
@@ -82,7 +77,6 @@ class TlsMemoryIT {
                 }
             } finally {
                 clients.forEach(ClusterClient::close);
-                loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
             }
         }
     }
