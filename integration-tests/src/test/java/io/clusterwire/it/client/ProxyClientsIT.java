@@ -103,6 +103,7 @@ class ProxyClientsIT {
         assertThat(run(Programs.cli(), protocol, "MSET", "a", "1", "b", "2")).isEqualTo("OK\n");
         assertThat(run(Programs.cli(), protocol, "MGET", "b", "a")).isEqualTo("2\n1\n");
         assertThat(run(Programs.cli(), protocol, "INFO")).startsWith("# Server");
+        assertThat(run(Programs.cli(), protocol, "FUNCTION", "STATS")).contains("running_script");
     }
 
     /** The benchmark fails at the first error reply. */
