@@ -4,6 +4,8 @@ import io.clusterwire.benchmarks.Figures;
 import io.clusterwire.testkit.TestCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.CompilationMXBean;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,16 +30,19 @@ import java.util.stream.Stream;
  */
 final class CompareClients {
     private static final String USAGE = """
-            Usage: clients.sh [--short] [--gets] [--mixed] [--pipeline] [--connections] SERVER
+            Usage: clients.sh [--short] [--gets] [--mixed] [--bulk] [--parts] [--pipeline] [--connections] SERVER
             Starts SERVER (the path of valkey-server or redis-server, 7.0 or later) on loopback and compares clients.
               --gets         GETs on three primaries; Jedis also with a shared executor, and our client also with epoll
               --mixed        calls of several kinds on three primaries
+              --bulk         many keys, large values, scans, transactions and Pub/Sub on three primaries
+              --parts        without sockets: the RESP handlers beside Netty's codec-redis, and the routing
               --pipeline     the codec alone on one socket
               --connections  large and small SETs from 32 threads, with 1 and 8 connections to one primary
-            The default is the first three. They take about five minutes for each heap of HEAPS (default: 256m 2g).
+            The default is all but the last. They take about ten minutes for each heap of HEAPS (default: 256m 2g).
             --short takes a quarter of the time.""";
 
-    private static final int WARM_UPS = 3;
+    private static final int MOST_WARM_UPS = 40;
+    private static final int QUIET_PERCENT = 2;
     private static final int SAMPLES = 5;
 
     private CompareClients() {}
@@ -52,6 +57,8 @@ final class CompareClients {
         boolean isDefault = rest.size() == 1;
         boolean gets = rest.remove("--gets") || isDefault;
         boolean mixed = rest.remove("--mixed") || isDefault;
+        boolean bulk = rest.remove("--bulk") || isDefault;
+        boolean parts = rest.remove("--parts") || isDefault;
         boolean pipeline = rest.remove("--pipeline") || isDefault;
         boolean connections = rest.remove("--connections");
         if (rest.size() != 1 || rest.get(0).startsWith("-")) {
@@ -72,6 +79,16 @@ final class CompareClients {
                     compare(loads, pool, millis);
                 }
             }
+            if (bulk) {
+                try (TestCluster cluster = start(rest.get(0), 3);
+                        BulkLoads loads = new BulkLoads(cluster.node(0).port())) {
+                    compareKinds(loads.all(), "Jedis", pool, millis, () -> 0);
+                }
+            }
+            if (parts) {
+                compareKinds(HandlerLoads.all(), "codec-redis", pool, millis, () -> 0);
+                timeRouting(pool, millis);
+            }
             if (pipeline) {
                 try (TestCluster cluster = start(rest.get(0), 1);
                         SocketLoads loads = new SocketLoads(
@@ -82,10 +99,10 @@ final class CompareClients {
             if (connections) {
                 try (TestCluster cluster = start(rest.get(0), 1);
                         MixedLoads loads = new MixedLoads(cluster.node(0).port())) {
-                    List<MixedLoads.Kind> kinds =
+                    List<Kind> kinds =
                             new ArrayList<>(loads.sets(cluster.node(0).port(), 1));
                     kinds.addAll(loads.sets(cluster.node(0).port(), 8));
-                    compareKinds(kinds, pool, millis, () -> 0);
+                    compareKinds(kinds, "Jedis", pool, millis, () -> 0);
                 }
             }
         } catch (IllegalStateException | IOException | UncheckedIOException e) {
@@ -109,26 +126,43 @@ final class CompareClients {
     private static Map<Load, List<Load.Sample>> measure(
             List<Load> loads, ExecutorService pool, long millis, LongSupplier foreignCpuNanos)
             throws InterruptedException, ExecutionException {
+        warmUp(loads, pool, millis);
         Map<Load, List<Load.Sample>> samples = new LinkedHashMap<>();
-        for (int pass = 1; pass <= WARM_UPS + SAMPLES; pass++) {
-            System.err.println("pass " + pass + " of " + (WARM_UPS + SAMPLES));
+        for (int pass = 1; pass <= SAMPLES; pass++) {
+            System.err.println("pass " + pass + " of " + SAMPLES);
             for (Load load : loads) {
                 long before = foreignCpuNanos.getAsLong();
                 Load.Sample sample = load.measure(pool, millis).without(foreignCpuNanos.getAsLong() - before);
-                if (pass > WARM_UPS) {
-                    samples.computeIfAbsent(load, key -> new ArrayList<>()).add(sample);
-                }
+                samples.computeIfAbsent(load, key -> new ArrayList<>()).add(sample);
             }
         }
         return samples;
     }
 
+    /** Runs the loads until the compiler is quiet, because its time counts as CPU time. */
+    private static void warmUp(List<Load> loads, ExecutorService pool, long millis)
+            throws InterruptedException, ExecutionException {
+        CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
+        for (int pass = 1; pass <= MOST_WARM_UPS; pass++) {
+            long before = compiler.getTotalCompilationTime();
+            for (Load load : loads) {
+                load.measure(pool, millis);
+            }
+            long percent = 100 * (compiler.getTotalCompilationTime() - before) / (millis * loads.size());
+            System.err.println("warm-up " + pass + ": the compiler ran for " + percent + " % of the time");
+            if (percent < QUIET_PERCENT) {
+                return;
+            }
+        }
+        System.out.println("The compiler has not become quiet, so these CPU times are too high.");
+    }
+
     private static void compare(MixedLoads loads, ExecutorService pool, long millis)
             throws InterruptedException, ExecutionException {
-        List<MixedLoads.Kind> kinds = new ArrayList<>(loads.near());
+        List<Kind> kinds = new ArrayList<>(loads.near());
         int near = kinds.size();
         kinds.add(loads.distant());
-        double[] medians = compareKinds(kinds, pool, millis, loads::foreignCpuNanos);
+        double[] medians = compareKinds(kinds, "Jedis", pool, millis, loads::foreignCpuNanos);
         double product = Arrays.stream(medians, 0, near).reduce(1, (a, b) -> a * b);
         System.out.printf(
                 Locale.ROOT,
@@ -139,40 +173,53 @@ final class CompareClients {
 
     /** Prints a row for each kind, and returns their median ratios. */
     private static double[] compareKinds(
-            List<MixedLoads.Kind> kinds, ExecutorService pool, long millis, LongSupplier foreignCpuNanos)
+            List<Kind> kinds, String peerName, ExecutorService pool, long millis, LongSupplier foreignCpuNanos)
             throws InterruptedException, ExecutionException {
         List<Load> all = kinds.stream()
-                .flatMap(kind -> Stream.of(kind.clusterwire(), kind.jedis()))
+                .flatMap(kind -> Stream.of(kind.clusterwire(), kind.peer()))
                 .toList();
         Map<Load, List<Load.Sample>> samples = measure(all, pool, millis, foreignCpuNanos);
-        System.out.println(
-                "\n| call | CPU us | Jedis, CPU us | ratio | 1000 calls/s | Jedis |\n|---|---:|---:|---:|---:|---:|");
+        System.out.printf(
+                "%n| call | CPU us | %1$s | ratio | 1000/s | %1$s | bytes | %1$s |%n|---|%2$s%n",
+                peerName, "---:|".repeat(7));
         double[] medians = new double[kinds.size()];
         for (int i = 0; i < kinds.size(); i++) {
             List<Load.Sample> own =
                     Objects.requireNonNull(samples.get(kinds.get(i).clusterwire()));
             List<Load.Sample> peer =
-                    Objects.requireNonNull(samples.get(kinds.get(i).jedis()));
+                    Objects.requireNonNull(samples.get(kinds.get(i).peer()));
             medians[i] = ratios(peer, own)[SAMPLES / 2];
             System.out.printf(
                     Locale.ROOT,
-                    "| %s | %s | %s | %s | %s | %s |%n",
+                    "| %s | %s | %s | %s | %s | %s | %s | %s |%n",
                     kinds.get(i).name(),
                     Figures.of(sorted(own, Load.Sample::cpuMicros)[SAMPLES / 2]),
                     Figures.of(sorted(peer, Load.Sample::cpuMicros)[SAMPLES / 2]),
                     ratio(peer, own),
                     Figures.of(sorted(own, Load.Sample::perSecond)[SAMPLES / 2] / 1000),
-                    Figures.of(sorted(peer, Load.Sample::perSecond)[SAMPLES / 2] / 1000));
+                    Figures.of(sorted(peer, Load.Sample::perSecond)[SAMPLES / 2] / 1000),
+                    Figures.bytes(sorted(own, Load.Sample::bytesOfEach)[SAMPLES / 2]),
+                    Figures.bytes(sorted(peer, Load.Sample::bytesOfEach)[SAMPLES / 2]));
         }
         return medians;
+    }
+
+    private static void timeRouting(ExecutorService pool, long millis) throws InterruptedException, ExecutionException {
+        System.out.println("\n| routing | CPU us | bytes |\n|---|---:|---:|");
+        measure(new RoutingLoads().all(), pool, millis, () -> 0)
+                .forEach((load, samples) -> System.out.printf(
+                        "| %s | %s | %s |%n",
+                        load.client(),
+                        Figures.medianAndRange(sorted(samples, Load.Sample::cpuMicros)),
+                        Figures.bytes(sorted(samples, Load.Sample::bytesOfEach)[SAMPLES / 2])));
     }
 
     private static void compareGets(List<Load> loads, ExecutorService pool, long millis)
             throws InterruptedException, ExecutionException {
         for (Load load : loads) {
             if (load.client().equals(Loads.EPOLL)) {
-                // Ten loads warm up NIO, and only this one warms up epoll. The compiler's time counts as CPU time.
-                load.measure(pool, 10 * millis);
+                // Ten loads warm up NIO, and only this one warms up epoll.
+                warmUp(List.of(load), pool, millis);
             }
         }
         Map<Load, List<Load.Sample>> samples = measure(loads, pool, millis, () -> 0);

@@ -29,7 +29,7 @@ class CompareClientsTest {
     void shouldPrintMediansAndThe99thPercentile() {
         long[] latencies = LongStream.rangeClosed(1, 200).map(i -> i * 1000).toArray();
         List<Load.Sample> samples = LongStream.of(4000, 1000, 2000)
-                .mapToObj(commands -> new Load.Sample(commands, 1_000_000, 500_000_000, latencies))
+                .mapToObj(commands -> new Load.Sample(commands, 1_000_000, 500_000_000, 0, latencies))
                 .toList();
         assertThat(CompareClients.row(new Load("any", 1, 16, () -> {}), samples))
                 .isEqualTo("| any | 1 | 16 | 0.50 (0.25 to 1.0) | 4,000 | 200 |");
@@ -64,7 +64,7 @@ class CompareClientsTest {
 
     private static List<Load.Sample> costing(long... nanos) {
         return Arrays.stream(nanos)
-                .mapToObj(cpu -> new Load.Sample(1, cpu, 1, new long[] {1}))
+                .mapToObj(cpu -> new Load.Sample(1, cpu, 1, 0, new long[] {1}))
                 .toList();
     }
 }
