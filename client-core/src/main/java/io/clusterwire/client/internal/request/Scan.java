@@ -46,6 +46,7 @@ final class Scan extends Job {
     private final Dispatcher dispatcher;
     private final Cluster cluster;
     private final Timers timers;
+    private final ScanCursors cursors;
     private final long deadline;
     /** The cursor and the options. */
     private final List<String> arguments = new ArrayList<>();
@@ -61,11 +62,19 @@ final class Scan extends Job {
 
     private int length;
 
-    Scan(Calls calls, Endings endings, Dispatcher dispatcher, Cluster cluster, Timers timers, long deadline) {
+    Scan(
+            Calls calls,
+            Endings endings,
+            Dispatcher dispatcher,
+            Cluster cluster,
+            Timers timers,
+            ScanCursors cursors,
+            long deadline) {
         super(calls, endings);
         this.dispatcher = dispatcher;
         this.cluster = cluster;
         this.timers = timers;
+        this.cursors = cursors;
         this.deadline = deadline;
     }
 
@@ -80,7 +89,7 @@ final class Scan extends Job {
         }
         ScanCursor given = arguments.get(0).equals(ScanCursor.START)
                 ? ScanCursor.before(cluster.owners().snapshot().slotsOf(null).complement(), 0)
-                : ScanCursor.parse(arguments.get(0));
+                : cursors.parse(arguments.get(0));
         if (given == null || given.pending().isEmpty()) {
             calls.answer(this, RespText.error("ERR invalid cursor"), 0);
             return;
@@ -208,7 +217,7 @@ final class Scan extends Job {
     private void answer(ScanCursor next) {
         calls.answer(
                 this,
-                RespAggregate.array(RespText.bulk(next.text()), keys == null ? RespAggregate.array() : keys),
+                RespAggregate.array(RespText.bulk(cursors.text(next)), keys == null ? RespAggregate.array() : keys),
                 length);
     }
 

@@ -14,11 +14,15 @@ public abstract class Job extends Pending implements Timer.Action, ReplyHandler,
     protected final Calls calls;
     protected final Endings endings;
     /** Calls are reused: only those that still have this handler are unfinished parts. */
-    private final List<CoreCall> parts = new ArrayList<>();
+    private final ArrayList<CoreCall> parts = new ArrayList<>();
 
     protected Job(Calls calls, Endings endings) {
         this.calls = calls;
         this.endings = endings;
+    }
+
+    protected final void expect(int count) {
+        parts.ensureCapacity(count);
     }
 
     protected final void adopt(CoreCall part, int number) {
