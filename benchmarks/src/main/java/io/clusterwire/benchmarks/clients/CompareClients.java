@@ -38,7 +38,7 @@ final class CompareClients {
               --parts        without sockets: the RESP handlers beside Netty's codec-redis, and the routing
               --pipeline     the codec alone on one socket
               --connections  large and small SETs from 32 threads, with 1 and 8 connections to one primary
-            The default is all but the last. They take about ten minutes for each heap of HEAPS (default: 256m 2g).
+            The default is all but the last. They take about 15 minutes for each heap of HEAPS (default: 256m 2g).
             --short takes a quarter of the time.""";
 
     private static final int MOST_WARM_UPS = 40;
@@ -205,13 +205,13 @@ final class CompareClients {
     }
 
     private static void timeRouting(ExecutorService pool, long millis) throws InterruptedException, ExecutionException {
+        Map<Load, List<Load.Sample>> all = measure(new RoutingLoads().all(), pool, millis, () -> 0);
         System.out.println("\n| routing | CPU us | bytes |\n|---|---:|---:|");
-        measure(new RoutingLoads().all(), pool, millis, () -> 0)
-                .forEach((load, samples) -> System.out.printf(
-                        "| %s | %s | %s |%n",
-                        load.client(),
-                        Figures.medianAndRange(sorted(samples, Load.Sample::cpuMicros)),
-                        Figures.bytes(sorted(samples, Load.Sample::bytesOfEach)[SAMPLES / 2])));
+        all.forEach((load, samples) -> System.out.printf(
+                "| %s | %s | %s |%n",
+                load.client(),
+                Figures.medianAndRange(sorted(samples, Load.Sample::cpuMicros)),
+                Figures.bytes(sorted(samples, Load.Sample::bytesOfEach)[SAMPLES / 2])));
     }
 
     private static void compareGets(List<Load> loads, ExecutorService pool, long millis)
