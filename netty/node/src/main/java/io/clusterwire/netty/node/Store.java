@@ -40,7 +40,8 @@ public interface Store extends SlotKeys {
      * finds the keys of those that servers do not have. A declared command replaces one of the node with the same name. Called once, by the builder.
      * Another command of servers gets MOVED if its keys belong to another node, unless {@link #explainUnknown} has a text for it.
      *
-     * @return the commands; empty (the default) to receive every command that the node does not execute itself
+     * @return the commands; empty (the default) to receive every command that the node does not execute itself. The
+     *     node then routes only the commands that Redis or Valkey has too
      */
     default List<CommandDescription> commands() {
         return List.of();
