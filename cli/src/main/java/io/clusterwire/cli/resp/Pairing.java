@@ -16,6 +16,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Matches the replies of one connection to its commands, by their order. Where bytes are missing, the order can be wrong. A reply then gets no command
  * that the server had not received, and pairs are marked as uncertain until the connection is idle, unless the client never pipelines.
+ *
+ * <p>The marks begin after a gap in the packets, at the start of the capture if the client is already pipelining, after
+ * a reply that no command explains, and after an error that may be a refusal of CLIENT REPLY.
+ *
+ * <p>They end when the connection has been idle for a second, because no reply is outstanding then. If the capture
+ * shows no pipelining, they also end after 16 pairs, because the client seems to wait for each reply. That is a guess:
+ * a client that keeps a constant number of commands in flight can look the same.
  */
 final class Pairing {
     /** After this time without a reply, no reply is on its way, except for a blocking command. */
