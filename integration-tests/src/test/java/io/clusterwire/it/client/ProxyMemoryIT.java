@@ -42,6 +42,7 @@ class ProxyMemoryIT {
         LARGE_VALUES,
         UNREAD_REPLIES,
         SUDDENLY_LARGE_REPLIES,
+        SEVERAL_STOPPED_READERS,
         MANY_WRITERS,
         ALWAYS_A_WAITING_REQUEST,
         OVERSIZED_REQUEST
@@ -74,6 +75,7 @@ class ProxyMemoryIT {
                     case LARGE_VALUES -> program.writeAndReadLargeValues();
                     case UNREAD_REPLIES -> program.leaveRepliesUnread(other);
                     case SUDDENLY_LARGE_REPLIES -> program.askForLargeRepliesAfterShortOnes(other);
+                    case SEVERAL_STOPPED_READERS -> program.readBesideStoppedReaders(other);
                     case MANY_WRITERS -> program.writeToPausedNode(owner);
                     case ALWAYS_A_WAITING_REQUEST -> program.alternateWritesAndPings();
                     case OVERSIZED_REQUEST -> program.sendOversizedRequest();
@@ -110,30 +112,50 @@ class ProxyMemoryIT {
             }
         }
 
-        /** A whole window of replies arrives before the client reads. Those that do not fit become errors. */
+        /** A whole window of replies arrives before the client reads. Together they exceed the memory. */
         private void askForLargeRepliesAfterShortOnes(Connection other) throws Exception {
-            other.call("SETRANGE", "a", "" + (3 * MEGABYTE - 1), "x");
+            List<RespValue> values =
+                    List.of(RespText.bulk("a".repeat(3 * MEGABYTE)), RespText.bulk("b".repeat(2 * MEGABYTE)));
+            other.call("SET", "a", values.get(0).text());
+            other.call("SET", "b", values.get(1).text());
             try (Connection slow = ProxyIT.connect(proxy)) {
                 for (int i = 0; i < 100; i++) {
                     slow.call("GET", "none");
                 }
-                for (int i = 0; i < 30; i++) {
-                    slow.send(out -> out.command("GET", "a"));
+                for (int i = 0; i < 15; i++) {
+                    slow.send(out -> out.command("GET", "a").command("GET", "b"));
                 }
                 slow.send(out -> out.command("INCR", "{a}last"));
                 slow.flush();
                 PlainClient.await(() -> other.call("EXISTS", "{a}last").longValue() == 1);
                 assertThat(((RespText) other.call("GET", "a")).length()).isEqualTo(3 * MEGABYTE);
                 for (int i = 0; i < 30; i++) {
-                    RespValue reply = slow.receive();
-                    if (i > 0 && reply.isError()) {
-                        assertThat(reply.text()).contains("limit for unread replies");
-                    } else {
-                        assertThat(((RespText) reply).length()).isEqualTo(3 * MEGABYTE);
-                    }
+                    assertThat(slow.receive().equals(values.get(i % 2))).isTrue();
                 }
                 assertThat(slow.receive().longValue()).isEqualTo(1);
                 assertThat(((RespText) slow.call("GET", "a")).length()).isEqualTo(3 * MEGABYTE);
+            }
+        }
+
+        /** Each of the stopped readers has a whole window of large replies. */
+        private void readBesideStoppedReaders(Connection other) throws Exception {
+            String value = "x".repeat(MEGABYTE);
+            other.call("SET", "a", value);
+            List<Connection> stopped = new ArrayList<>();
+            try {
+                for (int client = 0; client < 10; client++) {
+                    stopped.add(ProxyIT.connect(proxy));
+                    for (int i = 0; i < 100; i++) {
+                        stopped.getLast().call("GET", "none");
+                    }
+                    for (int i = 0; i < 30; i++) {
+                        stopped.getLast().send(out -> out.command("GET", "a"));
+                    }
+                    stopped.getLast().flush();
+                }
+                pipeline(Collections.nCopies(100, new String[] {"GET", "a"}), _ -> value);
+            } finally {
+                stopped.forEach(Connection::close);
             }
         }
 
