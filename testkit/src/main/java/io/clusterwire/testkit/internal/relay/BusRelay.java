@@ -1,6 +1,5 @@
 package io.clusterwire.testkit.internal.relay;
 
-import static io.clusterwire.netty.node.internal.io.ChannelBuffers.receiveOnHeap;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.netty.bootstrap.Bootstrap;
@@ -149,9 +148,7 @@ public final class BusRelay {
                         if (tls != null) {
                             SslContext server = tls.server;
                             handshakes.add(
-                                    channel,
-                                    () -> channel.pipeline()
-                                            .addFirst(receiveOnHeap(server.newHandler(channel.alloc()))));
+                                    channel, () -> channel.pipeline().addFirst(server.newHandler(channel.alloc())));
                         }
                         channel.pipeline().addLast(new Link(channel, port));
                     }
@@ -230,8 +227,7 @@ public final class BusRelay {
                         @Override
                         protected void initChannel(Channel channel) {
                             if (tls != null) {
-                                channel.pipeline()
-                                        .addLast(receiveOnHeap(tls.client.newHandler(channel.alloc(), HOST, port)));
+                                channel.pipeline().addLast(tls.client.newHandler(channel.alloc(), HOST, port));
                             }
                             channel.pipeline().addLast(new Replies(in));
                         }
