@@ -18,6 +18,8 @@ import io.clusterwire.testkit.ClusterExtension;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,7 +29,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -42,6 +46,7 @@ class ProxyMemoryIT {
         LARGE_VALUES,
         UNREAD_REPLIES,
         SUDDENLY_LARGE_REPLIES,
+        SUDDENLY_LONGER_REPLIES,
         SEVERAL_STOPPED_READERS,
         MANY_WRITERS,
         ALWAYS_A_WAITING_REQUEST,
@@ -55,6 +60,14 @@ class ProxyMemoryIT {
         String owner = LIVE.cluster().primaryOf("a").toString();
         assertThat(ChildJvm.runToExit(0, options, Program.class, load.name(), owner))
                 .doesNotContain("OutOfMemoryError");
+    }
+
+    @Test
+    void shouldUseItsMemoryWithoutATemporaryFolder(@TempDir Path folder) throws Exception {
+        Path file = Files.createFile(folder.resolve("no-folder"));
+        List<String> options = List.of("-Xmx64m", "-XX:TieredStopAtLevel=1", "-Djava.io.tmpdir=" + file);
+        String owner = LIVE.cluster().primaryOf("a").toString();
+        ChildJvm.runToExit(0, options, Program.class, Load.SUDDENLY_LONGER_REPLIES.name(), owner);
     }
 
     static final class Program {
@@ -74,7 +87,8 @@ class ProxyMemoryIT {
                 switch (Load.valueOf(arguments[0])) {
                     case LARGE_VALUES -> program.writeAndReadLargeValues();
                     case UNREAD_REPLIES -> program.leaveRepliesUnread(other);
-                    case SUDDENLY_LARGE_REPLIES -> program.askForLargeRepliesAfterShortOnes(other);
+                    case SUDDENLY_LARGE_REPLIES -> program.askForLargeRepliesAfterShortOnes(other, MEGABYTE);
+                    case SUDDENLY_LONGER_REPLIES -> program.askForLargeRepliesAfterShortOnes(other, MEGABYTE / 4);
                     case SEVERAL_STOPPED_READERS -> program.readBesideStoppedReaders(other);
                     case MANY_WRITERS -> program.writeToPausedNode(owner);
                     case ALWAYS_A_WAITING_REQUEST -> program.alternateWritesAndPings();
@@ -112,10 +126,9 @@ class ProxyMemoryIT {
             }
         }
 
-        /** A whole window of replies arrives before the client reads. Together they exceed the memory. */
-        private void askForLargeRepliesAfterShortOnes(Connection other) throws Exception {
-            List<RespValue> values =
-                    List.of(RespText.bulk("a".repeat(3 * MEGABYTE)), RespText.bulk("b".repeat(2 * MEGABYTE)));
+        /** A whole window of replies arrives before the client reads. */
+        private void askForLargeRepliesAfterShortOnes(Connection other, int unit) throws Exception {
+            List<RespValue> values = List.of(RespText.bulk("a".repeat(3 * unit)), RespText.bulk("b".repeat(2 * unit)));
             other.call("SET", "a", values.get(0).text());
             other.call("SET", "b", values.get(1).text());
             try (Connection slow = ProxyIT.connect(proxy)) {
@@ -128,12 +141,12 @@ class ProxyMemoryIT {
                 slow.send(out -> out.command("INCR", "{a}last"));
                 slow.flush();
                 PlainClient.await(() -> other.call("EXISTS", "{a}last").longValue() == 1);
-                assertThat(((RespText) other.call("GET", "a")).length()).isEqualTo(3 * MEGABYTE);
+                assertThat(((RespText) other.call("GET", "a")).length()).isEqualTo(3 * unit);
                 for (int i = 0; i < 30; i++) {
                     assertThat(slow.receive().equals(values.get(i % 2))).isTrue();
                 }
                 assertThat(slow.receive().longValue()).isEqualTo(1);
-                assertThat(((RespText) slow.call("GET", "a")).length()).isEqualTo(3 * MEGABYTE);
+                assertThat(((RespText) slow.call("GET", "a")).length()).isEqualTo(3 * unit);
             }
         }
 
