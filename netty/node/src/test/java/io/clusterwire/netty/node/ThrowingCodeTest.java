@@ -8,8 +8,6 @@ import io.clusterwire.nodes.text.NodesTextReader;
 import io.clusterwire.slot.NodeId;
 import io.clusterwire.testing.PlainClient;
 import java.lang.System.Logger;
-import java.lang.ref.Reference;
-import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.atomic.AtomicReference;
@@ -95,22 +93,14 @@ class ThrowingCodeTest extends NodeFixture {
         assertThat(trap).hasValue(null);
     }
 
-    /** Generational Shenandoah can leave that to the node. */
+    /** Only Shenandoah needs the node to release the reserve. SmallProcessTest covers that. */
     @Test
-    void aFailedAllocationReleasesTheReserveOfTheHeap() throws Exception {
+    void aFailedAllocationAloneRefusesNoLaterWrite() throws Exception {
         PlainClient client = start();
-        Field field = HeapReserve.class.getDeclaredField("reserve");
-        field.setAccessible(true);
         PlainClient.await(() -> !HeapReserve.isLow());
-        Reference<?> reserve = (Reference<?>) field.get(null);
-
-        throwIn("execute", new IllegalStateException("bug"));
-        assertThat(client.call("GET a")).startsWith("-ERR");
-        assertThat(reserve.refersTo(null)).isFalse();
 
         throwIn("execute", new OutOfMemoryError("Java heap space"));
         assertThat(client.call("GET a")).startsWith("-ERR");
-        assertThat(reserve.refersTo(null)).isTrue();
         assertThat(client.call("SET c 1")).isEqualTo("+OK");
     }
 
