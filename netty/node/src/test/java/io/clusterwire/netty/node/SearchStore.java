@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * committed.
  */
 @SuppressWarnings({"FutureReturnValueIgnored", "NonAtomicVolatileUpdate"}) // All tasks run on the event loop.
-final class SearchStore extends ScriptedStore {
+class SearchStore extends ScriptedStore {
     /** What a shard has committed. It survives a crash, and is the copy of the replica. */
     static final class Disk {
         final List<SearchStore> running = new CopyOnWriteArrayList<>();
@@ -41,6 +41,8 @@ final class SearchStore extends ScriptedStore {
     private boolean isPrimary;
     /** The writes that count in the offset, but have not been executed. */
     private int unexecuted;
+    /** Counts the calls of {@link #follow}. Each call cancels a running load, which would overwrite later changes. */
+    private int generation;
 
     volatile ClusterView lastView;
 
@@ -70,8 +72,13 @@ final class SearchStore extends ScriptedStore {
                 result.complete(task.get());
             }
         };
-        node.eventLoop().schedule(run, random.nextInt(maxMillis + 1), TimeUnit.MILLISECONDS);
+        schedule(run, maxMillis);
         return result;
+    }
+
+    /** Runs a task on the event loop after a random delay. */
+    void schedule(Runnable task, int maxMillis) {
+        node.eventLoop().schedule(task, random.nextInt(maxMillis + 1), TimeUnit.MILLISECONDS);
     }
 
     @Override
@@ -81,10 +88,13 @@ final class SearchStore extends ScriptedStore {
         values.clear();
         offset = disk.offset;
         isLoading = isPrimary;
+        int started = ++generation;
         if (isPrimary) {
             after(MAX_BACKGROUND_DELAY, () -> {
-                values.putAll(disk.values);
-                isLoading = false;
+                if (generation == started) {
+                    values.putAll(disk.values);
+                    isLoading = false;
+                }
                 return true;
             });
         }
