@@ -163,8 +163,9 @@ class SearchStore extends ScriptedStore {
         return after(MAX_COMMIT_DELAY, this::commit);
     }
 
+    /** Writes only if there are changes. A primary that has handed over has none, but may not know its role yet. */
     private boolean commit() {
-        if (isPrimary && !isLoading) {
+        if (isPrimary && !isLoading && offset - unexecuted > disk.offset) {
             disk.values = Map.copyOf(values);
             disk.offset = offset - unexecuted;
         }

@@ -22,18 +22,19 @@ class SearchStoreTest extends NodeFixture {
     /** The delayed tasks of the first node's store. */
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
 
+    private final SearchStore stepped = new SearchStore(disk, 1) {
+        @Override
+        void schedule(Runnable task, int maxMillis) {
+            tasks.add(task);
+        }
+    };
+
     private NettyNode first;
     private NettyNode second;
 
     @BeforeEach
     void startShard() throws Exception {
         disk.values = Map.of("k", StoredValue.ofString("old".getBytes(ISO_8859_1)));
-        SearchStore stepped = new SearchStore(disk, 1) {
-            @Override
-            void schedule(Runnable task, int maxMillis) {
-                tasks.add(task);
-            }
-        };
         first = closing(builder(stepped).bind());
         second = closing(builder(new SearchStore(disk, 1)).bind());
         String text = line(FIRST, first, "master - 0 0 1 connected 0-16383")
@@ -65,6 +66,27 @@ class SearchStoreTest extends NodeFixture {
         client.write("GET k\r\n");
         run(nextTask());
         assertThat(client.read()).isEqualTo("new");
+    }
+
+    @Test
+    void aLateCommitOfAReplacedPrimaryDoesNotOverwriteAWrite() throws Exception {
+        run(nextTask()); // The load.
+        first.call(core -> stepped.whenDurable());
+        Runnable lateCommit = nextTask();
+
+        // The loop is occupied, so the first node hears of its successor only after the commit.
+        first.eventLoop()
+                .submit(() -> {
+                    assertThat(ShardFixture.ask(second, "CLUSTER FAILOVER TAKEOVER"))
+                            .isEqualTo("+OK");
+                    PlainClient.await(
+                            () -> ShardFixture.ask(second, "SET k new").equals("+OK"));
+                    lateCommit.run();
+                    return true;
+                })
+                .sync();
+
+        assertThat(disk.values.get("k").asString()).asString(ISO_8859_1).isEqualTo("new");
     }
 
     private static String line(String id, NettyNode node, String rest) {
