@@ -37,6 +37,8 @@ public abstract class TrafficTiming {
     private static final int ROUNDS = 100;
     private static final long SLICE_NANOS = 2_000_000;
 
+    private static final int QUIET_PERCENT = 5;
+
     private static boolean isWarm;
 
     /** The mix of {@link TrafficBuffers}. Give each mix a JVM of its own, as {@code quick.sh} does. */
@@ -81,13 +83,24 @@ public abstract class TrafficTiming {
             }
         }
         for (int round = 1; round <= ROUNDS; round++) {
-            for (Work work : all) {
-                // The first slices are short, so that the profiles have seen every kind when the compiler starts.
-                long end = System.nanoTime() + SLICE_NANOS * round / ROUNDS;
-                do {
-                    work.method.invoke(work.state);
-                } while (System.nanoTime() < end);
+            // The first slices are short, so that the profiles have seen every kind when the compiler starts.
+            run(all, SLICE_NANOS * round / ROUNDS);
+        }
+        for (int round = 0; round < ROUNDS; round++) {
+            CompilerLoad compiler = new CompilerLoad();
+            run(all, 5 * SLICE_NANOS);
+            if (compiler.percent() < QUIET_PERCENT) {
+                return;
             }
+        }
+    }
+
+    private static void run(List<Work> all, long sliceNanos) throws ReflectiveOperationException {
+        for (Work work : all) {
+            long end = System.nanoTime() + sliceNanos;
+            do {
+                work.method.invoke(work.state);
+            } while (System.nanoTime() < end);
         }
     }
 

@@ -1,11 +1,10 @@
 package io.clusterwire.benchmarks.clients;
 
+import io.clusterwire.benchmarks.CompilerLoad;
 import io.clusterwire.benchmarks.Figures;
 import io.clusterwire.testkit.TestCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.management.CompilationMXBean;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -142,13 +141,12 @@ final class CompareClients {
     /** Runs the loads until the compiler is quiet, because its time counts as CPU time. */
     private static void warmUp(List<Load> loads, ExecutorService pool, long millis)
             throws InterruptedException, ExecutionException {
-        CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
         for (int pass = 1; pass <= MOST_WARM_UPS; pass++) {
-            long before = compiler.getTotalCompilationTime();
+            CompilerLoad compiler = new CompilerLoad();
             for (Load load : loads) {
                 load.measure(pool, millis);
             }
-            long percent = 100 * (compiler.getTotalCompilationTime() - before) / (millis * loads.size());
+            long percent = compiler.percent();
             System.err.println("warm-up " + pass + ": the compiler ran for " + percent + " % of the time");
             if (percent < QUIET_PERCENT) {
                 return;

@@ -1,5 +1,6 @@
 package io.clusterwire.benchmarks.quick;
 
+import io.clusterwire.benchmarks.CompilerLoad;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +37,9 @@ record Comparison(List<BenchmarkListEntry> methods, Map<String, String> paramete
 
     /** Before each turn, because another library has used the caches. */
     private static final int WARM_UP_MILLIS = 10;
+
+    private static final int MOST_WARM_UPS = 30;
+    private static final int QUIET_PERCENT = 20;
 
     /** Roughly what JMH takes to set up a turn and to report it. */
     private static final int SET_UP_MILLIS = 50;
@@ -115,7 +119,7 @@ record Comparison(List<BenchmarkListEntry> methods, Map<String, String> paramete
                 + method.getMeasurementIterations().get()
                         * method.getMeasurementTime().get().convertTo(TimeUnit.MILLISECONDS);
         int forks = method.getForks().get();
-        long turns = ROUNDS * (SET_UP_MILLIS + WARM_UP_MILLIS + TURN_MILLIS);
+        long turns = (ROUNDS + 2) * (SET_UP_MILLIS + WARM_UP_MILLIS + TURN_MILLIS);
         return methods.size() * (forks == 0 ? (millis + turns) / 1000.0 : forks * (millis / 1000.0 + SECONDS_TO_START));
     }
 
@@ -123,13 +127,10 @@ record Comparison(List<BenchmarkListEntry> methods, Map<String, String> paramete
     List<Score> run(List<String> jvmArguments) throws IOException, RunnerException {
         List<Score> scores = runOnce(new OptionsBuilder().jvmArgsAppend(jvmArguments.toArray(String[]::new)));
         if (sharesJvm() && scores.size() == methods.size()) {
-            // The first round only warms up JMH's own loops.
+            awaitQuietCompiler();
             List<Score> rounds = new ArrayList<>();
             for (int i = 0; i < ROUNDS; i++) {
-                rounds.addAll(runOnce(new OptionsBuilder()
-                        .warmupTime(TimeValue.milliseconds(WARM_UP_MILLIS))
-                        .measurementIterations(1)
-                        .measurementTime(TimeValue.milliseconds(TURN_MILLIS))));
+                rounds.addAll(runRound());
             }
             boolean paired = rounds.size() == ROUNDS * methods.size();
             scores = rounds.stream().collect(Collectors.groupingBy(Score::method)).values().stream()
@@ -140,6 +141,23 @@ record Comparison(List<BenchmarkListEntry> methods, Map<String, String> paramete
         return scores.stream()
                 .sorted(Comparator.comparingDouble(Score::nanoseconds))
                 .toList();
+    }
+
+    /** Each comparison brings new loops of JMH. A long compilation counts only at its end, so one round shows little. */
+    private void awaitQuietCompiler() throws IOException, RunnerException {
+        int quietRounds = 0;
+        for (int i = 0; i < MOST_WARM_UPS && quietRounds < 2; i++) {
+            CompilerLoad compiler = new CompilerLoad();
+            runRound();
+            quietRounds = compiler.percent() < QUIET_PERCENT ? quietRounds + 1 : 0;
+        }
+    }
+
+    private List<Score> runRound() throws IOException, RunnerException {
+        return runOnce(new OptionsBuilder()
+                .warmupTime(TimeValue.milliseconds(WARM_UP_MILLIS))
+                .measurementIterations(1)
+                .measurementTime(TimeValue.milliseconds(TURN_MILLIS)));
     }
 
     private List<Score> runOnce(ChainedOptionsBuilder options) throws IOException, RunnerException {

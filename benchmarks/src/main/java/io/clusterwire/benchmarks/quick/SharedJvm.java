@@ -23,9 +23,6 @@ final class SharedJvm implements AutoCloseable {
     /** How many such JVMs repeat each comparison. Each JVM compiles the code differently. */
     static final int COUNT = 5;
 
-    /** Unreported runs of the first comparison, during which the compiler is still busy with all work and with JMH. */
-    private static final int WARM_UPS = 2;
-
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String SCORES = "scores: ";
 
@@ -72,15 +69,10 @@ final class SharedJvm implements AutoCloseable {
     public static void main(String[] arguments) throws IOException, RunnerException {
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         OutputStream out = System.out;
-        int warmUps = WARM_UPS;
         for (String line = in.readLine(); line != null; line = in.readLine()) {
             Request request = JSON.readValue(line, Request.class);
-            Comparison comparison =
-                    Comparison.select(request.regex, request.assignments).get(0);
-            for (; warmUps > 0; warmUps--) {
-                comparison.run(List.of());
-            }
-            List<Score> scores = comparison.run(List.of());
+            List<Score> scores =
+                    Comparison.select(request.regex, request.assignments).get(0).run(List.of());
             out.write((SCORES + JSON.writeValueAsString(scores) + "\n").getBytes(UTF_8));
             out.flush();
         }
