@@ -3,7 +3,9 @@ package io.clusterwire.testkit.internal.backend;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,8 +84,13 @@ final class HeldLoad {
         server.await("the loading", () -> loadingIs("1"));
     }
 
-    private static boolean isPipe(Path file) {
-        return Files.exists(file) && !Files.isRegularFile(file);
+    /** Looks at the file only once, because the shell may move a snapshot aside at any time. */
+    static boolean isPipe(Path file) throws IOException {
+        try {
+            return Files.readAttributes(file, BasicFileAttributes.class).isOther();
+        } catch (NoSuchFileException e) {
+            return false;
+        }
     }
 
     private Optional<String> loadingIs(String value) throws IOException {
