@@ -15,7 +15,7 @@
   <version>1</version>
 
   <properties>
-    <clusterwire.version>1.1.0</clusterwire.version>
+    <clusterwire.version>1.2.0-SNAPSHOT</clusterwire.version>
   </properties>
 
   <dependencies>
