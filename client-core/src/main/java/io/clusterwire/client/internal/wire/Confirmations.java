@@ -24,6 +24,10 @@ public final class Confirmations {
         return !kind.endsWith(Push.UNSUBSCRIBE);
     }
 
+    public Set<String> names() {
+        return names;
+    }
+
     /** {@return the names if the pushes are of a kind; otherwise none} */
     public Set<String> namesOf(String pushKind) {
         return kind.equals(pushKind) ? names : Set.of();
