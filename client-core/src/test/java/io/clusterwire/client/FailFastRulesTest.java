@@ -259,7 +259,7 @@ class FailFastRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"A B, EVAL x 0", "A B C, EVAL_RO x 0"})
+    @CsvSource({"A B, EVAL x 0", "A B, EVAL_RO x 0", "A B C, ECHO x"})
     void acceptsACommandWithoutKeysWhileOneNodeCanServeIt(String crashed, String command) {
         answer("+x", "GET c1");
         crash(crashed.split(" ", -1));
