@@ -8,13 +8,16 @@ import io.clusterwire.client.internal.state.Timer;
 import io.clusterwire.client.internal.state.Trouble;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A command of the driver that is not one call: it has several, or none yet. */
 public abstract class Job extends Pending implements Timer.Action, ReplyHandler, Endings.Abortable {
     protected final Calls calls;
     protected final Endings endings;
     /** Calls are reused: only those that still have this handler are unfinished parts. */
-    private final ArrayList<CoreCall> parts = new ArrayList<>();
+    private final ArrayList<@Nullable CoreCall> parts = new ArrayList<>();
 
     protected Job(Calls calls, Endings endings) {
         this.calls = calls;
@@ -30,15 +33,24 @@ public abstract class Job extends Pending implements Timer.Action, ReplyHandler,
         parts.add(part);
     }
 
+    /** Lets the collector have a part that has ended, by its position among the adopted ones. */
+    protected final void forget(int position) {
+        parts.set(position, null);
+    }
+
+    private Stream<CoreCall> unfinished() {
+        return parts.stream().filter(Objects::nonNull).filter(part -> part.handler() == this);
+    }
+
     /** {@return the parts that have not ended} */
     protected final List<CoreCall> unfinishedParts() {
-        return parts.stream().filter(part -> part.handler() == this).distinct().toList();
+        return unfinished().distinct().toList();
     }
 
     /** {@return whether a server may have executed a part} */
     @Override
     public boolean mayBeExecuted() {
-        return parts.stream().anyMatch(part -> part.handler() == this && part.mayBeExecuted());
+        return unfinished().anyMatch(CoreCall::mayBeExecuted);
     }
 
     /** Ends the command without a reply, and gives up its calls. */
@@ -46,7 +58,7 @@ public abstract class Job extends Pending implements Timer.Action, ReplyHandler,
     public void abort(Trouble trouble) {
         calls.fail(this, trouble);
         for (CoreCall part : parts) {
-            if (part.handler() == this) {
+            if (part != null && part.handler() == this) {
                 part.takeHandler();
                 endings.abort(part, trouble);
             }

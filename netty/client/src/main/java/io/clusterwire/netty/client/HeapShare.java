@@ -31,6 +31,9 @@ final class HeapShare {
     /** The most free memory that {@link #makeRoom} has seen since the JVM was last short of memory. */
     private volatile long mostFree;
 
+    /** The most that {@link #room} has seen of free memory and loads together. Used on the event loop. */
+    private long mostRoom;
+
     /** Null while the load is small. */
     volatile @Nullable SoftReference<List<byte[]>> reserve;
 
@@ -41,10 +44,13 @@ final class HeapShare {
         total = heap / 2;
     }
 
-    static HeapShare ofJvm() {
+    /** @param isShared whether its load counts for other clients, and theirs for this one */
+    static HeapShare ofJvm(boolean isShared) {
         Runtime jvm = Runtime.getRuntime();
         return new HeapShare(
-                jvm.maxMemory(), LOAD_OF_JVM, () -> jvm.maxMemory() - jvm.totalMemory() + jvm.freeMemory());
+                jvm.maxMemory(),
+                isShared ? LOAD_OF_JVM : new AtomicLong(),
+                () -> jvm.maxMemory() - jvm.totalMemory() + jvm.freeMemory());
     }
 
     /** Sets the bytes that the commands of this client take. One thread at a time may call this method. */
@@ -69,6 +75,16 @@ final class HeapShare {
         }
         total = Math.max(total, wanted + heap / 32); // The lengths are estimates until the commands are encoded.
         return true;
+    }
+
+    /**
+     * Returns how large a load fits into the heap, with the margin of {@link #makeRoom}. It is 0 while the load is small,
+     * or the JVM is short of memory. Garbage counts as used, so the most room since then applies.
+     */
+    long room() {
+        long all = loadOfAll.get();
+        mostRoom = reserve == null || isExhausted() ? 0 : Math.max(mostRoom, Math.min(heap, free.getAsLong() + all));
+        return Math.max(0, mostRoom - heap / 16 - (all - load));
     }
 
     /** Returns how many bytes the commands of this client may take at present. */
